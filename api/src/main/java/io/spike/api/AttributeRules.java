@@ -28,8 +28,8 @@ public final class AttributeRules {
 
   /** The attributes of the secret at {@code path}. */
   public static @Nullable String check(String path, SecretAttributes attributes) {
-    return firstOf(binding(attributes), labels(attributes.labels()), annotations(attributes.annotations()),
-        period(attributes), attributes.type() == SecretType.KUBERNETES ? location(path) : null);
+    return firstError(checkWorkloadBinding(attributes), checkLabels(attributes.labels()), checkAnnotations(attributes.annotations()),
+        checkValidityPeriod(attributes), attributes.type() == SecretType.KUBERNETES ? checkKubernetesPath(path) : null);
   }
 
   /** The key names of a secret of this type. */
@@ -48,7 +48,7 @@ public final class AttributeRules {
         : null;
   }
 
-  private static @Nullable String binding(SecretAttributes attributes) {
+  private static @Nullable String checkWorkloadBinding(SecretAttributes attributes) {
     String id = attributes.spiffeId();
     if (attributes.type() != SecretType.WORKLOAD) {
       return id.isEmpty() ? null : "spiffeId is allowed only for the type workload";
@@ -61,14 +61,14 @@ public final class AttributeRules {
         : "spiffeId must be one workload's SPIFFE ID, such as spiffe://example.org/ns/web/sa/shop, and not a pattern";
   }
 
-  private static @Nullable String labels(Map<String, String> labels) {
-    return firstOf(entryKeys("labels", labels),
+  private static @Nullable String checkLabels(Map<String, String> labels) {
+    return firstError(checkEntryKeys("labels", labels),
         labels.entrySet().stream().filter(label -> !KubernetesNames.isLabelValue(label.getValue())).findFirst()
             .map(label -> "labels has an invalid value for " + quote(label.getKey()) + ": use " + NAME_RULE)
             .orElse(null));
   }
 
-  private static @Nullable String annotations(Map<String, String> annotations) {
+  private static @Nullable String checkAnnotations(Map<String, String> annotations) {
     long bytes = 0;
     for (Map.Entry<String, String> annotation : annotations.entrySet()) {
       if (!UTF_8.newEncoder().canEncode(annotation.getValue())) {
@@ -78,10 +78,10 @@ public final class AttributeRules {
     }
     return bytes > MAX_ANNOTATION_BYTES
         ? "annotations must total at most " + MAX_ANNOTATION_BYTES + " bytes, not " + bytes
-        : entryKeys("annotations", annotations);
+        : checkEntryKeys("annotations", annotations);
   }
 
-  private static @Nullable String entryKeys(String field, Map<String, String> entries) {
+  private static @Nullable String checkEntryKeys(String field, Map<String, String> entries) {
     if (entries.size() > MAX_ENTRIES) {
       return field + " must have at most " + MAX_ENTRIES + " entries, not " + entries.size();
     }
@@ -91,13 +91,13 @@ public final class AttributeRules {
         .orElse(null);
   }
 
-  private static @Nullable String period(SecretAttributes attributes) {
+  private static @Nullable String checkValidityPeriod(SecretAttributes attributes) {
     Instant start = attributes.notBefore();
-    return firstOf(time("notBefore", start), time("expirationDate", attributes.expirationDate()),
+    return firstError(time("notBefore", start), time("expirationDate", attributes.expirationDate()),
         start != null && attributes.isExpired(start) ? "expirationDate must be later than notBefore" : null);
   }
 
-  private static @Nullable String location(String path) {
+  private static @Nullable String checkKubernetesPath(String path) {
     Optional<SecretLocation> location = SecretLocation.parse(path);
     if (location.isEmpty()) {
       return "type kubernetes requires the path tenants/TENANT/clusters/CLUSTER/namespaces/NAMESPACE/secrets/NAME or "
@@ -116,7 +116,7 @@ public final class AttributeRules {
     return "'" + name.substring(0, Math.min(name.length(), MAX_QUOTED)).replaceAll("[^ -~]", "?") + "'";
   }
 
-  private static @Nullable String firstOf(@Nullable String... messages) {
+  private static @Nullable String firstError(@Nullable String... messages) {
     for (String message : messages) {
       if (message != null) {
         return message;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class GoDuration {
 
-  private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
+  private static final Pattern COMPONENT = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h)");
   private static final Duration DAY = Duration.ofDays(1);
 
   private GoDuration() {}
@@ -31,11 +31,11 @@ public final class GoDuration {
    * @throws IllegalArgumentException as for {@link #parse(String)}
    */
   public static Duration parse(String text, Duration max) {
-    Matcher part = PART.matcher(text);
+    Matcher part = COMPONENT.matcher(text);
     BigDecimal nanos = BigDecimal.ZERO;
     int end = 0;
     while (part.find() && part.start() == end) {
-      nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit(part.group(2)))));
+      nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanosPerUnit(part.group(2)))));
       end = part.end();
     }
     if (end == 0 || end < text.length() || nanos.signum() == 0
@@ -58,7 +58,7 @@ public final class GoDuration {
     return (duration.toHours() == 0 ? "" : duration.toHours() + "h") + minutes + seconds;
   }
 
-  private static long unit(String name) {
+  private static long nanosPerUnit(String name) {
     return switch (name) {
       case "ns" -> 1L;
       case "us", "µs" -> 1_000L;

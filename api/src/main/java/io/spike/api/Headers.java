@@ -48,7 +48,7 @@ public final class Headers {
   /** On a 404 for a secret: the form-encoded path of an existing, visible secret that differs only in slashes. */
   public static final String NEIGHBOUR = "X-Spike-Neighbour";
 
-  private static final int MAX_TEXT = 500;
+  private static final int MAX_TEXT_LENGTH = 500;
 
   private Headers() {}
 
@@ -57,15 +57,15 @@ public final class Headers {
    * characters.
    */
   public static String printable(String text) {
-    int plain = 0;
-    while (plain < text.length() && plain < MAX_TEXT && isPrintable(text.charAt(plain))) {
-      plain++;
+    int printableLength = 0;
+    while (printableLength < text.length() && printableLength < MAX_TEXT_LENGTH && isPrintable(text.charAt(printableLength))) {
+      printableLength++;
     }
-    if (plain == text.length()) {
+    if (printableLength == text.length()) {
       return text;
     }
-    StringBuilder out = new StringBuilder(Math.min(text.length(), MAX_TEXT)).append(text, 0, plain);
-    for (int i = plain; i < text.length() && i < MAX_TEXT; i++) {
+    StringBuilder out = new StringBuilder(Math.min(text.length(), MAX_TEXT_LENGTH)).append(text, 0, printableLength);
+    for (int i = printableLength; i < text.length() && i < MAX_TEXT_LENGTH; i++) {
       out.append(isPrintable(text.charAt(i)) ? text.charAt(i) : '?');
     }
     return out.toString();

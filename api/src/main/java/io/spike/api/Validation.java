@@ -16,7 +16,7 @@ public final class Validation {
    * symbols.
    */
   public static @Nullable String secretPath(String path) {
-    return text("path", path, Limits.MAX_PATH_BYTES);
+    return checkText("path", path, Limits.MAX_PATH_BYTES);
   }
 
   /**
@@ -41,7 +41,7 @@ public final class Validation {
 
   /** A key name within a secret: 1 to 250 bytes of text, so that file, variable and property names are valid. */
   public static @Nullable String keyName(String name) {
-    return text("key name", name, Limits.MAX_NAME_BYTES);
+    return checkText("key name", name, Limits.MAX_NAME_BYTES);
   }
 
   /** All names of {@code values}; null values are fine, SPIKE stores them as an empty version. */
@@ -58,7 +58,7 @@ public final class Validation {
 
   /** The name of a policy: 1 to 250 bytes of text. */
   public static @Nullable String policyName(String name) {
-    return text("name", name, Limits.MAX_NAME_BYTES);
+    return checkText("name", name, Limits.MAX_NAME_BYTES);
   }
 
   public static boolean isTenantName(String name) {
@@ -81,12 +81,12 @@ public final class Validation {
 
   /** A policy's path pattern: 1 to 500 bytes of text. Does not check that it compiles. */
   public static @Nullable String pathPattern(String pattern) {
-    return text("pathPattern", pattern, Limits.MAX_PATH_PATTERN_BYTES);
+    return checkText("pathPattern", pattern, Limits.MAX_PATH_PATTERN_BYTES);
   }
 
   /** A policy's SPIFFE ID pattern: 1 to 1000 bytes of text. Does not check that it compiles. */
   public static @Nullable String spiffeIdPattern(String pattern) {
-    return text("spiffeidPattern", pattern, Limits.MAX_ID_PATTERN_BYTES);
+    return checkText("spiffeidPattern", pattern, Limits.MAX_ID_PATTERN_BYTES);
   }
 
   /** A request id: 1 to 128 printable ASCII characters. */
@@ -102,7 +102,7 @@ public final class Validation {
   }
 
   /** Any text without control characters or lone surrogates, which UTF-8 cannot encode. */
-  private static @Nullable String text(String field, String value, int maxBytes) {
+  private static @Nullable String checkText(String field, String value, int maxBytes) {
     if (value.isEmpty())
       return field + " must not be empty";
     for (int i = 0; i < value.length(); i++) {
@@ -117,10 +117,10 @@ public final class Validation {
         return field + " is not well-formed Unicode text";
       }
     }
-    return tooLong(field, value, maxBytes);
+    return checkLength(field, value, maxBytes);
   }
 
-  private static @Nullable String tooLong(String field, String value, int maxBytes) {
+  private static @Nullable String checkLength(String field, String value, int maxBytes) {
     int bytes = value.length() * 3 <= maxBytes ? 0 : value.getBytes(StandardCharsets.UTF_8).length;
     return bytes > maxBytes ? field + " must be at most " + maxBytes + " bytes long, not " + bytes : null;
   }

@@ -1,12 +1,12 @@
 package io.spike.bench;
 
 import io.spike.bench.Step.Outcome;
-import io.spike.bench.Step.Shared;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.Step.SharedClusterSession;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,21 +17,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code spike bench all}: runs every scenario on fresh clusters. */
-final class AllCommand extends BenchVerb {
+final class AllCommand extends BenchSubcommand {
 
   /** Nearly warm by then; later steps continue the warm-up. */
-  private static final int MAX_PERIODS = 20;
+  private static final int MAX_WARM_UP_PERIODS = 20;
   private int seconds;
   private int rounds;
   private int warmUp;
-  private int many;
-  private int kills;
+  private int largeStoreSecrets;
+  private int leaderKills;
 
-  private List<String> only = List.of();
+  private List<String> selectedStepNames = List.of();
   private @Nullable Path json;
 
   private final Map<String, Report> reports = new LinkedHashMap<>();
-  private @Nullable Shared shared;
+  private @Nullable SharedClusterSession shared;
 
   @Override
   public Command command() {
@@ -43,7 +43,7 @@ final class AllCommand extends BenchVerb {
                 "--rounds")
             .withDefault(3))
         .with(Flag.value("N",
-            "duration of a warm-up period in seconds; repeated up to " + MAX_PERIODS
+            "duration of a warm-up period in seconds; repeated up to " + MAX_WARM_UP_PERIODS
                 + " times, or run once if an earlier step warmed up the same code",
             "--warm-up").withDefault(3))
         .with(Flag.value("N", "number of secrets in the steps that use a large store", "--many").withDefault(1000000))
@@ -55,70 +55,70 @@ final class AllCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     seconds = given.number("--seconds");
     rounds = given.number("--rounds");
     warmUp = given.number("--warm-up");
-    many = given.number("--many");
-    kills = given.number("--kills");
-    only = given.list("--only");
+    largeStoreSecrets = given.number("--many");
+    leaderKills = given.number("--kills");
+    selectedStepNames = given.list("--only");
     json = outputFile(given, "--json");
   }
 
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
     List<Step> selected = selectSteps();
-    Instant begun = Instant.now();
+    Instant startTime = Instant.now();
     // Fail now, not after half an hour.
-    write(begun);
+    writeJson(startTime);
     Progress progress = new Progress(selected);
     boolean succeeded = true;
     try {
       for (Step step : selected) {
-        out().printf("%n%s%n%s: %s%n", progress.begin(step), step.name(), step.title());
+        out().printf("%n%s%n%s: %s%n", progress.describeProgressAt(step), step.name(), step.title());
         out().flush();
         succeeded &= run(step);
-        save(begun);
+        savePartialResults(startTime);
       }
     } finally {
       succeeded &= stopSharedCluster();
     }
-    write(begun);
+    writeJson(startTime);
     out().printf("%nfinished after %s%n", progress);
     out().flush();
     return succeeded ? Bench.OK : Bench.FAILED;
   }
 
-  private void write(Instant begun) throws BenchException {
+  private void writeJson(Instant startTime) throws BenchException {
     if (json != null)
-      ReportJson.write(reports, begun, json);
+      ReportJson.write(reports, startTime, json);
   }
 
   /** Saves the results so far, in case a later step does not finish. */
-  private void save(Instant begun) {
+  private void savePartialResults(Instant startTime) {
     try {
-      write(begun);
+      writeJson(startTime);
     } catch (BenchException e) {
       printError(e);
     }
   }
 
   private List<Step> selectSteps() throws CommandException {
-    List<Step> all = new Steps(seconds, rounds, warmUp, many, kills, out()).all();
+    List<Step> all = new Steps(seconds, rounds, warmUp, largeStoreSecrets, leaderKills, out()).all();
     List<String> known = all.stream().map(Step::name).toList();
-    for (String name : only) {
+    for (String name : selectedStepNames) {
       if (!known.contains(name))
         throw CommandException.usage("--only " + name + " is not one of " + String.join(", ", known) + ".");
     }
-    return only.isEmpty() ? all : all.stream().filter(step -> only.contains(step.name())).toList();
+    return selectedStepNames.isEmpty() ? all : all.stream().filter(step -> selectedStepNames.contains(step.name())).toList();
   }
 
   /** Whether the step succeeded; later steps run either way. */
   private boolean run(Step step) throws InterruptedException {
     try {
-      if (!step.isShared())
+      if (!step.usesSharedCluster())
         stopSharedCluster();
-      Outcome outcome = step.work().run(step.isShared() ? shared() : null);
+      Outcome outcome = step.work().run(step.usesSharedCluster() ? sharedCluster() : null);
       if (outcome.report() != null)
         reports.put(step.name(), outcome.report());
       if (!outcome.succeeded())
@@ -131,10 +131,10 @@ final class AllCommand extends BenchVerb {
     }
   }
 
-  private Shared shared() throws BenchException, InterruptedException {
-    Shared current = shared;
+  private SharedClusterSession sharedCluster() throws BenchException, InterruptedException {
+    SharedClusterSession current = shared;
     if (current == null) {
-      current = new Shared(TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_PERIODS));
+      current = new SharedClusterSession(TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_WARM_UP_PERIODS));
       shared = current;
     }
     return current;
@@ -142,7 +142,7 @@ final class AllCommand extends BenchVerb {
 
   /** After a failure, discards the shared cluster unless it is still healthy. */
   private void discardClusterIfUnhealthy() throws InterruptedException {
-    Shared current = shared;
+    SharedClusterSession current = shared;
     if (current == null)
       return;
     try (SpikeClient client = SpikeClient.open(current.cluster().settings())) {
@@ -155,7 +155,7 @@ final class AllCommand extends BenchVerb {
 
   /** Stops the shared cluster, if any; false on failure. */
   private boolean stopSharedCluster() {
-    Shared current = shared;
+    SharedClusterSession current = shared;
     shared = null;
     try {
       if (current != null)
@@ -175,25 +175,25 @@ final class AllCommand extends BenchVerb {
   private static final class Progress {
 
     /** Smooths the time estimate, because one step says little about the others. */
-    private static final double PRIOR_SECONDS = 120;
+    private static final double SMOOTHING_SECONDS = 120;
     private static final int SECONDS_PER_MINUTE = 60;
 
     private final List<Step> steps;
-    private final long begun = System.nanoTime();
+    private final long startTime = System.nanoTime();
 
     Progress(List<Step> steps) {
       this.steps = steps;
     }
 
-    String begin(Step step) {
+    String describeProgressAt(Step step) {
       int at = steps.indexOf(step);
-      double pace = (elapsedSeconds() + PRIOR_SECONDS) / (seconds(steps.subList(0, at)) + PRIOR_SECONDS);
+      double actualToExpectedRatio = (elapsedSeconds() + SMOOTHING_SECONDS) / (expectedSeconds(steps.subList(0, at)) + SMOOTHING_SECONDS);
       return "step %d of %d, after %s; about %d min remaining".formatted(at + 1, steps.size(), this,
-          Math.max(1, Math.round(seconds(steps.subList(at, steps.size())) * pace / SECONDS_PER_MINUTE)));
+          Math.max(1, Math.round(expectedSeconds(steps.subList(at, steps.size())) * actualToExpectedRatio / SECONDS_PER_MINUTE)));
     }
 
     private long elapsedSeconds() {
-      return Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+      return Duration.ofNanos(System.nanoTime() - startTime).toSeconds();
     }
 
     /** The elapsed time. */
@@ -202,8 +202,8 @@ final class AllCommand extends BenchVerb {
       return "%d:%02d min".formatted(elapsedSeconds() / SECONDS_PER_MINUTE, elapsedSeconds() % SECONDS_PER_MINUTE);
     }
 
-    private static long seconds(List<Step> some) {
-      return some.stream().mapToLong(step -> step.expected().toSeconds()).sum();
+    private static long expectedSeconds(List<Step> stepsToSum) {
+      return stepsToSum.stream().mapToLong(step -> step.expectedDuration().toSeconds()).sum();
     }
   }
 }

@@ -22,13 +22,13 @@ final class BackgroundWriters implements AutoCloseable {
   /** Writes to wait for, so that each leader is under load. */
   private static final int AWAITED_WRITES = 100;
 
-  private final int number;
-  private final Duration pause;
-  private final Access access;
-  private final Secrets secrets = new Secrets(VALUE_BYTES);
-  private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
-  private final Queue<Long> acknowledged = new ConcurrentLinkedQueue<>();
-  private final AtomicLong count = new AtomicLong();
+  private final int writerCount;
+  private final Duration writeInterval;
+  private final SecretAccess access;
+  private final BenchmarkSecrets secrets = new BenchmarkSecrets(VALUE_BYTES);
+  private final ExecutorService writerThreads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Queue<Long> acknowledgementTimes = new ConcurrentLinkedQueue<>();
+  private final AtomicLong acknowledgedCount = new AtomicLong();
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
   private volatile boolean suspended = true;
   private volatile boolean stopping;
@@ -36,23 +36,23 @@ final class BackgroundWriters implements AutoCloseable {
   /**
    * Creates the writers without starting them.
    *
-   * @param number of writers
-   * @param pause after each write
+   * @param writerCount of writers
+   * @param writeInterval after each write
    */
-  BackgroundWriters(SpikeClient client, int number, Duration pause) {
-    this.number = number;
-    this.pause = pause;
-    this.access = Access.by(() -> client);
+  BackgroundWriters(SpikeClient client, int writerCount, Duration writeInterval) {
+    this.writerCount = writerCount;
+    this.writeInterval = writeInterval;
+    this.access = SecretAccess.viaJavaClient(() -> client);
   }
 
   /** Starts the writers, paused. */
   void start() {
-    for (int i = 0; i < number; i++) {
-      callers.execute(() -> {
+    for (int i = 0; i < writerCount; i++) {
+      writerThreads.execute(() -> {
         while (!stopping) {
           if (!suspended)
             put();
-          LockSupport.parkNanos(pause.toNanos());
+          LockSupport.parkNanos(writeInterval.toNanos());
         }
       });
     }
@@ -69,24 +69,24 @@ final class BackgroundWriters implements AutoCloseable {
   }
 
   /** Waits for more acknowledged writes; throws on timeout. */
-  void awaitMore() throws BenchException, InterruptedException {
-    long before = count.get();
-    ClusterHealth.await("puts are acknowledged", () -> count.get() > before + AWAITED_WRITES);
+  void awaitMoreWrites() throws BenchException, InterruptedException {
+    long before = acknowledgedCount.get();
+    ClusterHealth.await("puts are acknowledged", () -> acknowledgedCount.get() > before + AWAITED_WRITES);
   }
 
   private void put() {
     try {
       secrets.write(access);
-      acknowledged.add(System.nanoTime());
-      count.incrementAndGet();
+      acknowledgementTimes.add(System.nanoTime());
+      acknowledgedCount.incrementAndGet();
     } catch (IOException | BenchException | RuntimeException e) {
       errors.add(String.valueOf(e.getMessage()));
     }
   }
 
   /** Acknowledged writes since the start. */
-  long count() {
-    return count.get();
+  long acknowledgedWrites() {
+    return acknowledgedCount.get();
   }
 
   /** The errors of writes that were not acknowledged before their deadline. */
@@ -95,22 +95,22 @@ final class BackgroundWriters implements AutoCloseable {
   }
 
   /** Forgets the stalls before the latest acknowledgement. */
-  void resetPauses() {
+  void resetStallMeasurement() {
     // Keep acknowledgements that arrive meanwhile.
     long now = System.nanoTime();
     Long last = null;
-    for (Long at; (at = acknowledged.peek()) != null && at < now;) {
-      last = acknowledged.poll();
+    for (Long at; (at = acknowledgementTimes.peek()) != null && at < now;) {
+      last = acknowledgementTimes.poll();
     }
     if (last != null)
-      acknowledged.add(last);
+      acknowledgementTimes.add(last);
   }
 
   /** The longest gap between two acknowledgements. */
-  Duration maxPause() {
+  Duration maxWriteStall() {
     long max = 0;
     long last = Long.MAX_VALUE;
-    for (long at : acknowledged.stream().mapToLong(Long::longValue).sorted().toArray()) {
+    for (long at : acknowledgementTimes.stream().mapToLong(Long::longValue).sorted().toArray()) {
       max = Math.max(max, last == Long.MAX_VALUE ? 0 : at - last);
       last = at;
     }
@@ -121,6 +121,6 @@ final class BackgroundWriters implements AutoCloseable {
   @Override
   public void close() {
     stopping = true;
-    callers.close();
+    writerThreads.close();
   }
 }

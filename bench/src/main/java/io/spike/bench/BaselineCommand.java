@@ -1,17 +1,17 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** {@code spike bench baseline}: measures only the baselines, without a cluster. */
-final class BaselineCommand extends BenchVerb {
+final class BaselineCommand extends BenchSubcommand {
 
   private static final Duration WARM_UP = Duration.ofSeconds(10);
   private int valueBytes;
@@ -25,7 +25,7 @@ final class BaselineCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     valueBytes = given.number("--value-bytes");
     seconds = given.number("--seconds");
   }
@@ -35,15 +35,15 @@ final class BaselineCommand extends BenchVerb {
     if (seconds <= 0)
       throw CommandException.usage("--seconds must be positive.");
     Path directory = Bench.workDirectory();
-    List<Series> references = new ArrayList<>(List.of(BenchCommand.disk(directory, seconds)));
-    for (Baseline kind : Baseline.values()) {
-      Subject subject = BaselineSubject.of(kind, directory, valueBytes);
-      Round first = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.MAX, this::printProgress);
-      references
-          .add(RunLoop.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
-              0, this::printProgress).getFirst().withErrorsOf(first));
+    List<Series> baselines = new ArrayList<>(List.of(ScenarioCommand.measureDisk(directory, seconds)));
+    for (RatisBaselineMode kind : RatisBaselineMode.values()) {
+      SystemUnderTest subject = RatisBaseline.of(kind, directory, valueBytes);
+      Round warmUpRound = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.DEFAULT_MAX_PERIODS, this::printProgress);
+      baselines
+          .add(AlternatingRunner.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
+              0, this::printProgress).getFirst().withErrorsOf(warmUpRound));
     }
-    Report report = new Report("baseline", "none", valueBytes, 0, List.of(), references);
+    Report report = new Report("baseline", "none", valueBytes, 0, List.of(), baselines);
     out().print(report.table());
     out().flush();
     return report.errors().isEmpty() ? Bench.OK : Bench.FAILED;

@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ record BaselineOptions(boolean isEnabled, @Nullable Double minRatio) {
   /** Baseline writers; compared with the round at the same concurrency. */
   static final int WRITERS = 64;
   /** The defaults. */
-  static final BaselineOptions NONE = new BaselineOptions(true, null);
+  static final BaselineOptions DEFAULTS = new BaselineOptions(true, null);
 
   private static final String NO_BASELINE = "--no-baseline";
   private static final String AT_LEAST = "--at-least";
@@ -34,7 +34,7 @@ record BaselineOptions(boolean isEnabled, @Nullable Double minRatio) {
                 AT_LEAST));
   }
 
-  static BaselineOptions of(Parsed given) throws CommandException {
+  static BaselineOptions of(ParsedArguments given) throws CommandException {
     return new BaselineOptions(!given.has(NO_BASELINE), given.has(AT_LEAST) ? given.decimal(AT_LEAST) : null);
   }
 
@@ -43,12 +43,12 @@ record BaselineOptions(boolean isEnabled, @Nullable Double minRatio) {
   }
 
   /** Whether {@code report} has comparable rounds and all of them reach the minimum; true if none is set. */
-  boolean isReached(Report report) {
+  boolean isMinRatioReached(Report report) {
     if (minRatio == null)
       return true;
-    List<Double> ratios = report.references().stream()
-        .filter(reference -> reference.key().equals(Baseline.UNBATCHED.key()))
-        .flatMap(reference -> report.ratios(reference).stream()).toList();
+    List<Double> ratios = report.baselines().stream()
+        .filter(reference -> reference.key().equals(RatisBaselineMode.UNBATCHED.key()))
+        .flatMap(reference -> report.throughputRatios(reference).stream()).toList();
     return !ratios.isEmpty() && ratios.stream().allMatch(ratio -> ratio >= minRatio);
   }
 }

@@ -6,11 +6,11 @@ import io.spike.bench.micro.MicroCommand;
 import io.spike.bench.audit.AuditCommand;
 import io.spike.bench.policy.PolicyCommand;
 import io.spike.bench.replay.ReplayCommand;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
 import io.spike.client.SpikeException;
@@ -33,11 +33,11 @@ public final class Bench {
 
   /** Completed without errors. */
   static final int OK = 0;
-  static final int USAGE = 1;
+  static final int USAGE_ERROR = 1;
   /** Some operation failed, or nothing could be measured. */
   static final int FAILED = 2;
   /** Exit status when a result violates a threshold, such as {@code --at-least}. */
-  static final int MISSED = 8;
+  static final int THRESHOLD_MISSED = 8;
 
   private static final String HELP = "--help";
   private static final String VERSION = "--version";
@@ -48,57 +48,57 @@ public final class Bench {
   public static void main(String[] args) {
     // Silence Ratis' Netty, which logs through java.util.logging.
     LogManager.getLogManager().reset();
-    System.exit(run(all(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
+    System.exit(run(allCommands(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
   }
 
   /** New single-use instances of all commands. */
-  static List<BenchVerb> all() {
-    List<BenchVerb> all = new ArrayList<>(List.of(new VaultCommand()));
+  static List<BenchSubcommand> allCommands() {
+    List<BenchSubcommand> all = new ArrayList<>(List.of(new VaultCommand()));
     for (Scenario scenario : Scenario.values()) {
-      all.add(new BenchCommand(scenario));
+      all.add(new ScenarioCommand(scenario));
     }
     all.addAll(List.of(new AllCommand(), new FailoverCommand(), new DuringCommand(), new BaselineCommand(),
         new CompareCommand(),
-        new TenantsCommand(), new NoisyCommand(), new FollowerCommand(), new SyncCommand(),
-        new PolicyCommand(), new ReplayCommand(new Directories("replay-")),
-        new MicroCommand(new Directories("micro-")), new AuditCommand(new Directories("audit-"))));
+        new TenantsCommand(), new NoisyNeighborCommand(), new FollowerCommand(), new SyncCommand(),
+        new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
+        new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-"))));
     return all;
   }
 
   /** Runs the command that the arguments name; returns the exit code. */
-  static int run(List<BenchVerb> verbs, List<String> args, PrintWriter out, PrintWriter err) {
+  static int run(List<BenchSubcommand> verbs, List<String> args, PrintWriter out, PrintWriter err) {
     Command bench = withHelp(Command.named("spike bench", "",
         "Benchmark a cluster over HTTP with mTLS, or its components in isolation.",
         "The commands write, read, mix, connect, list and cipher put load on a running cluster, even a production one,",
         "and can leave test secrets under bench/; pass --own to start a temporary cluster instead.",
         "'during' always uses a running cluster. No other command uses the one configured in your environment.",
         "\nExample:\n  spike bench read --own --concurrency 64 --seconds 5"));
-    Map<Command, BenchVerb> byCommand = new HashMap<>();
-    for (BenchVerb verb : verbs) {
+    Map<Command, BenchSubcommand> byCommand = new HashMap<>();
+    for (BenchSubcommand verb : verbs) {
       Command command = withHelp(verb.command());
       bench.with(command);
       byCommand.put(command, verb);
     }
     try {
-      Parsed given = Parser.parse(bench, args.toArray(String[]::new));
-      BenchVerb verb = byCommand.get(given.command());
-      if (given.has(VERSION)) {
+      ParsedArguments parsed = Parser.parse(bench, args.toArray(String[]::new));
+      BenchSubcommand verb = byCommand.get(parsed.command());
+      if (parsed.has(VERSION)) {
         out.println(BuildVersion.CURRENT);
-      } else if (verb == null || given.has(HELP)) {
-        out.print(Usage.of(given.command()));
+      } else if (verb == null || parsed.has(HELP)) {
+        out.print(Usage.of(parsed.command()));
       } else {
-        verb.writeTo(out, err);
-        verb.read(given);
+        verb.redirectOutput(out, err);
+        verb.readFlags(parsed);
         return verb.call();
       }
       out.flush();
       return OK;
     } catch (CommandException e) {
       err.println("Error: " + e.getMessage());
-      return USAGE;
+      return USAGE_ERROR;
     } catch (IllegalArgumentException e) {
       err.println("Error: " + e.getMessage() + ".");
-      return USAGE;
+      return USAGE_ERROR;
     } catch (BenchException | SpikeException e) {
       err.println("Error: " + e.getMessage() + ".");
       return FAILED;
@@ -113,10 +113,10 @@ public final class Bench {
         .with(Flag.toggle("print the version", "-V", VERSION));
   }
 
-  private record Directories(String prefix) implements WorkDirectory {
+  private record TemporaryDirectories(String prefix) implements WorkDirectory {
 
     @Override
-    public Path begin() throws IOException {
+    public Path create() throws IOException {
       try {
         return Files.createTempDirectory(workDirectory(), prefix);
       } catch (BenchException e) {
@@ -125,7 +125,7 @@ public final class Bench {
     }
 
     @Override
-    public void end(Path directory) throws IOException {
+    public void delete(Path directory) throws IOException {
       Trees.delete(directory);
     }
   }

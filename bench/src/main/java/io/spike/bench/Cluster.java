@@ -13,7 +13,7 @@ interface Cluster extends AutoCloseable {
   ClientSettings settings();
 
   /** The file in which {@code spike dev} describes its local cluster; empty for other clusters. */
-  Optional<DevFile> dev();
+  Optional<DevFile> devFile();
 
   /** Identifies the cluster in the report header. */
   String description();

@@ -18,10 +18,10 @@ import java.util.TreeMap;
  */
 final class ColdStart {
 
-  private static final String EMPTY = "empty";
-  private static final String GET = "get";
+  private static final String EMPTY_MAIN_KEY = "empty";
+  private static final String SECRET_GET_KEY = "get";
   /** The script's exit status above its ratio limit; the timings are still valid. */
-  private static final int ABOVE_LIMIT = 1;
+  private static final int EXIT_RATIO_ABOVE_LIMIT = 1;
 
   private ColdStart() {}
 
@@ -32,7 +32,7 @@ final class ColdStart {
    * @param times starts of each, at least 20
    */
   static Report run(Path launcher, Cluster cluster, int times) throws BenchException, InterruptedException {
-    DevFile dev = cluster.dev()
+    DevFile dev = cluster.devFile()
         .orElseThrow(() -> new BenchException("measuring cold starts requires a development cluster"));
     Path script = launcher.resolveSibling("scripts").resolve("cold-start.sh");
     ProcessBuilder builder = new ProcessBuilder(script.toString(), "--data",
@@ -47,35 +47,35 @@ final class ColdStart {
         lines = out.lines().toList();
       }
       int status = process.waitFor();
-      if (status != 0 && status != ABOVE_LIMIT)
+      if (status != 0 && status != EXIT_RATIO_ABOVE_LIMIT)
         throw new BenchException(script + " exited with status " + status);
-      return report(cluster.description(), lines);
+      return parseReport(cluster.description(), lines);
     } catch (IOException e) {
       throw new BenchException(script + " cannot be run: " + e.getMessage(), e);
     }
   }
 
   /** Parses the script's output, skipping lines that are not timings. */
-  static Report report(String cluster, List<String> lines) throws BenchException {
-    Map<String, List<Round>> rounds = new TreeMap<>(Map.of(GET, new ArrayList<>(), EMPTY, new ArrayList<>()));
+  static Report parseReport(String cluster, List<String> lines) throws BenchException {
+    Map<String, List<Round>> rounds = new TreeMap<>(Map.of(SECRET_GET_KEY, new ArrayList<>(), EMPTY_MAIN_KEY, new ArrayList<>()));
     for (String line : lines) {
       String[] words = line.split(" ");
-      List<Round> kind = rounds.get(words[0]);
-      if (kind != null && words.length == 2)
-        kind.add(Round.once(Duration.of(Long.parseLong(words[1]), ChronoUnit.MICROS)));
+      List<Round> roundsOfProgram = rounds.get(words[0]);
+      if (roundsOfProgram != null && words.length == 2)
+        roundsOfProgram.add(Round.ofSingleOperation(Duration.of(Long.parseLong(words[1]), ChronoUnit.MICROS)));
     }
     if (rounds.values().stream().anyMatch(List::isEmpty))
       throw new BenchException("no cold start was measured");
     return new Report("cold start", cluster, 0, 0,
-        List.of(new Series(GET, "spike secret get, cold", Objects.requireNonNull(rounds.get(GET)))),
-        List.of(new Series(EMPTY, "an empty main on the same JDK", Objects.requireNonNull(rounds.get(EMPTY)))));
+        List.of(new Series(SECRET_GET_KEY, "spike secret get, cold", Objects.requireNonNull(rounds.get(SECRET_GET_KEY)))),
+        List.of(new Series(EMPTY_MAIN_KEY, "an empty main on the same JDK", Objects.requireNonNull(rounds.get(EMPTY_MAIN_KEY)))));
   }
 
   /** The median start times and their ratio, each with its range. */
   static String summary(Report report) {
-    Figure get = Figure.of(report.series().getFirst(), round -> round.millis(50));
-    Figure empty = Figure.of(report.references().getFirst(), round -> round.millis(50));
-    return "spike secret get, cold: " + get.withRange() + " ms; empty main: " + empty.withRange() + " ms; ratio: "
-        + get.dividedBy(empty).withRange();
+    Measurement get = Measurement.of(report.series().getFirst(), round -> round.latencyMillis(50));
+    Measurement empty = Measurement.of(report.baselines().getFirst(), round -> round.latencyMillis(50));
+    return "spike secret get, cold: " + get.formatWithRange() + " ms; empty main: " + empty.formatWithRange() + " ms; ratio: "
+        + get.dividedBy(empty).formatWithRange();
   }
 }

@@ -22,31 +22,31 @@ final class ComparisonTable {
 
   String text() {
     return String.join(System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
-        section("p99 latency, ms", "%.1f", round -> round.millis(99), false),
+        section("p99 latency, ms", "%.1f", round -> round.latencyMillis(99), false),
         section("Server CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.servers().toMillis()),
             false),
-        section("Client CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.client().toMillis()),
+        section("Client CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.clientCpuTime().toMillis()),
             false),
-        section("Disk writes per request, kB", "%.1f", round -> perRequest(round, used -> used.written() / 1e3),
+        section("Disk writes per request, kB", "%.1f", round -> perRequest(round, used -> used.diskBytesWritten() / 1e3),
             false));
   }
 
   /** NaN if the system does not report the amount. */
-  private static double perRequest(Round round, ToDoubleFunction<Usage> amount) {
+  private static double perRequest(Round round, ToDoubleFunction<ResourceUsage> amount) {
     return round.usage().map(amount::applyAsDouble).filter(used -> used >= 0).map(round::perOperation)
         .orElse(Double.NaN);
   }
 
-  private String section(String title, String number, ToDoubleFunction<Round> measure, boolean withRatio) {
-    boolean compared = withRatio && clusters.contains(VaultKvCluster.NAME);
+  private String section(String title, String numberFormat, ToDoubleFunction<Round> measure, boolean withRatio) {
+    boolean showsRatio = withRatio && clusters.contains(VaultKvCluster.NAME);
     StringBuilder text = new StringBuilder(String.format("%-27s", title));
     clusters.forEach(name -> text.append(CELL.formatted(name)));
-    text.append(compared ? CELL.formatted("SPIKE / Vault") : "").append(System.lineSeparator());
+    text.append(showsRatio ? CELL.formatted("SPIKE / Vault") : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
       text.append(" %-26s".formatted(workload.title(concurrency)));
-      clusters.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
-      if (compared) {
-        Optional<Figure> ratio = figure(workload, SpikeKvCluster.NAME, measure)
+      clusters.forEach(name -> text.append(cell(figure(workload, name, measure), numberFormat)));
+      if (showsRatio) {
+        Optional<Measurement> ratio = figure(workload, SpikeKvCluster.NAME, measure)
             .flatMap(ours -> figure(workload, VaultKvCluster.NAME, measure).map(ours::dividedBy));
         text.append(cell(ratio, "%.2f"));
       }
@@ -55,14 +55,14 @@ final class ComparisonTable {
     return text.toString();
   }
 
-  private Optional<Figure> figure(KvWorkload workload, String cluster, ToDoubleFunction<Round> measure) {
-    return report.series(workload.key(cluster))
-        .map(series -> Figure.of(series, measure)).filter(figure -> !Double.isNaN(figure.value()));
+  private Optional<Measurement> figure(KvWorkload workload, String cluster, ToDoubleFunction<Round> measure) {
+    return report.series(workload.reportKey(cluster))
+        .map(series -> Measurement.of(series, measure)).filter(figure -> !Double.isNaN(figure.value()));
   }
 
-  private static String cell(Optional<Figure> figure, String number) {
-    return CELL.formatted(figure.map(some -> String.format(Locale.ROOT,
-        some.rounds().size() > 1 ? number + " (" + number + "-" + number + ")" : number, some.value(), some.lowest(),
-        some.highest())).orElse("-"));
+  private static String cell(Optional<Measurement> figure, String numberFormat) {
+    return CELL.formatted(figure.map(result -> String.format(Locale.ROOT,
+        result.rounds().size() > 1 ? numberFormat + " (" + numberFormat + "-" + numberFormat + ")" : numberFormat, result.value(), result.lowest(),
+        result.highest())).orElse("-"));
   }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 /** Stops, kills and starts the processes of a development cluster. */
 record DevProcesses(DevFile dev) {
 
-  private static final String NONE = "-";
+  private static final String NO_DATA_DIRECTORY = "-";
   private static final int COLUMNS = 5;
 
   /** A Nexus node as listed by {@code spike dev ps}; {@code pid} is 0 if it is not running. */
@@ -33,15 +33,15 @@ record DevProcesses(DevFile dev) {
 
   List<Node> nodes() throws BenchException {
     // Keepers have no data, and the parent process is not part of the cluster.
-    return request("ps").stream().skip(1).filter(row -> row.size() == COLUMNS && !row.getLast().equals(NONE))
+    return request("ps").stream().skip(1).filter(row -> row.size() == COLUMNS && !row.getLast().equals(NO_DATA_DIRECTORY))
         .map(row -> new Node(row.getFirst(), row.get(1), Long.parseLong(row.get(2)))).toList();
   }
 
-  private List<List<String>> request(String... words) throws BenchException {
+  private List<List<String>> request(String... arguments) throws BenchException {
     try {
-      return ControlClient.requestOnce(dev, words);
+      return ControlClient.requestOnce(dev, arguments);
     } catch (IOException | DevException e) {
-      throw new BenchException("'spike dev " + String.join(" ", words) + "' failed: " + e.getMessage(), e);
+      throw new BenchException("'spike dev " + String.join(" ", arguments) + "' failed: " + e.getMessage(), e);
     }
   }
 }

@@ -1,10 +1,10 @@
 package io.spike.bench;
 
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,11 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code spike bench during}: measures write failures and stalls while a command runs. */
-final class DuringCommand extends BenchVerb {
+final class DuringCommand extends BenchSubcommand {
 
   /** Enough to detect a pause of a few milliseconds, with negligible load. */
-  private static final int CALLERS = 4;
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final int WRITERS = 4;
+  private static final Duration WRITE_INTERVAL = Duration.ofMillis(50);
   private static final int MAX_SECONDS = 600;
   private List<String> command = List.of();
   private Duration timeout = Duration.ZERO;
@@ -37,7 +37,7 @@ final class DuringCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     command = given.arguments(1, Integer.MAX_VALUE);
     int seconds = given.number("--patience");
     if (seconds <= 0 || seconds > MAX_SECONDS)
@@ -51,20 +51,20 @@ final class DuringCommand extends BenchVerb {
         .orElseThrow(() -> new BenchException(
             "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent"));
         SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(timeout));
-        BackgroundWriters puts = new BackgroundWriters(client, CALLERS, PAUSE)) {
-      puts.start();
-      puts.resume();
-      puts.awaitMore();
-      puts.resetPauses();
-      long before = puts.count();
-      int status = run();
-      puts.awaitMore();
-      Duration maxPause = puts.maxPause();
-      puts.close();
-      List<String> errors = puts.errors();
+        BackgroundWriters writers = new BackgroundWriters(client, WRITERS, WRITE_INTERVAL)) {
+      writers.start();
+      writers.resume();
+      writers.awaitMoreWrites();
+      writers.resetStallMeasurement();
+      long before = writers.acknowledgedWrites();
+      int status = runUserCommand();
+      writers.awaitMoreWrites();
+      Duration maxPause = writers.maxWriteStall();
+      writers.close();
+      List<String> errors = writers.errors();
       out().printf(Locale.ROOT,
           "%d writes by %d clients acknowledged, %d failed; longest write stall: %d ms%n",
-          puts.count() - before, CALLERS, errors.size(), maxPause.toMillis());
+          writers.acknowledgedWrites() - before, WRITERS, errors.size(), maxPause.toMillis());
       errors.stream().collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
           .forEach((text, count) -> out().printf(Locale.ROOT, "error, %d times: %s%n", count, text));
       out().flush();
@@ -75,7 +75,7 @@ final class DuringCommand extends BenchVerb {
   }
 
   /** Runs the user's command on our terminal and returns its exit code. */
-  private int run() throws BenchException, InterruptedException {
+  private int runUserCommand() throws BenchException, InterruptedException {
     try {
       Process process = new ProcessBuilder(command).redirectInput(ProcessBuilder.Redirect.INHERIT)
           .redirectError(ProcessBuilder.Redirect.INHERIT).redirectOutput(ProcessBuilder.Redirect.INHERIT).start();

@@ -21,7 +21,7 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
 
   private static final String NAME = "etcd";
   /** Only our client needs JIT warm-up; etcd is native. */
-  private static final String CODE = "grpc";
+  private static final String WARM_UP_KEY = "grpc";
 
   private final Path directory;
   private final Etcd etcd;
@@ -44,13 +44,13 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
    */
   static EtcdKvCluster create(Path parent, int valueBytes, int connections)
       throws BenchException, InterruptedException {
-    Path program = Etcd.program()
+    Path program = Etcd.findProgram()
         .orElseThrow(() -> new BenchException("--etcd requires etcd on PATH (Debian package: etcd-server)"));
     try {
       Path directory = Files.createTempDirectory(parent, "etcd-");
       Etcd etcd = Etcd.start(program, directory, connections);
       try {
-        return new EtcdKvCluster(directory, etcd, etcd.leader(), valueBytes);
+        return new EtcdKvCluster(directory, etcd, etcd.awaitLeader(), valueBytes);
       } catch (IOException | InterruptedException | RuntimeException e) {
         etcd.close();
         throw e;
@@ -61,14 +61,14 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
   }
 
   /** The equivalent of a scenario: writes put random values under new keys, and reads get the preloaded keys. */
-  Subject prepare(Scenario scenario, int secrets, Consumer<String> progress)
+  SystemUnderTest prepare(Scenario scenario, int secrets, Consumer<String> progress)
       throws BenchException, InterruptedException {
     AtomicLong written = new AtomicLong();
-    Load.Operation write = () -> leader.put(encode(written.getAndIncrement()), randomValue());
+    LoadGenerator.Operation write = () -> leader.put(encode(written.getAndIncrement()), randomValue());
     if (scenario.needsSecrets())
       Workload.preload(secrets, written::get, write, progress);
     long readable = written.get();
-    Load.Operation read = () -> read(ThreadLocalRandom.current().nextLong(readable));
+    LoadGenerator.Operation read = () -> read(ThreadLocalRandom.current().nextLong(readable));
     return switch (scenario) {
       case READ -> subject("linearizable gets from its leader", read);
       case MIX -> subject("nine linearizable gets for each put, leader", Workload.mixed(read, write));
@@ -76,8 +76,8 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
     };
   }
 
-  private Subject subject(String what, Load.Operation operation) {
-    return new Subject(NAME, "etcd, " + what + ", TLS", operation, etcd::processes, directory).withCode(CODE);
+  private SystemUnderTest subject(String description, LoadGenerator.Operation operation) {
+    return new SystemUnderTest(NAME, "etcd, " + description + ", TLS", operation, etcd::processes, directory).withWarmUpKey(WARM_UP_KEY);
   }
 
   private byte[] randomValue() {
@@ -128,7 +128,7 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
   @Override
   public void start() throws IOException, InterruptedException {
     etcd.launch();
-    leader = etcd.leader();
+    leader = etcd.awaitLeader();
   }
 
   @Override

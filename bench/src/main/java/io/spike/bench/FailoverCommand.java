@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /** {@code spike bench failover}: measures how long writes stall when the leader is lost. */
-final class FailoverCommand extends ReportingVerb {
+final class FailoverCommand extends ReportingCommand {
 
-  private int times;
-  private boolean planned;
-  private boolean running;
+  private int failoverCount;
+  private boolean gracefulStop;
+  private boolean useRunningCluster;
 
   @Override
   public Command command() {
@@ -33,21 +33,21 @@ final class FailoverCommand extends ReportingVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
-    times = given.number("--times");
-    planned = given.has("--planned");
-    running = given.has("--running");
+  public void readFlags(ParsedArguments given) throws CommandException {
+    failoverCount = given.number("--times");
+    gracefulStop = given.has("--planned");
+    useRunningCluster = given.has("--running");
     readJsonFlag(given);
   }
 
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
-    if (times <= 0)
+    if (failoverCount <= 0)
       throw CommandException.usage("--times must be positive.");
     Report measured;
-    try (Cluster cluster = cluster()) {
+    try (Cluster cluster = findOrStartCluster()) {
       measured = new Report(title(), cluster.description(), BackgroundWriters.VALUE_BYTES, 0,
-          List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::printProgress).measure(cluster))),
+          List.of(Series.of(reportKey(), title(), new LeaderLoss(failoverCount, gracefulStop, this::printProgress).measure(cluster))),
           List.of());
     }
     Round round = measured.series().getFirst().median();
@@ -55,14 +55,14 @@ final class FailoverCommand extends ReportingVerb {
     out.printf(Locale.ROOT,
         "%s, %d of %d times measured under load from %d clients; write stall in ms: median %.0f, p90 "
             + "%.0f, max %.0f; errors: %d%n",
-        title(), round.completed(), times, LeaderLoss.CALLERS, round.millis(50), round.millis(90), round.millis(100),
-        round.failed());
+        title(), round.completedCount(), failoverCount, LeaderLoss.WRITERS, round.latencyMillis(50), round.latencyMillis(90), round.latencyMillis(100),
+        round.failedCount());
     printErrors(measured);
     return finish(measured);
   }
 
-  private Cluster cluster() throws BenchException, InterruptedException {
-    if (running)
+  private Cluster findOrStartCluster() throws BenchException, InterruptedException {
+    if (useRunningCluster)
       // Ignore the environment: only a development cluster can be told to stop a node.
       return RunningCluster.find(Map.of(), Path.of(""), List.of())
           .orElseThrow(() -> new BenchException(
@@ -71,11 +71,11 @@ final class FailoverCommand extends ReportingVerb {
     return TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
   }
 
-  private String key() {
-    return planned ? "transfer" : "failover";
+  private String reportKey() {
+    return gracefulStop ? "transfer" : "failover";
   }
 
   private String title() {
-    return planned ? "the leader is asked to stop" : "the leader is killed";
+    return gracefulStop ? "the leader is asked to stop" : "the leader is killed";
   }
 }

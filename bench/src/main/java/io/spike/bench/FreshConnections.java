@@ -17,13 +17,13 @@ import javax.net.ssl.SSLSocket;
  * Sends each request over a new TCP connection with a full mTLS handshake, like Go clients that do not reuse a
  * transport. HTTP is written by hand so that the connection dominates the cost. Thread-safe.
  */
-final class FreshConnections implements Poster {
+final class FreshConnections implements JsonPoster {
 
   private static final int TIMEOUT_MILLIS = (int) Duration.ofSeconds(10).toMillis();
 
   private final URI address;
   private final SSLContext context;
-  private final AtomicLong connections = new AtomicLong();
+  private final AtomicLong connectionCount = new AtomicLong();
 
   /** For one node, with the identity in {@code settings}. */
   FreshConnections(ClientSettings settings, URI address) {
@@ -39,7 +39,7 @@ final class FreshConnections implements Poster {
       plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
       // A unique peer name prevents session resumption. A name without a dot is not sent as SNI.
-      String name = "fresh" + connections.getAndIncrement();
+      String name = "fresh" + connectionCount.getAndIncrement();
       try (SSLSocket socket = (SSLSocket) context.getSocketFactory()
           .createSocket(plain, name, address.getPort(), true)) {
         socket.setSSLParameters(Tls.parameters());

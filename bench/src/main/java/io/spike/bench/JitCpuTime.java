@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 record JitCpuTime(Map<String, Long> ticks) {
 
   /** Thread names are cut to 15 characters. */
-  private static final String NAME = " CompilerThre)";
+  private static final String COMPILER_THREAD_SUFFIX = " CompilerThre)";
   /** Indexes of {@code utime} and {@code stime}, counted after the name field ({@code man 5 proc_pid_stat}). */
-  private static final int USER = 11;
-  private static final int SYSTEM = 12;
+  private static final int UTIME_FIELD = 11;
+  private static final int STIME_FIELD = 12;
   private static final long MILLIS_PER_TICK = 10;
 
   /** The compiler time of these processes so far; empty if the system does not report it. */
@@ -24,7 +24,7 @@ record JitCpuTime(Map<String, Long> ticks) {
     Map<String, Long> ticks = new HashMap<>();
     processes.forEach(process -> {
       try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
-        threads.forEach(thread -> add(thread, ticks));
+        threads.forEach(thread -> addIfCompilerThread(thread, ticks));
       } catch (IOException | UncheckedIOException _) {
         // Exited, or not Linux.
       }
@@ -32,13 +32,13 @@ record JitCpuTime(Map<String, Long> ticks) {
     return new JitCpuTime(ticks);
   }
 
-  private static void add(Path thread, Map<String, Long> ticks) {
+  private static void addIfCompilerThread(Path thread, Map<String, Long> ticks) {
     try {
       String line = Files.readString(thread.resolve("stat"));
-      int name = line.lastIndexOf(')') + 1;
-      if (line.startsWith(NAME, name - NAME.length())) {
-        String[] fields = line.substring(name).strip().split(" ");
-        ticks.put(thread.toString(), Long.parseLong(fields[USER]) + Long.parseLong(fields[SYSTEM]));
+      int nameEnd = line.lastIndexOf(')') + 1;
+      if (line.startsWith(COMPILER_THREAD_SUFFIX, nameEnd - COMPILER_THREAD_SUFFIX.length())) {
+        String[] fields = line.substring(nameEnd).strip().split(" ");
+        ticks.put(thread.toString(), Long.parseLong(fields[UTIME_FIELD]) + Long.parseLong(fields[STIME_FIELD]));
       }
     } catch (IOException _) {
       // It has exited.

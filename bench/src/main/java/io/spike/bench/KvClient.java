@@ -17,8 +17,8 @@ final class KvClient implements KvCluster.Client {
   private final String token;
   private final String value;
   private final String body;
-  private final List<Queue<TokenConnection>> idle;
-  private final AtomicInteger requests = new AtomicInteger();
+  private final List<Queue<TokenConnection>> idleConnections;
+  private final AtomicInteger requestCount = new AtomicInteger();
 
   /** @param valueBytes size of each secret's single field */
   KvClient(SSLContext tls, List<Integer> ports, String token, int valueBytes) {
@@ -27,7 +27,7 @@ final class KvClient implements KvCluster.Client {
     this.token = token;
     this.value = "x".repeat(valueBytes);
     this.body = "{\"data\":{\"v\":\"" + value + "\"}}";
-    this.idle = ports.stream().<Queue<TokenConnection>>map(_ -> new ConcurrentLinkedQueue<>()).toList();
+    this.idleConnections = ports.stream().<Queue<TokenConnection>>map(_ -> new ConcurrentLinkedQueue<>()).toList();
   }
 
   @Override
@@ -37,29 +37,29 @@ final class KvClient implements KvCluster.Client {
 
   @Override
   public void get(int key) throws IOException {
-    check(call("GET", path(key), ""));
+    requireExpectedValue(call("GET", path(key), ""));
   }
 
   @Override
   public void getOverNewConnection(int key) throws IOException {
     try (TokenConnection connection = TokenConnection.open(tls, ports.get(nextNode()), token)) {
-      check(successful(connection.send("GET", path(key), "")));
+      requireExpectedValue(requireSuccess(connection.send("GET", path(key), "")));
     }
   }
 
   /** Sends a request over a pooled connection and returns the response body; throws unless the status is 2xx. */
   String call(String method, String path, String json) throws IOException {
     int node = nextNode();
-    TokenConnection pooled = idle.get(node).poll();
+    TokenConnection pooled = idleConnections.get(node).poll();
     TokenConnection connection = pooled != null ? pooled : TokenConnection.open(tls, ports.get(node), token);
     boolean keep = false;
     try {
       Response response = connection.send(method, path, json);
       keep = connection.isReusable();
-      return successful(response);
+      return requireSuccess(response);
     } finally {
       if (keep) {
-        idle.get(node).add(connection);
+        idleConnections.get(node).add(connection);
       } else {
         connection.close();
       }
@@ -67,21 +67,21 @@ final class KvClient implements KvCluster.Client {
   }
 
   private int nextNode() {
-    return Math.floorMod(requests.getAndIncrement(), ports.size());
+    return Math.floorMod(requestCount.getAndIncrement(), ports.size());
   }
 
   private static String path(int key) {
     return "/v1/secret/data/bench/" + key;
   }
 
-  private static String successful(Response response) throws IOException {
+  private static String requireSuccess(Response response) throws IOException {
     if (response.status() / 100 != 2) {
       throw new IOException("the server responded with status " + response.status());
     }
     return response.body();
   }
 
-  private void check(String response) throws IOException {
+  private void requireExpectedValue(String response) throws IOException {
     if (!response.contains(value)) {
       throw new IOException("the server returned a different value than was written");
     }
@@ -89,7 +89,7 @@ final class KvClient implements KvCluster.Client {
 
   @Override
   public void disconnect() {
-    for (Queue<TokenConnection> connections : idle) {
+    for (Queue<TokenConnection> connections : idleConnections) {
       for (TokenConnection connection; (connection = connections.poll()) != null;) {
         connection.close();
       }

@@ -29,12 +29,12 @@ enum KvWorkload {
   }
 
   /** Identifies this workload's series for one cluster. */
-  String key(String cluster) {
+  String reportKey(String cluster) {
     return (cluster + "-" + name()).toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Requests for uniformly random keys below {@code keys}. */
-  Load.Operation on(KvCluster cluster, int keys) {
+  LoadGenerator.Operation operationOn(KvCluster cluster, int keys) {
     return switch (this) {
       case PUT, SINGLE_PUT -> () -> cluster.client().put(ThreadLocalRandom.current().nextInt(keys));
       case GET -> () -> cluster.client().get(ThreadLocalRandom.current().nextInt(keys));

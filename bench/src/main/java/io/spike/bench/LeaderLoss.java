@@ -10,74 +10,74 @@ import org.HdrHistogram.Histogram;
 /**
  * Repeatedly stops the leader of a development cluster under load, and measures how long writes stall.
  *
- * @param times number of failovers
- * @param planned whether to stop it gracefully, with a leadership transfer, instead of killing it
+ * @param failoverCount number of failovers
+ * @param gracefulStop whether to stop it gracefully, with a leadership transfer, instead of killing it
  * @param progress notified of each failover
  */
-record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
+record LeaderLoss(int failoverCount, boolean gracefulStop, Consumer<String> progress) {
 
   /** Concurrent writers. */
-  static final int CALLERS = 8;
-  private static final Duration PAUSE = Duration.ofMillis(10);
+  static final int WRITERS = 8;
+  private static final Duration WRITE_INTERVAL = Duration.ofMillis(10);
   /** Consecutive failed measurements before the cluster counts as broken. */
   private static final int MAX_CONSECUTIVE_FAILURES = 3;
   private static final int SIGNIFICANT_DIGITS = 3;
 
   /** Returns a round whose latencies are the write stalls. */
   Round measure(Cluster cluster) throws BenchException, InterruptedException {
-    DevProcesses dev = new DevProcesses(cluster.dev().orElseThrow());
-    Histogram pauses = new Histogram(SIGNIFICANT_DIGITS);
+    DevProcesses dev = new DevProcesses(cluster.devFile().orElseThrow());
+    Histogram stalls = new Histogram(SIGNIFICANT_DIGITS);
     long begin = System.nanoTime();
     Map<String, Long> errors = new TreeMap<>();
     try (SpikeClient client = SpikeClient.open(cluster.settings())) {
-      BackgroundWriters puts = new BackgroundWriters(client, CALLERS, PAUSE);
-      try (puts) {
-        puts.start();
+      BackgroundWriters writers = new BackgroundWriters(client, WRITERS, WRITE_INTERVAL);
+      try (writers) {
+        writers.start();
         int failures = 0;
-        for (int i = 1; i <= times && failures < MAX_CONSECUTIVE_FAILURES; i++) {
+        for (int i = 1; i <= failoverCount && failures < MAX_CONSECUTIVE_FAILURES; i++) {
           try {
             ClusterHealth.await(client);
-            String which = i + " of " + times + ": ";
-            stopLeader(dev, puts, pause -> {
-              pauses.recordValue(pause.toNanos());
-              progress.accept(which + pause.toMillis() + " ms");
+            String progressPrefix = i + " of " + failoverCount + ": ";
+            stopLeader(dev, writers, pause -> {
+              stalls.recordValue(pause.toNanos());
+              progress.accept(progressPrefix + pause.toMillis() + " ms");
             });
             failures = 0;
           } catch (BenchException e) {
             // The other samples are still useful.
             errors.merge(String.valueOf(e.getMessage()), 1L, Long::sum);
-            progress.accept(i + " of " + times + ": " + e.getMessage());
+            progress.accept(i + " of " + failoverCount + ": " + e.getMessage());
             failures++;
-            startStopped(dev);
+            startStoppedNodes(dev);
           }
         }
       }
-      puts.errors().forEach(text -> errors.merge(text, 1L, Long::sum));
+      writers.errors().forEach(text -> errors.merge(text, 1L, Long::sum));
     }
-    return new Round(CALLERS, Duration.ofNanos(System.nanoTime() - begin), pauses, errors);
+    return new Round(WRITERS, Duration.ofNanos(System.nanoTime() - begin), stalls, errors);
   }
 
   /**
    * Stops the leader, reports the stall once writes resume, and always restarts the node. The load pauses during the
    * restart, which would otherwise take much longer.
    */
-  private void stopLeader(DevProcesses dev, BackgroundWriters puts, Consumer<Duration> pause)
+  private void stopLeader(DevProcesses dev, BackgroundWriters writers, Consumer<Duration> pause)
       throws BenchException, InterruptedException {
-    puts.resume();
-    puts.awaitMore();
-    puts.resetPauses();
-    String stopped = dev.run(planned ? "stop" : "kill", "leader");
+    writers.resume();
+    writers.awaitMoreWrites();
+    writers.resetStallMeasurement();
+    String stopped = dev.run(gracefulStop ? "stop" : "kill", "leader");
     try {
-      puts.awaitMore();
-      pause.accept(puts.maxPause());
+      writers.awaitMoreWrites();
+      pause.accept(writers.maxWriteStall());
     } finally {
-      puts.suspend();
+      writers.suspend();
       dev.run("start", stopped);
     }
   }
 
   /** Starts stopped nodes so that the next round has a full cluster. Failures surface in the following health check. */
-  private void startStopped(DevProcesses dev) {
+  private void startStoppedNodes(DevProcesses dev) {
     try {
       for (DevProcesses.Node node : dev.nodes()) {
         if (node.isStopped())

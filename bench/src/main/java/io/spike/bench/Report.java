@@ -14,12 +14,12 @@ import java.util.TreeMap;
  * @param operation a description of the workload
  * @param cluster a description of the cluster
  * @param valueBytes size of a value
- * @param requestedRate target operations per second, see {@link Load#atRate}; 0 for a closed loop
+ * @param requestedRate target operations per second, see {@link LoadGenerator#runAtFixedRate}; 0 for a closed loop
  * @param series one per concurrency level; empty if only baselines were measured
- * @param references baselines on the same machine, in the order measured
+ * @param baselines baselines on the same machine, in the order measured
  */
 record Report(String operation, String cluster, int valueBytes, double requestedRate, List<Series> series,
-    List<Series> references) {
+    List<Series> baselines) {
 
   private static final String ROW = "%9s %8s %15s %9s %9s %9s %9s %9s %7s %11s %10s %8s %8s%n";
   private static final double BYTES_PER_KIB = 1024;
@@ -27,20 +27,20 @@ record Report(String operation, String cluster, int valueBytes, double requested
 
   Report {
     series = List.copyOf(series);
-    references = List.copyOf(references);
+    baselines = List.copyOf(baselines);
   }
 
   /** The count per error message over all rounds, including baselines. */
   Map<String, Long> errors() {
     Map<String, Long> all = new TreeMap<>();
-    all().forEach(some -> some.errors().forEach((text, count) -> all.merge(text, count, Long::sum)));
+    allSeries().forEach(oneSeries -> oneSeries.errors().forEach((text, count) -> all.merge(text, count, Long::sum)));
     return all;
   }
 
   /** The ratio of our median rate to a baseline's, for each series at the baseline's concurrency. */
-  List<Double> ratios(Series reference) {
-    return series.stream().filter(some -> some.inFlight() == reference.inFlight())
-        .map(some -> some.median().rate() / reference.median().rate()).toList();
+  List<Double> throughputRatios(Series baseline) {
+    return series.stream().filter(oneSeries -> oneSeries.inFlight() == baseline.inFlight())
+        .map(oneSeries -> oneSeries.median().rate() / baseline.median().rate()).toList();
   }
 
   /** A human-readable table. */
@@ -49,70 +49,70 @@ record Report(String operation, String cluster, int valueBytes, double requested
     if (!series.isEmpty()) {
       out.append(
           String.format(Locale.ROOT, "%s, over mTLS HTTP, cluster %s%n%n", operation, cluster));
-      out.append(head());
-      series.forEach(some -> out.append(row(some)));
+      out.append(formatHeader());
+      series.forEach(oneSeries -> out.append(formatRow(oneSeries)));
       out.append(System.lineSeparator());
     }
-    references.forEach(reference -> out.append(line(reference)));
+    baselines.forEach(baseline -> out.append(formatBaseline(baseline)));
     errors().forEach((text, count) -> out.append(String.format(Locale.ROOT, "error, %d times: %s%n", count, text)));
     return out.toString();
   }
 
-  private static String head() {
+  private static String formatHeader() {
     return String.format(Locale.ROOT, ROW, "in flight", "ops/s", "range", "p50 ms", "p90 ms", "p99 ms",
         "p99.9 ms", "max ms", "errors", "server ms", "client ms", "KiB/op", "MiB");
   }
 
-  private static String row(Series some) {
-    Round round = some.median();
-    return String.format(Locale.ROOT, ROW, round.inFlight(), rate(round.rate()),
-        rate(some.lowest()) + " - " + rate(some.highest()), millis(round, 50), millis(round, 90), millis(round, 99),
-        millis(round, 99.9), millis(round, 100), some.failed(),
-        round.usage().map(used -> cost(round, used.servers().toMillis())).orElse("-"),
-        round.usage().map(used -> cost(round, used.client().toMillis())).orElse("-"),
-        round.usage().filter(used -> used.written() >= 0).map(used -> cost(round, used.written() / BYTES_PER_KIB))
+  private static String formatRow(Series oneSeries) {
+    Round round = oneSeries.median();
+    return String.format(Locale.ROOT, ROW, round.inFlight(), formatRate(round.rate()),
+        formatRate(oneSeries.lowestRate()) + " - " + formatRate(oneSeries.highestRate()), formatLatency(round, 50), formatLatency(round, 90), formatLatency(round, 99),
+        formatLatency(round, 99.9), formatLatency(round, 100), oneSeries.failedCount(),
+        round.usage().map(used -> formatPerOperation(round, used.servers().toMillis())).orElse("-"),
+        round.usage().map(used -> formatPerOperation(round, used.clientCpuTime().toMillis())).orElse("-"),
+        round.usage().filter(used -> used.diskBytesWritten() >= 0).map(used -> formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))
             .orElse("-"),
-        round.usage().map(used -> rate(used.resident() / BYTES_PER_MIB)).orElse("-"));
+        round.usage().map(used -> formatRate(used.residentBytes() / BYTES_PER_MIB)).orElse("-"));
   }
 
-  private String line(Series reference) {
-    Round round = reference.median();
+  private String formatBaseline(Series baseline) {
+    Round round = baseline.median();
     StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%s, %d in flight: %.0f/s",
-        reference.title(), reference.inFlight(), round.rate()));
-    if (reference.rounds().size() > 1)
-      text.append(String.format(Locale.ROOT, " (%s - %s)", rate(reference.lowest()), rate(reference.highest())));
-    text.append(String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", millis(round, 50), millis(round, 99)));
+        baseline.title(), baseline.inFlight(), round.rate()));
+    if (baseline.rounds().size() > 1)
+      text.append(String.format(Locale.ROOT, " (%s - %s)", formatRate(baseline.lowestRate()), formatRate(baseline.highestRate())));
+    text.append(String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", formatLatency(round, 50), formatLatency(round, 99)));
     round.usage().ifPresent(used -> text.append(String.format(Locale.ROOT,
-        ", CPU per operation: server %s ms, client %s ms", cost(round, used.servers().toMillis()),
-        cost(round, used.client().toMillis()))));
-    round.usage().filter(used -> used.written() >= 0).ifPresent(used -> text.append(
-        String.format(Locale.ROOT, ", %s KiB to disk", cost(round, used.written() / BYTES_PER_KIB))));
-    if (!reference.key().equals(BenchCommand.DISK))
-      ratios(reference)
+        ", CPU per operation: server %s ms, client %s ms", formatPerOperation(round, used.servers().toMillis()),
+        formatPerOperation(round, used.clientCpuTime().toMillis()))));
+    round.usage().filter(used -> used.diskBytesWritten() >= 0).ifPresent(used -> text.append(
+        String.format(Locale.ROOT, ", %s KiB to disk", formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))));
+    if (!baseline.key().equals(ScenarioCommand.DISK_REPORT_KEY))
+      throughputRatios(baseline)
           .forEach(ratio -> text.append(String.format(Locale.ROOT, "; SPIKE's rate is %.2f times that", ratio)));
     return text.append(System.lineSeparator()).toString();
   }
 
-  private static String rate(double rate) {
+  private static String formatRate(double rate) {
     return String.format(Locale.ROOT, "%.0f", rate);
   }
 
-  private static String cost(Round round, double amount) {
+  private static String formatPerOperation(Round round, double amount) {
     return String.format(Locale.ROOT, "%.3f", round.perOperation(amount));
   }
 
-  private static String millis(Round round, double percentile) {
-    return String.format(Locale.ROOT, "%.2f", round.millis(percentile));
+  private static String formatLatency(Round round, double percentile) {
+    return String.format(Locale.ROOT, "%.2f", round.latencyMillis(percentile));
   }
 
   Optional<Series> series(String key) {
-    return all().stream().filter(some -> some.key().equals(key)).findFirst();
+    return allSeries().stream().filter(oneSeries -> oneSeries.key().equals(key)).findFirst();
   }
 
   /** All series, in table order. */
-  List<Series> all() {
+  List<Series> allSeries() {
     List<Series> all = new ArrayList<>(series);
-    all.addAll(references);
+    all.addAll(baselines);
     return all;
   }
 }

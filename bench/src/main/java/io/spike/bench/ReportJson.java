@@ -16,7 +16,7 @@ import tools.jackson.core.json.JsonFactory;
 final class ReportJson {
 
   private static final JsonFactory JSON = new JsonFactory();
-  private static final double MILLIS = 1000;
+  private static final double MILLIS_PER_SECOND = 1000;
   private static final double[] PERCENTILES = {50, 90, 99, 99.9};
 
   private ReportJson() {}
@@ -45,8 +45,8 @@ final class ReportJson {
    *
    * @param reports by step name
    */
-  static void write(Map<String, Report> reports, Instant begun, Path file) throws BenchException {
-    write(begun, file, out -> {
+  static void write(Map<String, Report> reports, Instant startTime, Path file) throws BenchException {
+    write(startTime, file, out -> {
       out.writeStringProperty("operation", "all");
       out.writeArrayPropertyStart("measured");
       reports.forEach((step, report) -> write(out, step + " ", report));
@@ -70,32 +70,32 @@ final class ReportJson {
   }
 
   private static void write(JsonGenerator out, String prefix, Report report) {
-    for (Series series : report.all()) {
+    for (Series series : report.allSeries()) {
       for (Round round : series.rounds()) {
         write(out, prefix + series.key(), round);
       }
     }
   }
 
-  private static void write(JsonGenerator out, String what, Round round) {
+  private static void write(JsonGenerator out, String seriesName, Round round) {
     out.writeStartObject();
-    out.writeStringProperty("what", what);
+    out.writeStringProperty("what", seriesName);
     out.writeNumberProperty("inFlight", round.inFlight());
-    out.writeNumberProperty("completed", round.completed());
+    out.writeNumberProperty("completed", round.completedCount());
     out.writeNumberProperty("rate", round.rate());
     for (double percentile : PERCENTILES) {
       String name = percentile == Math.rint(percentile)
           ? Long.toString((long) percentile)
           : Double.toString(percentile);
-      out.writeNumberProperty("p" + name, round.millis(percentile));
+      out.writeNumberProperty("p" + name, round.latencyMillis(percentile));
     }
-    out.writeNumberProperty("max", round.millis(100));
+    out.writeNumberProperty("max", round.latencyMillis(100));
     round.usage().ifPresent(used -> {
-      out.writeNumberProperty("serversCpuSeconds", used.servers().toMillis() / MILLIS);
-      out.writeNumberProperty("clientCpuSeconds", used.client().toMillis() / MILLIS);
-      if (used.written() >= 0)
-        out.writeNumberProperty("writtenBytes", used.written());
-      out.writeNumberProperty("residentBytes", used.resident());
+      out.writeNumberProperty("serversCpuSeconds", used.servers().toMillis() / MILLIS_PER_SECOND);
+      out.writeNumberProperty("clientCpuSeconds", used.clientCpuTime().toMillis() / MILLIS_PER_SECOND);
+      if (used.diskBytesWritten() >= 0)
+        out.writeNumberProperty("writtenBytes", used.diskBytesWritten());
+      out.writeNumberProperty("residentBytes", used.residentBytes());
     });
     out.writeObjectPropertyStart("errors");
     round.errors().forEach(out::writeNumberProperty);

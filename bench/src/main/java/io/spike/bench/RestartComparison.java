@@ -21,48 +21,48 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
     Consumer<String> progress) {
 
   /** The width of a point in the plot. */
-  static final Duration INTERVAL = Duration.ofSeconds(5);
+  static final Duration PLOT_INTERVAL = Duration.ofSeconds(5);
 
   /** Writes every key once. This also warms up the load generator. */
   void seed() throws BenchException, InterruptedException {
     for (KvCluster cluster : clusters) {
       progress.accept(cluster.name() + ": writing " + keys + " secrets");
-      try (Subject.Handle _ = start(cluster)) {
+      try (SystemUnderTest.Handle _ = start(cluster)) {
         AtomicInteger next = new AtomicInteger();
-        requireNoErrors(cluster, Load.until(() -> next.get() >= keys, concurrency,
+        requireNoErrors(cluster, LoadGenerator.runUntil(() -> next.get() >= keys, concurrency,
             () -> cluster.client().put(next.getAndIncrement() % keys)));
       }
     }
   }
 
   /** In each round, restarts each cluster, warms it up with all workloads, and measures them. */
-  List<Series> rounds(int count, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
-    return RunLoop.run(clusters.stream().map(this::subject).toList(), concurrency, warmUp, measured, count, 0,
+  List<Series> measureRounds(int count, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
+    return AlternatingRunner.run(clusters.stream().map(this::subject).toList(), concurrency, warmUp, measured, count, 0,
         progress);
   }
 
-  private Subject subject(KvCluster cluster) {
-    List<Subject.Case> cases = Stream.of(KvWorkload.values()).filter(cluster::supports).map(workload -> {
-      String key = workload.key(cluster.name());
-      return new Subject.Case(key, key, workload.on(cluster, keys), workload::clients);
+  private SystemUnderTest subject(KvCluster cluster) {
+    List<SystemUnderTest.Case> cases = Stream.of(KvWorkload.values()).filter(cluster::supports).map(workload -> {
+      String key = workload.reportKey(cluster.name());
+      return new SystemUnderTest.Case(key, key, workload.operationOn(cluster, keys), workload::clients);
     }).toList();
-    return new Subject(cluster.name(), cases, cluster::processes, directory, () -> start(cluster), "");
+    return new SystemUnderTest(cluster.name(), cases, cluster::processes, directory, () -> start(cluster), "");
   }
 
   /** Restarts each of {@code plotted} and records its rate for nine gets to one put, from the moment it serves. */
-  List<ThroughputPlot.Line> timelines(List<KvCluster> plotted, Duration length)
+  List<ThroughputPlot.Line> measureTimelines(List<KvCluster> plotted, Duration length)
       throws BenchException, InterruptedException {
     List<ThroughputPlot.Line> lines = new ArrayList<>();
     for (KvCluster cluster : plotted) {
       progress.accept(cluster.name() + ": recording the first " + length.toSeconds() + " s");
-      Load.Operation mixed = Workload.mixed(KvWorkload.GET.on(cluster, keys), KvWorkload.PUT.on(cluster, keys));
+      LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys), KvWorkload.PUT.operationOn(cluster, keys));
       List<Double> rates = new ArrayList<>();
-      try (Subject.Handle _ = start(cluster)) {
+      try (SystemUnderTest.Handle _ = start(cluster)) {
         do {
-          Round round = Load.closed(concurrency, Duration.ZERO, INTERVAL, mixed);
+          Round round = LoadGenerator.runClosedLoop(concurrency, Duration.ZERO, PLOT_INTERVAL, mixed);
           requireNoErrors(cluster, round);
           rates.add(round.rate());
-        } while (INTERVAL.multipliedBy(rates.size()).compareTo(length) < 0);
+        } while (PLOT_INTERVAL.multipliedBy(rates.size()).compareTo(length) < 0);
       }
       lines.add(new ThroughputPlot.Line(cluster.name(), rates));
     }
@@ -70,13 +70,13 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
   }
 
   /** Starts a cluster; closing the result stops it. */
-  private static Subject.Handle start(KvCluster cluster) throws BenchException, InterruptedException {
+  private static SystemUnderTest.Handle start(KvCluster cluster) throws BenchException, InterruptedException {
     try {
       cluster.start();
     } catch (IOException e) {
       throw new BenchException("the benchmark failed: " + e, e);
     }
-    return new Subject.Handle() {
+    return new SystemUnderTest.Handle() {
       @Override
       public void beforeLoad() {
         // Servers close connections that were idle during other workloads.
@@ -97,7 +97,7 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
   }
 
   private static void requireNoErrors(KvCluster cluster, Round round) throws BenchException {
-    if (round.failed() > 0) {
+    if (round.failedCount() > 0) {
       throw new BenchException("requests to " + cluster.name() + " failed: " + round.errors());
     }
   }

@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
  * @param errors count per error message, including the warm-up
  * @param usage resource usage; empty if not measured
  */
-record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors, Optional<Usage> usage) {
+record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors, Optional<ResourceUsage> usage) {
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -32,7 +32,7 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
   }
 
   /** A single operation that took {@code time}, which must be positive. */
-  static Round once(Duration time) {
+  static Round ofSingleOperation(Duration time) {
     Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
     latencies.recordValue(time.toNanos());
     return new Round(1, time, latencies, Map.of());
@@ -43,20 +43,20 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return new Round(0, time, new Histogram(SIGNIFICANT_DIGITS), Map.of());
   }
 
-  long completed() {
+  long completedCount() {
     return latencies.getTotalCount();
   }
 
   double rate() {
-    return completed() * NANOS_PER_SECOND / elapsed.toNanos();
+    return completedCount() * NANOS_PER_SECOND / elapsed.toNanos();
   }
 
   /** The latency of successful operations at {@code percentile}, in milliseconds; 100 is the maximum. */
-  double millis(double percentile) {
+  double latencyMillis(double percentile) {
     return latencies.getValueAtPercentile(percentile) / NANOS_PER_MILLI;
   }
 
-  long failed() {
+  long failedCount() {
     return errors.values().stream().mapToLong(Long::longValue).sum();
   }
 
@@ -67,12 +67,12 @@ record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Lo
     return new Round(inFlight, elapsed, latencies, all, usage);
   }
 
-  Round withUsage(Usage used) {
+  Round withUsage(ResourceUsage used) {
     return new Round(inFlight, elapsed, latencies, errors, Optional.of(used));
   }
 
   /** {@code amount} divided by the successful operations; 0 without any. */
   double perOperation(double amount) {
-    return completed() == 0 ? 0 : amount / completed();
+    return completedCount() == 0 ? 0 : amount / completedCount();
   }
 }

@@ -105,7 +105,7 @@ final class RunningCluster implements Cluster {
   }
 
   @Override
-  public Optional<DevFile> dev() {
+  public Optional<DevFile> devFile() {
     return Optional.ofNullable(dev);
   }
 
@@ -121,7 +121,7 @@ final class RunningCluster implements Cluster {
 
   @Override
   public Stream<ProcessHandle> processes() {
-    return dev().stream().flatMap(file -> ProcessHandle.of(file.pid()).stream()).flatMap(ProcessHandle::descendants);
+    return devFile().stream().flatMap(file -> ProcessHandle.of(file.pid()).stream()).flatMap(ProcessHandle::descendants);
   }
 
   @Override

@@ -36,17 +36,17 @@ enum Scenario {
   }
 
   /** Whether etcd has an equivalent. */
-  boolean hasEtcd() {
+  boolean hasEtcdEquivalent() {
     return this == WRITE || this == READ || this == MIX;
   }
 
   /** Whether the no-op HTTP server, a baseline, supports this scenario. */
-  boolean hasBare() {
+  boolean hasNoOpServerEquivalent() {
     return this == WRITE || this == READ || this == CONNECT;
   }
 
   /** Whether {@code --our-client} may replace the minimal HTTP client with the Java client. */
-  boolean hasClients() {
+  boolean canUseJavaClient() {
     return this == WRITE || this == READ || this == MIX;
   }
 }

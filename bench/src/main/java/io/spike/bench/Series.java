@@ -33,18 +33,18 @@ record Series(String key, String title, List<Round> rounds) {
 
   /** The median round by rate; the slower one for an even count. */
   Round median() {
-    return sorted().get((rounds.size() - 1) / 2);
+    return sortedByRate().get((rounds.size() - 1) / 2);
   }
 
-  double lowest() {
-    return sorted().getFirst().rate();
+  double lowestRate() {
+    return sortedByRate().getFirst().rate();
   }
 
-  double highest() {
-    return sorted().getLast().rate();
+  double highestRate() {
+    return sortedByRate().getLast().rate();
   }
 
-  private List<Round> sorted() {
+  private List<Round> sortedByRate() {
     return rounds.stream().sorted(Comparator.comparingDouble(Round::rate)).toList();
   }
 
@@ -62,7 +62,7 @@ record Series(String key, String title, List<Round> rounds) {
     return new Series(key, title, all);
   }
 
-  long failed() {
+  long failedCount() {
     return errors().values().stream().mapToLong(Long::longValue).sum();
   }
 }

@@ -9,26 +9,26 @@ import java.util.Set;
 final class Session {
 
   /** Maximum periods of a first warm-up. */
-  private final int maxPeriods;
-  private final Map<Integer, Secrets> secrets = new HashMap<>();
-  private final Set<String> done = new HashSet<>();
+  private final int maxWarmUpPeriods;
+  private final Map<Integer, BenchmarkSecrets> secrets = new HashMap<>();
+  private final Set<String> seenKeys = new HashSet<>();
 
-  Session(int maxPeriods) {
-    this.maxPeriods = maxPeriods;
+  Session(int maxWarmUpPeriods) {
+    this.maxWarmUpPeriods = maxWarmUpPeriods;
   }
 
   /** The secrets with this value size. */
-  Secrets secrets(int valueBytes) {
-    return secrets.computeIfAbsent(valueBytes, Secrets::new);
+  BenchmarkSecrets secrets(int valueBytes) {
+    return secrets.computeIfAbsent(valueBytes, BenchmarkSecrets::new);
   }
 
   /** Whether this is the first call for {@code key}. */
-  boolean isFirst(String key) {
-    return done.add(key);
+  boolean markFirstUse(String key) {
+    return seenKeys.add(key);
   }
 
   /** The maximum warm-up periods for a subject; one if its code is already warm. */
-  int warmUpPeriods(Subject subject) {
-    return subject.code().isEmpty() || isFirst(subject.code()) ? maxPeriods : 1;
+  int warmUpPeriods(SystemUnderTest subject) {
+    return subject.warmUpKey().isEmpty() || markFirstUse(subject.warmUpKey()) ? maxWarmUpPeriods : 1;
   }
 }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * A fixed pool of persistent connections per node; each thread sticks to one. Connections open lazily, and reopen after
  * an SVID rotation or when the node closes them. Thread-safe.
  */
-final class SharedConnections implements Poster, AutoCloseable {
+final class SharedConnections implements JsonPoster, AutoCloseable {
 
   /** Supplies the target nodes, at least one. */
   @FunctionalInterface
   interface Nodes {
 
     /** The current nodes. */
-    List<URI> now() throws BenchException;
+    List<URI> currentAddresses() throws BenchException;
   }
 
   private final SSLContext context;
@@ -33,19 +33,19 @@ final class SharedConnections implements Poster, AutoCloseable {
    * Resolves the nodes without connecting.
    *
    * @param settings the client identity and trusted peers
-   * @param each connections per node
+   * @param connectionsPerNode connections per node
    */
-  SharedConnections(ClientSettings settings, Nodes nodes, int each) throws BenchException {
+  SharedConnections(ClientSettings settings, Nodes nodes, int connectionsPerNode) throws BenchException {
     this.context = Tls.client(settings.identity(), settings.isNexus());
     this.nodes = nodes;
-    this.addresses = nodes.now();
-    this.slots = IntStream.range(0, addresses.size() * each).mapToObj(Slot::new).toList();
+    this.addresses = nodes.currentAddresses();
+    this.slots = IntStream.range(0, addresses.size() * connectionsPerNode).mapToObj(Slot::new).toList();
     settings.identity().onChange(_ -> close());
   }
 
   /** Resolves the nodes again, as the leader may have changed, and reconnects. */
-  void renew() throws BenchException {
-    addresses = nodes.now();
+  void reconnect() throws BenchException {
+    addresses = nodes.currentAddresses();
     close();
   }
 
@@ -76,18 +76,18 @@ final class SharedConnections implements Poster, AutoCloseable {
 
     SharedConnection open() throws IOException, BenchException {
       SharedConnection current = connection;
-      return current == null || current.isEnding() ? reopen() : current;
+      return current == null || current.isClosing() ? reopen() : current;
     }
 
     private synchronized SharedConnection reopen() throws IOException, BenchException {
       SharedConnection current = connection;
-      if (current != null && !current.isEnding())
+      if (current != null && !current.isClosing())
         return current;
       SharedConnection next;
       try {
         next = connect();
       } catch (IOException _) {
-        addresses = nodes.now();
+        addresses = nodes.currentAddresses();
         next = connect();
       }
       connection = next;
@@ -95,8 +95,8 @@ final class SharedConnections implements Poster, AutoCloseable {
     }
 
     private SharedConnection connect() throws IOException {
-      List<URI> known = addresses;
-      return SharedConnection.open(context, known.get(number % known.size()));
+      List<URI> knownAddresses = addresses;
+      return SharedConnection.open(context, knownAddresses.get(number % knownAddresses.size()));
     }
 
     void close() {

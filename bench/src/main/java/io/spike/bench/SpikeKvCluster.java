@@ -39,22 +39,22 @@ final class SpikeKvCluster implements KvCluster {
 
   /** Returns a stopped cluster. */
   static SpikeKvCluster create(int valueBytes) throws BenchException, IOException, InterruptedException {
-    HeldPorts held = new HeldPorts();
-    List<Integer> ports = held.next(NODES);
+    HeldPorts reservedPorts = new HeldPorts();
+    List<Integer> ports = reservedPorts.next(NODES);
     List<String> variables = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       variables.add("nexus-" + (i + 1) + ":SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + ports.get(i));
     }
     TemporaryCluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(), variables);
     try {
-      DevFile dev = cluster.dev().orElseThrow();
+      DevFile dev = cluster.devFile().orElseThrow();
       KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
-      SpikeKvCluster created = new SpikeKvCluster(held, cluster, new DevProcesses(dev), client);
+      SpikeKvCluster created = new SpikeKvCluster(reservedPorts, cluster, new DevProcesses(dev), client);
       created.stop();
       return created;
     } catch (BenchException | IOException | InterruptedException | RuntimeException e) {
       cluster.close();
-      held.close();
+      reservedPorts.close();
       throw e;
     }
   }
@@ -73,7 +73,7 @@ final class SpikeKvCluster implements KvCluster {
   }
 
   /** Creates a directory on the cluster's disk that is removed with the cluster. */
-  Path scratch(String name) throws IOException {
+  Path createScratchDirectory(String name) throws IOException {
     return Files.createDirectory(cluster.directory().resolve(name));
   }
 

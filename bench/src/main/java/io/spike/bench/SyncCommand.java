@@ -8,13 +8,13 @@ import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.bench.command.Programs;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.dev.ControlClient;
 import io.spike.testkit.process.KubeApiServer;
@@ -40,11 +40,11 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** {@code spike bench sync}: the latency and memory of the controller that copies secrets into Kubernetes Secrets. */
-final class SyncCommand extends BenchVerb {
+final class SyncCommand extends BenchSubcommand {
 
-  private static final String ID = "spiffe://spike.ist/spike/sync";
+  private static final String CONTROLLER_SPIFFE_ID = "spiffe://spike.ist/spike/sync";
   private static final String NAME = "bench";
-  private static final String SECRETS = "/api/v1/namespaces/bench/secrets";
+  private static final String SECRETS_URL = "/api/v1/namespaces/bench/secrets";
   private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]+)\"");
   private static final SecretAttributes ATTRIBUTES = new SecretAttributes(SecretType.KUBERNETES, "",
       Map.of("app", NAME), Map.of(), null, null);
@@ -54,8 +54,8 @@ final class SyncCommand extends BenchVerb {
   private static final double MAX_MEMORY_MIB = 256;
 
   /** By base64 value: completes with the time at which the watch of Secrets reported it. */
-  private final Map<String, CompletableFuture<Long>> expected = new ConcurrentHashMap<>();
-  private int count;
+  private final Map<String, CompletableFuture<Long>> pendingUpdates = new ConcurrentHashMap<>();
+  private int secretCount;
   private int changes;
   private int valueBytes;
   private long lastValue;
@@ -73,9 +73,9 @@ final class SyncCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
-    count = positive(given, "--secrets");
-    changes = positive(given, "--changes");
+  public void readFlags(ParsedArguments given) throws CommandException {
+    secretCount = requirePositiveFlag(given, "--secrets");
+    changes = requirePositiveFlag(given, "--changes");
     valueBytes = given.number("--value-bytes");
     if (valueBytes < MIN_VALUE_BYTES)
       throw CommandException.usage("--value-bytes must be at least " + MIN_VALUE_BYTES + ".");
@@ -89,21 +89,21 @@ final class SyncCommand extends BenchVerb {
     try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         KubeApiServer kubernetes = new KubeApiServer(cluster.directory());
         SpikeClient spike = SpikeClient.open(cluster.settings());
-        ControlClient identities = ControlClient.connect(cluster.dev().orElseThrow())) {
+        ControlClient identities = ControlClient.connect(cluster.devFile().orElseThrow())) {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
       kubernetes.start();
       Path kubeconfig = authorize(spike, kubernetes);
-      Stream<String> events = kubernetes.watch(SECRETS);
-      Thread.ofPlatform().daemon().start(() -> observe(events));
-      printProgress("writing " + count + " secrets");
+      Stream<String> events = kubernetes.watch(SECRETS_URL);
+      Thread.ofPlatform().daemon().start(() -> consumeWatchEvents(events));
+      printProgress("writing " + secretCount + " secrets");
       List<CompletableFuture<Long>> copies = writeAll(spike);
       long start = System.nanoTime();
-      Process controller = startController(cluster, identities.request("as", ID).getFirst().getFirst(), kubeconfig);
+      Process controller = startController(cluster, identities.request("as", CONTROLLER_SPIFFE_ID).getFirst().getFirst(), kubeconfig);
       try {
         var _ = controller.onExit()
-            .thenRun(() -> expected.values().forEach(copy -> copy.completeExceptionally(new IOException())));
-        print("start of the controller until all %d Secrets exist: %.1f s", count, (await(copies) - start) / 1e9);
+            .thenRun(() -> pendingUpdates.values().forEach(copy -> copy.completeExceptionally(new IOException())));
+        print("start of the controller until all %d Secrets exist: %.1f s", secretCount, (awaitLastUpdate(copies) - start) / 1e9);
         return measure(spike, kubernetes, controller);
       } catch (ExecutionException | TimeoutException e) {
         throw new BenchException("the controller did not copy a secret; its log ends with:\n"
@@ -121,19 +121,19 @@ final class SyncCommand extends BenchVerb {
 
   /** Returns the controller's kubeconfig. It uses a service account, because administrators bypass the API server's flow control. */
   private static Path authorize(SpikeClient spike, KubeApiServer kubernetes) throws IOException, InterruptedException {
-    spike.putPolicy(new PutPolicyRequest("sync", "^" + ID.replace(".", "\\.") + "$", "^tenants/bench/.*$",
+    spike.putPolicy(new PutPolicyRequest("sync", "^" + CONTROLLER_SPIFFE_ID.replace(".", "\\.") + "$", "^tenants/bench/.*$",
         List.of("read"), OptionalLong.empty()));
     String token = kubernetes.serviceAccountToken(NAME, "sync", kubernetes.url());
     kubernetes.create("/apis/rbac.authorization.k8s.io/v1/namespaces/bench/rolebindings", """
         {"metadata":{"name":"sync"},"roleRef":{"kind":"ClusterRole","name":"cluster-admin"},
          "subjects":[{"kind":"ServiceAccount","name":"sync","namespace":"bench"}]}""");
-    kubernetes.create(SECRETS, "{\"metadata\":{\"name\":\"direct\"}}");
+    kubernetes.create(SECRETS_URL, "{\"metadata\":{\"name\":\"direct\"}}");
     return kubernetes.kubeconfig(token);
   }
 
   private static Process startController(Cluster cluster, String socket, Path kubeconfig)
       throws BenchException, IOException {
-    DevFile dev = cluster.dev().orElseThrow();
+    DevFile dev = cluster.devFile().orElseThrow();
     ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString(), "sync", "--addr",
         String.join(",", dev.addresses()), "--socket",
         socket, "--cluster", NAME, "--bindings", "bench=bench", "--namespace", NAME, "--health-port", "0");
@@ -149,14 +149,14 @@ final class SyncCommand extends BenchVerb {
 
   private int measure(SpikeClient spike, KubeApiServer kubernetes, Process controller) throws Exception {
     long start = System.nanoTime();
-    print("first change until all %d Secrets are updated: %.1f s", count, (await(writeAll(spike)) - start) / 1e9);
+    print("first change until all %d Secrets are updated: %.1f s", secretCount, (awaitLastUpdate(writeAll(spike)) - start) / 1e9);
     Histogram synced = new Histogram(3);
     Histogram direct = new Histogram(3);
     for (int i = 0; i < changes; i++) {
       start = System.nanoTime();
-      synced.recordValue(await(List.of(write(spike, i % count))) - start);
+      synced.recordValue(awaitLastUpdate(List.of(write(spike, i % secretCount))) - start);
       start = System.nanoTime();
-      direct.recordValue(await(List.of(writeDirectly(kubernetes))) - start);
+      direct.recordValue(awaitLastUpdate(List.of(writeDirectly(kubernetes))) - start);
     }
     double peak = peakMebibytes(controller);
     print("change to update, %d changes: p50 %.1f ms, p99 %.1f ms", changes, millis(synced, 50), millis(synced, 99));
@@ -164,12 +164,12 @@ final class SyncCommand extends BenchVerb {
     print("ratio to a direct update: p50 %.2f, p99 %.2f", millis(synced, 50) / millis(direct, 50),
         millis(synced, 99) / millis(direct, 99));
     print("peak resident memory of the controller: %.0f MiB", peak);
-    return millis(synced, 99) < MAX_P99_MILLIS && peak < MAX_MEMORY_MIB ? Bench.OK : Bench.MISSED;
+    return millis(synced, 99) < MAX_P99_MILLIS && peak < MAX_MEMORY_MIB ? Bench.OK : Bench.THRESHOLD_MISSED;
   }
 
   private List<CompletableFuture<Long>> writeAll(SpikeClient spike) {
     List<CompletableFuture<Long>> copies = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < secretCount; i++) {
       copies.add(write(spike, i));
     }
     return copies;
@@ -177,7 +177,7 @@ final class SyncCommand extends BenchVerb {
 
   private CompletableFuture<Long> write(SpikeClient spike, int number) {
     String value = nextValue();
-    CompletableFuture<Long> seen = expect(value);
+    CompletableFuture<Long> seen = expectValue(value);
     spike.call(SecretEndpoints.WRITE_TYPED,
         new WriteTypedRequest(new SecretLocation(NAME, NAME, NAME, "secret-" + number).path(), ATTRIBUTES,
             ("{\"value\":\"" + value + "\"}").getBytes(UTF_8), "", null, null));
@@ -186,9 +186,9 @@ final class SyncCommand extends BenchVerb {
 
   private CompletableFuture<Long> writeDirectly(KubeApiServer kubernetes) throws Exception {
     String value = nextValue();
-    CompletableFuture<Long> seen = expect(value);
+    CompletableFuture<Long> seen = expectValue(value);
     int status = kubernetes
-        .send("PUT", SECRETS + "/direct",
+        .send("PUT", SECRETS_URL + "/direct",
             "{\"metadata\":{\"name\":\"direct\"},\"stringData\":{\"value\":\"" + value + "\"}}")
         .statusCode();
     if (status != 200)
@@ -200,26 +200,26 @@ final class SyncCommand extends BenchVerb {
     return String.format(Locale.ROOT, "%0" + valueBytes + "d", ++lastValue);
   }
 
-  private CompletableFuture<Long> expect(String value) {
-    return expected.computeIfAbsent(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)),
+  private CompletableFuture<Long> expectValue(String value) {
+    return pendingUpdates.computeIfAbsent(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)),
         _ -> new CompletableFuture<>());
   }
 
-  private void observe(Stream<String> events) {
+  private void consumeWatchEvents(Stream<String> events) {
     try (events) {
       events.forEach(event -> {
         Matcher value = VALUE.matcher(event);
-        CompletableFuture<Long> seen = value.find() ? expected.remove(value.group(1)) : null;
+        CompletableFuture<Long> seen = value.find() ? pendingUpdates.remove(value.group(1)) : null;
         if (seen != null)
           seen.complete(System.nanoTime());
       });
     } catch (UncheckedIOException e) {
-      expected.values().forEach(seen -> seen.completeExceptionally(e));
+      pendingUpdates.values().forEach(seen -> seen.completeExceptionally(e));
     }
   }
 
   /** Returns the time at which the last one was seen. */
-  private static long await(List<CompletableFuture<Long>> updates)
+  private static long awaitLastUpdate(List<CompletableFuture<Long>> updates)
       throws InterruptedException, ExecutionException, TimeoutException {
     long last = Long.MIN_VALUE;
     for (CompletableFuture<Long> update : updates) {

@@ -13,7 +13,7 @@ enum Target {
   ALL;
 
   /** Parses a flag value; throws for an unknown name. */
-  static Target named(String flag, String name) throws CommandException {
+  static Target parse(String flag, String name) throws CommandException {
     for (Target target : values()) {
       if (target.toString().equalsIgnoreCase(name))
         return target;

@@ -22,29 +22,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemporaryCluster implements Cluster {
 
-  private static final Duration START = Duration.ofMinutes(2);
-  private static final Duration STOP = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** In MiB; ample, so that GC pressure does not affect results. */
-  private static final String HEAP = "1024";
+  private static final String HEAP_MIB = "1024";
 
   /** In bytes. The cipher benchmark exceeds a node's default limit of 64 KiB. */
   private static final int MAX_PLAINTEXT = 16 << 20;
 
   /** The JVM options under test, and the marker by which CI finds the processes that its tests started. */
-  private static final Set<String> KEPT = Set.of("SPIKE_JVM_OPTIONS", "SPIKE_CI_MARK");
+  private static final Set<String> INHERITED_VARIABLES = Set.of("SPIKE_JVM_OPTIONS", "SPIKE_CI_MARK");
 
-  private final Process dev;
+  private final Process devProcess;
   private final Path directory;
-  private final Thread atExit;
-  private @Nullable Cluster connected;
+  private final Thread shutdownHook;
+  private @Nullable Cluster connectedCluster;
 
-  private TemporaryCluster(Process dev, Path directory) {
-    this.dev = dev;
+  private TemporaryCluster(Process devProcess, Path directory) {
+    this.devProcess = devProcess;
     this.directory = directory;
-    this.atExit = new Thread(this::removeAtExit, "stop-cluster");
-    Runtime.getRuntime().addShutdownHook(atExit);
+    this.shutdownHook = new Thread(this::removeAtExit, "stop-cluster");
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /**
@@ -65,13 +65,13 @@ final class TemporaryCluster implements Cluster {
       Path data = directory.resolve("data");
       File log = directory.resolve("dev.log").toFile();
       ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
-          HEAP, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
+          HEAP_MIB, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
       variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
       isolateEnvironment(builder.environment());
-      TemporaryCluster own = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),
+      TemporaryCluster cluster = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),
           directory);
-      own.connect(data, log.toPath());
-      return own;
+      cluster.connect(data, log.toPath());
+      return cluster;
     } catch (IOException e) {
       throw new BenchException("cannot start a cluster in " + parent + ": " + e.getMessage(), e);
     }
@@ -80,47 +80,47 @@ final class TemporaryCluster implements Cluster {
   /** Removes variables that belong to another cluster. */
   static void isolateEnvironment(Map<String, String> environment) {
     environment.keySet()
-        .removeIf(name -> name.startsWith("SPIKE_") && !KEPT.contains(name) || name.startsWith("SPIFFE_"));
+        .removeIf(name -> name.startsWith("SPIKE_") && !INHERITED_VARIABLES.contains(name) || name.startsWith("SPIFFE_"));
     environment.put("SPIKE_BUILD", "never");
   }
 
   private void connect(Path data, Path log) throws BenchException, InterruptedException, IOException {
-    boolean done = false;
+    boolean succeeded = false;
     try {
       DevFile file = awaitReady(data.resolve(DevFile.NAME), log);
-      connected = RunningCluster.ofDev(file, file.addresses());
-      done = true;
+      connectedCluster = RunningCluster.ofDev(file, file.addresses());
+      succeeded = true;
     } finally {
-      if (!done)
+      if (!succeeded)
         close();
     }
   }
 
   private DevFile awaitReady(Path file, Path log) throws BenchException, InterruptedException, IOException {
-    long end = System.nanoTime() + START.toNanos();
+    long end = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!Files.exists(file)) {
-      if (dev.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
-        throw new BenchException("'spike dev' exited with status " + dev.exitValue() + ":\n" + Files.readString(log));
+      if (devProcess.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
+        throw new BenchException("'spike dev' exited with status " + devProcess.exitValue() + ":\n" + Files.readString(log));
       if (System.nanoTime() > end)
         throw new BenchException(
-            "'spike dev' is not ready after " + START.toSeconds() + " s:\n" + Files.readString(log));
+            "'spike dev' is not ready after " + START_TIMEOUT.toSeconds() + " s:\n" + Files.readString(log));
     }
     return DevFile.read(file);
   }
 
   @Override
   public ClientSettings settings() {
-    return connected().settings();
+    return connectedCluster().settings();
   }
 
   @Override
-  public Optional<DevFile> dev() {
-    return connected().dev();
+  public Optional<DevFile> devFile() {
+    return connectedCluster().devFile();
   }
 
   @Override
   public String description() {
-    return "(temporary) at " + connected().description();
+    return "(temporary) at " + connectedCluster().description();
   }
 
   @Override
@@ -130,22 +130,22 @@ final class TemporaryCluster implements Cluster {
 
   @Override
   public Stream<ProcessHandle> processes() {
-    return connected().processes();
+    return connectedCluster().processes();
   }
 
-  private Cluster connected() {
-    if (connected == null)
+  private Cluster connectedCluster() {
+    if (connectedCluster == null)
       throw new IllegalStateException("the cluster is not up");
-    return connected;
+    return connectedCluster;
   }
 
   @Override
   public void close() throws BenchException {
-    if (connected != null)
-      connected.close();
-    remove();
+    if (connectedCluster != null)
+      connectedCluster.close();
+    stopAndDelete();
     try {
-      Runtime.getRuntime().removeShutdownHook(atExit);
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException _) {
       // The JVM is exiting, and the hook has nothing left to do.
     }
@@ -153,19 +153,19 @@ final class TemporaryCluster implements Cluster {
 
   private void removeAtExit() {
     try {
-      remove();
+      stopAndDelete();
     } catch (BenchException e) {
       System.err.println("bench: " + e.getMessage());
     }
   }
 
   /** Synchronized because an interrupted benchmark fails and closes the cluster while the shutdown hook runs. */
-  private synchronized void remove() throws BenchException {
-    dev.destroy();
+  private synchronized void stopAndDelete() throws BenchException {
+    devProcess.destroy();
     try {
-      if (!dev.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
-        dev.destroyForcibly();
-        throw new BenchException("'spike dev' (process " + dev.pid() + ") did not stop within " + STOP.toSeconds()
+      if (!devProcess.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        devProcess.destroyForcibly();
+        throw new BenchException("'spike dev' (process " + devProcess.pid() + ") did not stop within " + STOP_TIMEOUT.toSeconds()
             + " s and was killed; its data is in " + directory);
       }
       if (Files.exists(directory))

@@ -6,7 +6,7 @@ import io.spike.api.TenantRequest;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,22 +21,22 @@ import java.util.concurrent.atomic.AtomicInteger;
  * {@code spike bench tenants}: failover time, restart time and memory with many tenants, each with one secret and one
  * policy. Memory is relative to the same cluster without tenants.
  */
-final class TenantsCommand extends ReportingVerb {
+final class TenantsCommand extends ReportingCommand {
 
   /** Keys in reports. */
-  static final String RESTART = "restart";
-  static final String LEADER = "leader";
-  static final String EACH = "memory-each";
+  static final String RESTART_KEY = "restart";
+  static final String FAILOVER_KEY = "leader";
+  static final String MEMORY_PER_TENANT_KEY = "memory-each";
 
-  private static final int CREATORS = 64;
+  private static final int CREATOR_THREADS = 64;
   private static final String SECRET = "/db/creds";
   /** Long enough for nodes to finish their background work after a start. */
-  private static final Duration REST = Duration.ofSeconds(15);
+  private static final Duration IDLE_TIME = Duration.ofSeconds(15);
   private static final double BYTES_PER_KB = 1000;
-  private static final double MILLIS = 1000;
+  private static final double MILLIS_PER_SECOND = 1000;
 
   private int tenants;
-  private int times;
+  private int repetitions;
 
   @Override
   public Command command() {
@@ -49,11 +49,11 @@ final class TenantsCommand extends ReportingVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     tenants = given.number("--tenants");
-    times = given.number("--times");
+    repetitions = given.number("--times");
     readJsonFlag(given);
-    if (tenants <= 0 || times <= 0)
+    if (tenants <= 0 || repetitions <= 0)
       throw CommandException.usage((tenants <= 0 ? "--tenants" : "--times") + " must be positive.");
   }
 
@@ -63,44 +63,44 @@ final class TenantsCommand extends ReportingVerb {
     Report measured;
     try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         SpikeClient client = SpikeClient.open(cluster.settings())) {
-      DevProcesses processes = new DevProcesses(cluster.dev().orElseThrow());
+      DevProcesses processes = new DevProcesses(cluster.devFile().orElseThrow());
       restart(processes, client, "");
-      long before = resident(processes);
+      long before = meanResidentBytes(processes);
       create(client);
       List<Round> restarts = new ArrayList<>();
-      for (int i = 0; i < times; i++) {
-        restarts.add(Round.once(restart(processes, client, name(tenants) + SECRET)));
+      for (int i = 0; i < repetitions; i++) {
+        restarts.add(Round.ofSingleOperation(restart(processes, client, tenantPath(tenants) + SECRET)));
       }
-      long each = (resident(processes) - before) / tenants;
+      long bytesPerTenant = (meanResidentBytes(processes) - before) / tenants;
       printProgress("killing the leader");
-      Round leader = new LeaderLoss(times, false, this::printProgress).measure(cluster);
+      Round failovers = new LeaderLoss(repetitions, false, this::printProgress).measure(cluster);
       measured = new Report(tenants + " tenants", cluster.description(), 0, 0, List.of(
-          new Series(RESTART, "all nodes restarted, until they serve", restarts)),
+          new Series(RESTART_KEY, "all nodes restarted, until they serve", restarts)),
           List.of(
-              Series.of(LEADER, "the leader is killed", leader),
-              Series.of(EACH, "memory of a node for each tenant", Round.idle(REST)
-                  .withUsage(new Usage(Duration.ZERO, Duration.ZERO, -1, Math.max(1, each))))));
+              Series.of(FAILOVER_KEY, "the leader is killed", failovers),
+              Series.of(MEMORY_PER_TENANT_KEY, "memory of a node for each tenant", Round.idle(IDLE_TIME)
+                  .withUsage(new ResourceUsage(Duration.ZERO, Duration.ZERO, -1, Math.max(1, bytesPerTenant))))));
       print(measured);
     }
     return finish(measured);
   }
 
   private void print(Report measured) {
-    Figure restart = Figure.of(measured.series().getFirst(), round -> round.millis(100) / MILLIS);
-    Round leader = measured.references().getFirst().median();
+    Measurement restart = Measurement.of(measured.series().getFirst(), round -> round.latencyMillis(100) / MILLIS_PER_SECOND);
+    Round failovers = measured.baselines().getFirst().median();
     out().printf(Locale.ROOT, "%s, each with a secret and a policy%n", measured.operation());
     out().printf(Locale.ROOT, "full restart until all nodes serve: median %.1f s, max %.1f s%n", restart.value(),
         restart.highest());
     out().printf(Locale.ROOT,
         "write stall after killing the leader: median %.0f ms, max %.0f ms%n",
-        leader.millis(50), leader.millis(100));
+        failovers.latencyMillis(50), failovers.latencyMillis(100));
     out().printf(Locale.ROOT, "node memory per tenant: %.1f KB%n",
-        measured.references().getLast().median().usage()
-            .orElseThrow().resident() / BYTES_PER_KB);
+        measured.baselines().getLast().median().usage()
+            .orElseThrow().residentBytes() / BYTES_PER_KB);
     printErrors(measured);
   }
 
-  private static String name(int number) {
+  private static String tenantPath(int number) {
     return "tenants/t" + number;
   }
 
@@ -108,18 +108,18 @@ final class TenantsCommand extends ReportingVerb {
     printProgress("creating " + tenants + " tenants");
     long begin = System.nanoTime();
     AtomicInteger next = new AtomicInteger();
-    Tasks.runConcurrently(Collections.nCopies(CREATORS, () -> {
+    Tasks.runConcurrently(Collections.nCopies(CREATOR_THREADS, () -> {
       for (int number; (number = next.incrementAndGet()) <= tenants;) {
         create(client, number);
       }
       return "";
     }));
-    double seconds = Duration.ofNanos(System.nanoTime() - begin).toMillis() / MILLIS;
+    double seconds = Duration.ofNanos(System.nanoTime() - begin).toMillis() / MILLIS_PER_SECOND;
     printProgress(String.format(Locale.ROOT, "created in %.1f s, %.0f per second", seconds, tenants / seconds));
   }
 
   private static void create(SpikeClient client, int number) {
-    String root = name(number);
+    String root = tenantPath(number);
     client.tenants().create(new TenantRequest(root.substring(root.indexOf('/') + 1), null, null, Map.of(), null, "",
         List.of(new PutPolicyRequest("workload-read",
             "^spiffe://spike\\.ist/tenant/t" + number + "/workload/.*$", "^" + root + "/.*$", List.of("read", "list"),
@@ -153,10 +153,10 @@ final class TenantsCommand extends ReportingVerb {
   }
 
   /** The mean resident memory of the idle nodes. */
-  private static long resident(DevProcesses processes) throws BenchException, InterruptedException {
-    Thread.sleep(REST);
+  private static long meanResidentBytes(DevProcesses processes) throws BenchException, InterruptedException {
+    Thread.sleep(IDLE_TIME);
     List<DevProcesses.Node> nodes = processes.nodes();
-    return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()).mapToLong(Usage::resident)
+    return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()).mapToLong(ResourceUsage::residentBytes)
         .average().orElseThrow(() -> new BenchException("no node is running"));
   }
 }

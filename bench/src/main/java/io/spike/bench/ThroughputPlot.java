@@ -25,7 +25,7 @@ final class ThroughputPlot {
 
   static String draw(String title, Duration interval, List<Line> lines) {
     int intervals = lines.stream().mapToInt(line -> line.rates.size()).max().orElse(1);
-    double step = step(lines.stream().flatMap(line -> line.rates.stream()).reduce(1.0, Math::max));
+    double gridStep = gridStep(lines.stream().flatMap(line -> line.rates.stream()).reduce(1.0, Math::max));
     StringBuilder svg = new StringBuilder(String.format(Locale.ROOT, """
         <svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d' font-family='sans-serif' font-size='12'>
         <rect width='100%%' height='100%%' fill='white'/>
@@ -36,13 +36,13 @@ final class ThroughputPlot {
       svg.append(String.format(Locale.ROOT, """
           <path d='M%d %dh%d' stroke='#ddd'/><text x='%d' y='%d' text-anchor='end'>%,.0f</text>
           <text x='%d' y='%d' text-anchor='middle'>%d s</text>
-          """, LEFT, y, WIDTH, LEFT - 8, y + 4, step * tick, LEFT + WIDTH * tick / TICKS, TOP + HEIGHT + 20,
+          """, LEFT, y, WIDTH, LEFT - 8, y + 4, gridStep * tick, LEFT + WIDTH * tick / TICKS, TOP + HEIGHT + 20,
           interval.toSeconds() * intervals * tick / TICKS));
     }
     for (int i = 0; i < lines.size(); i++) {
       List<Double> rates = lines.get(i).rates;
       String points = IntStream.range(0, rates.size())
-          .mapToObj(at -> (LEFT + WIDTH * (2 * at + 1) / (2 * intervals)) + "," + y(rates.get(at), step))
+          .mapToObj(at -> (LEFT + WIDTH * (2 * at + 1) / (2 * intervals)) + "," + y(rates.get(at), gridStep))
           .collect(Collectors.joining(" "));
       svg.append(String.format(Locale.ROOT, """
           <polyline points='%1$s' fill='none' stroke='%2$s' stroke-width='2'/>
@@ -54,12 +54,12 @@ final class ThroughputPlot {
   }
 
   /** The distance between grid lines, rounded up to one significant digit. */
-  private static double step(double highest) {
+  private static double gridStep(double highest) {
     double magnitude = Math.pow(10, Math.floor(Math.log10(highest / TICKS)));
     return Math.ceil(highest / TICKS / magnitude) * magnitude;
   }
 
-  private static int y(double rate, double step) {
-    return TOP + HEIGHT - (int) Math.round(HEIGHT * rate / (step * TICKS));
+  private static int y(double rate, double gridStep) {
+    return TOP + HEIGHT - (int) Math.round(HEIGHT * rate / (gridStep * TICKS));
   }
 }

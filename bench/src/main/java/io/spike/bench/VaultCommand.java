@@ -5,7 +5,7 @@ import io.spike.bench.etcd.Etcd;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, shortly after a restart. */
-final class VaultCommand extends ReportingVerb {
+final class VaultCommand extends ReportingCommand {
 
   private static final int CONCURRENCY = 64;
 
@@ -55,34 +55,34 @@ final class VaultCommand extends ReportingVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
-    concurrency = atLeast(1, given, "--concurrency");
-    seconds = atLeast(1, given, "--seconds");
-    warmUp = atLeast(0, given, "--warm-up");
-    rounds = atLeast(1, given, "--rounds");
-    secrets = atLeast(1, given, "--secrets");
-    valueBytes = atLeast(0, given, "--value-bytes");
-    plotSeconds = atLeast(1, given, "--plot-seconds");
+  public void readFlags(ParsedArguments given) throws CommandException {
+    concurrency = requireAtLeast(1, given, "--concurrency");
+    seconds = requireAtLeast(1, given, "--seconds");
+    warmUp = requireAtLeast(0, given, "--warm-up");
+    rounds = requireAtLeast(1, given, "--rounds");
+    secrets = requireAtLeast(1, given, "--secrets");
+    valueBytes = requireAtLeast(0, given, "--value-bytes");
+    plotSeconds = requireAtLeast(1, given, "--plot-seconds");
     plot = outputFile(given, "--plot");
     readJsonFlag(given);
-    Path named = given.file("--against");
-    vault = named == null ? Programs.onPath("vault").orElse(null) : program(named);
+    Path givenPath = given.file("--against");
+    vault = givenPath == null ? Programs.onPath("vault").orElse(null) : resolveProgram(givenPath);
     etcd = given.has("--etcd");
-    if (etcd && Etcd.program().isEmpty()) {
+    if (etcd && Etcd.findProgram().isEmpty()) {
       throw CommandException.usage("--etcd requires etcd on PATH.");
     }
   }
 
   /** Like a shell, looks up a name without a directory on PATH. */
-  private static Path program(Path named) throws CommandException {
-    return (named.getParent() == null
-        ? Programs.onPath(named.toString())
-        : Optional.of(named).filter(Files::isExecutable))
+  private static Path resolveProgram(Path givenPath) throws CommandException {
+    return (givenPath.getParent() == null
+        ? Programs.onPath(givenPath.toString())
+        : Optional.of(givenPath).filter(Files::isExecutable))
         .orElseThrow(
-            () -> CommandException.usage("--against " + named + " is not an executable file or a program on PATH."));
+            () -> CommandException.usage("--against " + givenPath + " is not an executable file or a program on PATH."));
   }
 
-  private static int atLeast(int minimum, Parsed given, String flag) throws CommandException {
+  private static int requireAtLeast(int minimum, ParsedArguments given, String flag) throws CommandException {
     int number = given.number(flag);
     if (number < minimum) {
       throw CommandException.usage(flag + " must be at least " + minimum + ", not " + number + ".");
@@ -101,12 +101,12 @@ final class VaultCommand extends ReportingVerb {
       }
       printProgress("creating the clusters");
       try (SpikeKvCluster spike = SpikeKvCluster.create(valueBytes);
-          KvCluster other = vault == null ? null : new VaultKvCluster(vault, spike.scratch("vault"), valueBytes);
-          KvCluster etcdCluster = etcd ? EtcdKvCluster.create(spike.scratch("etcd"), valueBytes, 1) : null) {
+          KvCluster vaultCluster = vault == null ? null : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), valueBytes);
+          KvCluster etcdCluster = etcd ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1) : null) {
         if (etcdCluster != null) {
           etcdCluster.stop();
         }
-        return compare(Stream.of(spike, other, etcdCluster).filter(Objects::nonNull).toList());
+        return compare(Stream.of(spike, vaultCluster, etcdCluster).filter(Objects::nonNull).toList());
       }
     } catch (IOException e) {
       throw new BenchException("the benchmark failed: " + e, e);
@@ -117,19 +117,19 @@ final class VaultCommand extends ReportingVerb {
     RestartComparison comparison = new RestartComparison(clusters, secrets, concurrency, Bench.workDirectory(),
         this::printProgress);
     comparison.seed();
-    List<Series> all = comparison.rounds(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+    List<Series> all = comparison.measureRounds(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
     // The first round begins with SPIKE.
-    int ours = KvWorkload.values().length;
+    int spikeSeriesCount = KvWorkload.values().length;
     Report report = new Report("Vault KV v2 requests after a restart", "(temporary)", valueBytes, 0,
-        all.subList(0, ours), all.subList(ours, all.size()));
+        all.subList(0, spikeSeriesCount), all.subList(spikeSeriesCount, all.size()));
     out().print(new ComparisonTable(report, clusters.stream().map(KvCluster::name).toList(), concurrency).text());
     printErrors(report);
     int status = finish(report);
     if (plot != null) {
       Files.writeString(plot, ThroughputPlot.draw(
           "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
-          RestartComparison.INTERVAL,
-          comparison.timelines(clusters.stream().filter(some -> !(some instanceof EtcdKvCluster)).toList(),
+          RestartComparison.PLOT_INTERVAL,
+          comparison.measureTimelines(clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
               Duration.ofSeconds(plotSeconds))));
     }
     return status;

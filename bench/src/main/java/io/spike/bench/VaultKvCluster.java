@@ -34,17 +34,17 @@ final class VaultKvCluster implements KvCluster {
 
   private static final int NODES = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
   private final Path program;
   private final Path directory;
   private final int valueBytes;
-  private final HeldPorts held = new HeldPorts();
+  private final HeldPorts reservedPorts = new HeldPorts();
   /** The API ports of all nodes, then their cluster ports. */
   private final List<Integer> ports;
   private final SSLContext tls;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
-  private final Thread atExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-vault");
+  private final Thread shutdownHook = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-vault");
   private String unsealKey = "";
   private String token = "none";
   private volatile @Nullable KvClient activeClient;
@@ -54,7 +54,7 @@ final class VaultKvCluster implements KvCluster {
     this.program = program;
     this.directory = directory;
     this.valueBytes = valueBytes;
-    this.ports = held.next(2 * NODES);
+    this.ports = reservedPorts.next(2 * NODES);
     DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, Duration.ofDays(1));
     // Certificates for Nexus IDs are also valid for localhost.
     IssuedSvid server = authority.issue(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
@@ -62,7 +62,7 @@ final class VaultKvCluster implements KvCluster {
     Files.writeString(directory.resolve("key.pem"), Pem.of(server.key()));
     this.tls = ExternalTls.context(Files.writeString(directory.resolve("ca.pem"), Pem.of(authority.x509Bundle())), null,
         Map.of());
-    Runtime.getRuntime().addShutdownHook(atExit);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /** Returns what {@code program version} prints; throws unless it is Vault or OpenBao. */
@@ -99,7 +99,7 @@ final class VaultKvCluster implements KvCluster {
         unseal(node);
       }
     }
-    activeClient = client(retry(this::active));
+    activeClient = client(retry(this::findActiveNode));
   }
 
   @Override
@@ -157,7 +157,7 @@ final class VaultKvCluster implements KvCluster {
   }
 
   /** The node that is active and has loaded the mount. */
-  private int active() throws IOException {
+  private int findActiveNode() throws IOException {
     for (int node = 0; node < NODES; node++) {
       if (call(node, "GET", "sys/leader", "").contains("\"is_self\":true")) {
         call(node, "GET", "secret/config", "");
@@ -201,7 +201,7 @@ final class VaultKvCluster implements KvCluster {
         if (System.nanoTime() - end > 0 || !processes.stream().allMatch(Process::isAlive)) {
           throw new BenchException(program + " did not start (" + e.getMessage() + "); " + lastLogLine(), e);
         }
-        Thread.sleep(RETRY);
+        Thread.sleep(RETRY_INTERVAL);
       }
     }
   }
@@ -216,8 +216,8 @@ final class VaultKvCluster implements KvCluster {
     }
   }
 
-  private static String field(String json, String before) throws IOException {
-    Matcher found = Pattern.compile(before + "\"([^\"]+)\"").matcher(json);
+  private static String field(String json, String prefixPattern) throws IOException {
+    Matcher found = Pattern.compile(prefixPattern + "\"([^\"]+)\"").matcher(json);
     if (!found.find()) {
       throw new IOException("the init response contains no keys");
     }
@@ -240,7 +240,7 @@ final class VaultKvCluster implements KvCluster {
   @Override
   public void close() {
     stop();
-    held.close();
-    Runtime.getRuntime().removeShutdownHook(atExit);
+    reservedPorts.close();
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 }

@@ -9,71 +9,71 @@ import java.util.stream.Stream;
 
 /**
  * Detects the end of JIT warm-up, which varies fourfold between machines. Warm-up ends when compilers use less than 5%
- * of the CPU and none of the last four rates beat the previous best by 2%, or after {@link #MAX} periods by default.
+ * of the CPU and none of the last four rates beat the previous best by 2%, or after {@link #DEFAULT_MAX_PERIODS} periods by default.
  * Rates alone are not enough: with four processes on two cores, compilation takes minutes and the rate rises only
  * slowly.
  */
 final class WarmUp {
 
   /** The default maximum number of warm-up periods. */
-  static final int MAX = 60;
+  static final int DEFAULT_MAX_PERIODS = 60;
   private static final int MAX_FLAT_PERIODS = 4;
-  private static final double GROWTH = 1.02;
+  private static final double MIN_GROWTH_FACTOR = 1.02;
   private static final double MAX_COMPILER_SHARE = 0.05;
 
-  private final int max;
-  private double best;
+  private final int maxPeriods;
+  private double bestRate;
   private int flatPeriods;
-  private int count;
-  private double compiling;
+  private int periodCount;
+  private double lastCompilerShare;
 
-  /** Ends after at most {@code max} periods. */
-  WarmUp(int max) {
-    this.max = max;
+  /** Ends after at most {@code maxPeriods} periods. */
+  WarmUp(int maxPeriods) {
+    this.maxPeriods = maxPeriods;
   }
 
   /**
    * Runs {@code operation} until it is warm.
    *
    * @param period duration of a period; zero skips the warm-up
-   * @param max maximum number of periods, usually {@link #MAX}
+   * @param maxPeriods maximum number of periods, usually {@link #DEFAULT_MAX_PERIODS}
    * @param servers the current server processes; this process is also monitored
    * @param progress receives each period's rate
    * @return the last period, with the errors of all periods
    */
-  static Round run(int callers, Duration period, int max, Load.Operation operation,
+  static Round run(int callers, Duration period, int maxPeriods, LoadGenerator.Operation operation,
       Supplier<Stream<ProcessHandle>> servers, Consumer<String> progress) throws InterruptedException {
     if (period.isZero())
-      return Load.closed(1, Duration.ZERO, Duration.ofNanos(1), operation);
-    WarmUp state = new WarmUp(max);
-    Round all = null;
+      return LoadGenerator.runClosedLoop(1, Duration.ZERO, Duration.ofNanos(1), operation);
+    WarmUp state = new WarmUp(maxPeriods);
+    Round lastRound = null;
     while (!state.isDone()) {
-      JitCpuTime before = compilers(servers);
-      Round round = Load.closed(callers, Duration.ZERO, period, operation);
-      double share = share(compilers(servers).since(before), period);
+      JitCpuTime before = compilerCpuTime(servers);
+      Round round = LoadGenerator.runClosedLoop(callers, Duration.ZERO, period, operation);
+      double share = cpuShare(compilerCpuTime(servers).since(before), period);
       progress.accept(String.format(Locale.ROOT, "warming up for %d s: %.0f/s, JIT compilation uses %.0f %% of the CPU",
           period.toSeconds(), round.rate(), 100 * share));
-      state.add(round.rate(), share);
-      all = all == null ? round : round.withErrorsOf(all);
+      state.recordPeriod(round.rate(), share);
+      lastRound = lastRound == null ? round : round.withErrorsOf(lastRound);
     }
-    return Objects.requireNonNull(all);
+    return Objects.requireNonNull(lastRound);
   }
 
   /** Opens a subject and warms it up with its first case. */
-  static Round run(Subject subject, int callers, Duration period, int max, Consumer<String> progress)
+  static Round run(SystemUnderTest subject, int callers, Duration period, int maxPeriods, Consumer<String> progress)
       throws BenchException, InterruptedException {
-    try (Subject.Handle _ = subject.open()) {
-      return run(callers, period, max, subject.cases().getFirst().operation(), subject.servers(), progress);
+    try (SystemUnderTest.Handle _ = subject.open()) {
+      return run(callers, period, maxPeriods, subject.cases().getFirst().operation(), subject.servers(), progress);
     }
   }
 
-  private static JitCpuTime compilers(Supplier<Stream<ProcessHandle>> servers) {
+  private static JitCpuTime compilerCpuTime(Supplier<Stream<ProcessHandle>> servers) {
     return JitCpuTime.of(Stream.concat(servers.get(), Stream.of(ProcessHandle.current())));
   }
 
   /** The share of all CPUs. */
-  private static double share(Duration taken, Duration period) {
-    return (double) taken.toNanos() / period.toNanos() / Runtime.getRuntime().availableProcessors();
+  private static double cpuShare(Duration cpuTime, Duration period) {
+    return (double) cpuTime.toNanos() / period.toNanos() / Runtime.getRuntime().availableProcessors();
   }
 
   /**
@@ -82,17 +82,17 @@ final class WarmUp {
    * @param rate operations per second
    * @param share of the CPU used by compilers, 0 to 1
    */
-  void add(double rate, double share) {
-    compiling = share;
-    boolean grew = rate > best * GROWTH;
+  void recordPeriod(double rate, double share) {
+    lastCompilerShare = share;
+    boolean grew = rate > bestRate * MIN_GROWTH_FACTOR;
     flatPeriods = grew ? 0 : flatPeriods + 1;
     // Small gains accumulate.
-    best = grew ? rate : best;
-    count++;
+    bestRate = grew ? rate : bestRate;
+    periodCount++;
   }
 
   /** Whether warm-up is over. */
   boolean isDone() {
-    return flatPeriods >= MAX_FLAT_PERIODS && compiling < MAX_COMPILER_SHARE || count >= max;
+    return flatPeriods >= MAX_FLAT_PERIODS && lastCompilerShare < MAX_COMPILER_SHARE || periodCount >= maxPeriods;
   }
 }

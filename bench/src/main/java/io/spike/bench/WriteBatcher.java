@@ -7,40 +7,40 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Combines concurrent writes into one batch. Thread-safe. */
-final class WriteBatcher implements Baseline.Writer, AutoCloseable {
+final class WriteBatcher implements RatisBaselineMode.Writer, AutoCloseable {
 
-  private static final int MAX = 256;
+  private static final int MAX_BATCH_SIZE = 256;
   /** One batch in flight while the next fills. */
   private static final int MAX_IN_FLIGHT = 2;
 
-  private record Waiting(byte[] bytes, CompletableFuture<Boolean> result) {}
+  private record QueuedWrite(byte[] bytes, CompletableFuture<Boolean> result) {}
 
-  private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
+  private final BlockingQueue<QueuedWrite> queue = new LinkedBlockingQueue<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  WriteBatcher(Baseline.Writer to) {
+  WriteBatcher(RatisBaselineMode.Writer delegate) {
     for (int i = 0; i < MAX_IN_FLIGHT; i++) {
-      threads.add(Thread.ofPlatform().daemon().name("combiner-" + i).start(() -> drain(to)));
+      threads.add(Thread.ofPlatform().daemon().name("combiner-" + i).start(() -> drain(delegate)));
     }
   }
 
   @Override
   public boolean write(byte[] bytes) {
-    Waiting pending = new Waiting(bytes, new CompletableFuture<>());
+    QueuedWrite pending = new QueuedWrite(bytes, new CompletableFuture<>());
     queue.add(pending);
     return pending.result.join();
   }
 
-  int waiting() {
+  int queuedCount() {
     return queue.size();
   }
 
-  private void drain(Baseline.Writer to) {
+  private void drain(RatisBaselineMode.Writer delegate) {
     try {
       while (true) {
-        List<Waiting> batch = next();
+        List<QueuedWrite> batch = takeBatch();
         try {
-          boolean acknowledged = to.write(joined(batch));
+          boolean acknowledged = delegate.write(concatenate(batch));
           batch.forEach(waiting -> waiting.result.complete(acknowledged));
         } catch (RuntimeException e) {
           batch.forEach(waiting -> waiting.result.completeExceptionally(e));
@@ -53,16 +53,16 @@ final class WriteBatcher implements Baseline.Writer, AutoCloseable {
   }
 
   /** Waits for a write, then takes all queued ones. Synchronized so that two threads do not split a batch. */
-  private synchronized List<Waiting> next() throws InterruptedException {
-    List<Waiting> batch = new ArrayList<>(List.of(queue.take()));
-    queue.drainTo(batch, MAX - 1);
+  private synchronized List<QueuedWrite> takeBatch() throws InterruptedException {
+    List<QueuedWrite> batch = new ArrayList<>(List.of(queue.take()));
+    queue.drainTo(batch, MAX_BATCH_SIZE - 1);
     return batch;
   }
 
-  private static byte[] joined(List<Waiting> batch) {
+  private static byte[] concatenate(List<QueuedWrite> batch) {
     byte[] all = new byte[batch.stream().mapToInt(waiting -> waiting.bytes.length).sum()];
     int at = 0;
-    for (Waiting waiting : batch) {
+    for (QueuedWrite waiting : batch) {
       System.arraycopy(waiting.bytes, 0, all, at, waiting.bytes.length);
       at += waiting.bytes.length;
     }

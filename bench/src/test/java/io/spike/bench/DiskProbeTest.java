@@ -16,7 +16,7 @@ class DiskProbeTest {
   @Test
   void measuresAndRemovesItsFile() throws Exception {
     Round round = DiskProbe.run(directory, Duration.ofMillis(200));
-    assertThat(round.completed()).isPositive();
+    assertThat(round.completedCount()).isPositive();
     assertThat(round.errors()).isEmpty();
     assertThat(directory).isEmptyDirectory();
   }

@@ -127,7 +127,7 @@ class SharedConnectionsTest {
   }
 
   /** Makes each caller post its own text at least once, and checks the echo. */
-  private static void callAll(Poster poster, BooleanSupplier more) throws Exception {
+  private static void callAll(JsonPoster poster, BooleanSupplier more) throws Exception {
     List<Future<?>> callers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CALLERS; i++) {

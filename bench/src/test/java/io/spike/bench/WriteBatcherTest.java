@@ -38,7 +38,7 @@ class WriteBatcherTest {
       for (int i = MAX_IN_FLIGHT; i < WRITERS; i++) {
         results.add(writers.submit(() -> batcher.write(new byte[1])));
       }
-      await(() -> batcher.waiting() == WRITERS - MAX_IN_FLIGHT);
+      await(() -> batcher.queuedCount() == WRITERS - MAX_IN_FLIGHT);
       gate.release(WRITERS);
       for (int i = 0; i < WRITERS; i++) {
         assertThat(results.get(i).get()).isEqualTo(i < MAX_IN_FLIGHT);

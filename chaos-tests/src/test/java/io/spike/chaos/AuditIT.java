@@ -13,7 +13,7 @@ import io.spike.client.SpikeException;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -47,7 +47,7 @@ class AuditIT {
 
   @Test
   void leakedSecretInvestigationExampleScriptSucceeds() {
-    assertThat(Spike.script(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
+    assertThat(Spike.runScript(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
   }
 
   @Test
@@ -77,7 +77,7 @@ class AuditIT {
         int before = written.size();
         await().atMost(TIMEOUT).until(() -> written.size() > before + CALLERS);
         cluster.start(node);
-        Health.awaitHealthy(spike);
+        HealthChecks.awaitHealthy(spike);
       }
       stopped.set(true);
       for (Thread caller : callers) {

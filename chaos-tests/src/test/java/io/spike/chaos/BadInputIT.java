@@ -77,7 +77,7 @@ class BadInputIT {
 
   private static Spike.Result run(ProcessCluster cluster, String... arguments) {
     Path home = cluster.directory().resolveSibling("");
-    return Spike.in(home, "", arguments);
+    return Spike.runIn(home, "", arguments);
   }
 
   private static void assertFails(Spike.Result result, int status, String expectedMessage) {

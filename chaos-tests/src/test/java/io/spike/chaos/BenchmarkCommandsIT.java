@@ -2,7 +2,7 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -79,11 +79,11 @@ class BenchmarkCommandsIT {
     List<String> words = new ArrayList<>(List.of("bench"));
     words.addAll(scenario);
     words.addAll(List.of("--running", "--json", json.toString()));
-    Spike.Result result = Spike.in(cluster.directory().resolveSibling(""), "", words.toArray(String[]::new));
+    Spike.Result result = Spike.runIn(cluster.directory().resolveSibling(""), "", words.toArray(String[]::new));
     assertThat(result.out()).as(result.err()).contains(title + ", 1 of 1 times measured");
     assertThat(Files.readString(json)).contains("\"what\":\"" + key + "\",\"inFlight\":8,\"completed\":1,");
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
     }
   }
 
@@ -103,7 +103,7 @@ class BenchmarkCommandsIT {
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "needs an idle machine: part of scripts/nightly.sh")
   void coldStartStaysWithinLimit(ProcessCluster cluster) {
-    Spike.Result result = Spike.script(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
+    Spike.Result result = Spike.runScript(cluster.environment(), "scripts/cold-start.sh", "20").orFail();
     assertThat(result.out()).containsPattern("median of 20 [0-9]+ ms; empty main: [0-9]+ ms");
     Evidence.report("%s", result.out().strip());
   }

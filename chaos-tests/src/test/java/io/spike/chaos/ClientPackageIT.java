@@ -39,14 +39,14 @@ class ClientPackageIT {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("JAVA_HOME", System.getProperty("java.home"));
 
-    Spike.script(environment, spike, "secret", "put", "client-package/db", "password=s3cret").orFail();
-    assertThat(Spike.script(environment, spike, "run", "--env-names", "client-package/db", "--", "sh", "-c",
+    Spike.runScript(environment, spike, "secret", "put", "client-package/db", "password=s3cret").orFail();
+    assertThat(Spike.runScript(environment, spike, "run", "--env-names", "client-package/db", "--", "sh", "-c",
         "echo $PASSWORD; exit 7")).isEqualTo(new Spike.Result(7, "s3cret\n", ""));
-    assertThat(Spike.script(environment, spike, "help").orFail().out()).contains("secret", "operator");
+    assertThat(Spike.runScript(environment, spike, "help").orFail().out()).contains("secret", "operator");
     for (String command : List.of("nexus", "keeper", "sync", "bootstrap", "dev ps", "bench", "package",
         "tenant hold-key",
         "operator backup", "operator raft", "operator import-cipher-key")) {
-      Spike.Result result = Spike.script(environment, spike, command.split(" "));
+      Spike.Result result = Spike.runScript(environment, spike, command.split(" "));
       assertThat(result.status()).as(command).isEqualTo(1);
       assertThat(result.err()).as(command).contains("is not in the client package");
     }

@@ -12,7 +12,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Disk;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
 import java.nio.file.Path;
@@ -65,13 +65,13 @@ class DiskIT {
           ProcessCluster.Client client = cluster.client()) {
         PutLoad load = PutLoad.start(client.spike(), "chaos/disk/", 4, Duration.ofMillis(50));
         try (load) {
-          Health.awaitHealthy(client.spike());
-          fill(cluster, client, load, Health.follower(client.spike()), "follower");
+          HealthChecks.awaitHealthy(client.spike());
+          fill(cluster, client, load, HealthChecks.follower(client.spike()), "follower");
           fill(cluster, client, load, leader(client), "leader");
         }
         assertThat(load.failures()).isEmpty();
         load.verify();
-        readOnly(cluster, client, Health.follower(client.spike()));
+        readOnly(cluster, client, HealthChecks.follower(client.spike()));
       }
     } finally {
       for (Disk disk : disks.values()) {
@@ -106,7 +106,7 @@ class DiskIT {
 
     disk(name).makeRoom();
     cluster.start(name);
-    Health.awaitHealthy(client.spike());
+    HealthChecks.awaitHealthy(client.spike());
     try (ProcessCluster.Client singleNode = cluster.client(name)) {
       load.verify(singleNode.spike());
     }
@@ -126,7 +126,7 @@ class DiskIT {
         .hasLineCount(1);
     disk(name).makeWritable();
     cluster.start(name);
-    Health.awaitHealthy(client.spike());
+    HealthChecks.awaitHealthy(client.spike());
     Evidence.report("error on a read-only disk: %s", refused.err().strip());
   }
 

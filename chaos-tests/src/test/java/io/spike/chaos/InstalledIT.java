@@ -22,7 +22,7 @@ class InstalledIT {
     // Reuse this build's local Maven repository, so that nothing is downloaded again.
     Map<String, String> environment = Map.of("MAVEN_REPOSITORY", System.getProperty("localRepository", ""),
         "SPIKE_PACKAGE_CACHES", caches);
-    String out = Spike.script(environment, "deploy/check.sh", directory.toString()).orFail().out();
+    String out = Spike.runScript(environment, "deploy/check.sh", directory.toString()).orFail().out();
 
     assertThat(out).contains("the archive stored a secret\n", "the Java program stored a secret\n",
         "the Debian package stored a secret\n");

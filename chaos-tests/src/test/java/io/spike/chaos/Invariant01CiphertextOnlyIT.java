@@ -3,7 +3,7 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.SecretValues;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import java.io.IOException;
@@ -45,7 +45,7 @@ class Invariant01CiphertextOnlyIT {
       // A restarted node replays it from its Raft log.
       name = cluster.kill("leader");
       cluster.start(name);
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
     }
     // A graceful stop flushes the node's memtables to SST files.
     cluster.stop(name);
@@ -63,7 +63,7 @@ class Invariant01CiphertextOnlyIT {
       cluster.start(name);
     }
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
     }
     assertThat(files).isGreaterThan(10);
     assertThat(cluster.errorOutput()).as("standard error, which must have content to search").isNotEmpty()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.chaos.load.PutLoad;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class Invariant09UnattendedRestartIT {
         long before = load.count();
         await().atMost(Duration.ofSeconds(60)).until(() -> load.count() > before + 100);
       }
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
       assertThat(load.count()).isGreaterThan(600);
       load.verify();
       Evidence

@@ -12,7 +12,7 @@ import io.spike.chaos.load.GetLoad;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import java.nio.file.Path;
@@ -200,7 +200,7 @@ class KeyRotationIT {
 
   private static void startAll(ProcessCluster cluster, SpikeClient client) {
     NODES.forEach(cluster::start);
-    Health.awaitHealthy(client);
+    HealthChecks.awaitHealthy(client);
   }
 
   private static boolean tryRotateTenantKey(SpikeClient client) {

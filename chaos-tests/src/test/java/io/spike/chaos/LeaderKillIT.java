@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.chaos.load.PutLoad;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class LeaderKillIT {
 
   /** Kills the leader, waits for writes to resume, restarts it, and waits until it has caught up. */
   private static Duration killLeader(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load) {
-    Health.awaitHealthy(client.spike());
+    HealthChecks.awaitHealthy(client.spike());
     await().atMost(RECOVERY).until(() -> load.count() > 0);
     long before = System.nanoTime();
     String killed = cluster.kill("leader");
@@ -51,7 +51,7 @@ class LeaderKillIT {
     await().atMost(RECOVERY).until(() -> load.count() > acknowledged + WRITES_AFTER);
     Duration gap = load.longestGap(before);
     cluster.start(killed);
-    Health.awaitHealthy(client.spike());
+    HealthChecks.awaitHealthy(client.spike());
     return gap;
   }
 

@@ -15,7 +15,7 @@ class ProofIT {
 
   @Test
   void auditProofExampleScriptVerifiesOfflineAndDetectsTampering() {
-    String out = Spike.script(Map.of(), "examples/proof.sh").orFail().out();
+    String out = Spike.runScript(Map.of(), "examples/proof.sh").orFail().out();
 
     assertThat(out).contains("the cluster is stopped\n", "Kind       SecretWritten\n", "Path       db/creds\n",
         "Actor      spiffe://", "refused with exit code 8\n");

@@ -3,7 +3,7 @@ package io.spike.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -52,7 +52,7 @@ class QuickStartIT {
     assertThat(restore(cluster, shards, 3).out()).contains("restored");
     await().atMost(RECOVERY).untilAsserted(() -> assertThat(get(cluster).orFail().out()).contains("s3cret"));
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
     }
   }
 

@@ -15,7 +15,7 @@ class RestoreIT {
 
   @Test
   void backupAndRestoreExampleScriptSucceeds() {
-    String out = Spike.script(Map.of(), "examples/restore.sh").orFail().out();
+    String out = Spike.runScript(Map.of(), "examples/restore.sh").orFail().out();
 
     assertThat(out).contains("Signed     all entries\n", "Recovery shards needed to unseal it: 2 of 3",
         "SPIKE is now restored and ready to use.").endsWith("user: app\n");

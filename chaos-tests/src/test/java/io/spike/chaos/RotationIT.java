@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.SecretValues;
 import io.spike.chaos.load.GetLoad;
 import io.spike.chaos.load.PutLoad;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class RotationIT {
         SecretValues values = SecretValues.of(Map.of("value", "read while identities rotate"))) {
       client.spike().put("chaos/rotation", values);
       Map<String, Long> processes = cluster.processes();
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
       long term = client.spike().cluster().term();
       BigInteger serial = client.identity().current().chain().getFirst().getSerialNumber();
       PutLoad puts = PutLoad.start(client.spike(), "chaos/rotation/", 8, PAUSE);

@@ -2,7 +2,7 @@ package io.spike.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
@@ -38,7 +38,7 @@ class ServerStartIT {
   @Test
   void startupFailureReportsCause(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
       Map<String, String> environment = cluster.environmentOf(NODE);
       Map<String, String> other = cluster.environmentOf("nexus-1");
       Path data = cluster.directory().resolve(NODE);
@@ -51,14 +51,14 @@ class ServerStartIT {
           data.toString());
       assertThat(hashes(data)).isEqualTo(before);
       cluster.start(NODE);
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
     }
   }
 
   @Test
   void secondBootstrapReportsNoChange(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
       String id = client.spike().cluster().clusterId();
       Spike.Result again = cluster.spikeAs("spiffe://spike.ist/spike/bootstrap",
           with(cluster.environmentOf(NODE), "SPIKE_BANNER_ENABLED", "false"), "bootstrap");

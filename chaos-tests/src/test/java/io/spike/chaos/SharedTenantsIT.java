@@ -13,7 +13,7 @@ class SharedTenantsIT {
 
   @Test
   void workloadsAndAdministratorsAreConfinedToTheirTenant() {
-    String out = Spike.script(Map.of(), "examples/shared-tenants.sh").orFail().out();
+    String out = Spike.runScript(Map.of(), "examples/shared-tenants.sh").orFail().out();
 
     assertThat(out).endsWith("done\n").contains(
         "denied   tenant/pepsi/workload/shop secret get tenants/coca/db/credentials\n",

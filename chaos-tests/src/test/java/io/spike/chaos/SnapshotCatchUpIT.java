@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.chaos.load.PutLoad;
-import io.spike.testkit.process.Health;
+import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +32,8 @@ class SnapshotCatchUpIT {
             "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=20",
             "--set", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=5", "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=" + segment);
         ProcessCluster.Client client = cluster.client()) {
-      Health.awaitHealthy(client.spike());
-      String lagging = cluster.kill(Health.follower(client.spike()));
+      HealthChecks.awaitHealthy(client.spike());
+      String lagging = cluster.kill(HealthChecks.follower(client.spike()));
       int logged = cluster.log(lagging).length();
       PutLoad load = PutLoad.start(client.spike(), "chaos/missed/", CALLERS, Duration.ZERO);
       try (load) {
@@ -41,7 +41,7 @@ class SnapshotCatchUpIT {
       }
       long from = System.nanoTime();
       cluster.start(lagging);
-      Health.awaitHealthy(client.spike());
+      HealthChecks.awaitHealthy(client.spike());
       Duration catchUp = Duration.ofNanos(System.nanoTime() - from);
       assertThat(cluster.log(lagging).substring(logged)).contains("installed snapshot");
       assertThat(load.failures()).isEmpty();

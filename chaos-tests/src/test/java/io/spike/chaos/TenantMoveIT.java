@@ -15,7 +15,7 @@ class TenantMoveIT {
 
   @Test
   void tenantRollbackAndMoveToAnotherClusterKeepSecretVersions() {
-    String out = Spike.script(Map.of(), "examples/move-tenant.sh").orFail().out();
+    String out = Spike.runScript(Map.of(), "examples/move-tenant.sh").orFail().out();
 
     assertThat(out).endsWith("done\n")
         .contains("3 of 3 rolled back to 1.", "all secrets match their state at 1.")

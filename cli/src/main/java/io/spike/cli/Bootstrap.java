@@ -6,7 +6,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.time.Duration;
 
 /**
@@ -16,9 +16,9 @@ import java.time.Duration;
 final class Bootstrap implements Verb {
 
   private static final String FORCE = "--force";
-  private static final String TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT";
+  private static final String VERIFICATION_TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT";
   /** SPIKE's overall timeout; 0 means no limit. */
-  private static final String LIMIT_VARIABLE = "SPIKE_BOOTSTRAP_TIMEOUT";
+  private static final String OVERALL_TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_TIMEOUT";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration DEFAULT_IDENTITY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -35,22 +35,22 @@ final class Bootstrap implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    boolean force = parsed.has(FORCE) || console.environmentIsTrue("SPIKE_BOOTSTRAP_FORCE");
-    return BootstrapRun.run(force, timeout(parsed, options, console), identityTimeout(console), options.addresses(),
+    boolean force = parsed.has(FORCE) || console.isVariableTrue("SPIKE_BOOTSTRAP_FORCE");
+    return BootstrapRunner.run(force, timeout(parsed, options, console), identityTimeout(console), options.addresses(),
         console);
   }
 
   /** The flag, or the shorter of SPIKE's two variables. */
-  static Duration timeout(Parsed parsed, GlobalOptions options, Console console) throws CommandException {
+  static Duration timeout(ParsedArguments parsed, GlobalOptions options, Console console) throws CommandException {
     if (parsed.has(GlobalOptions.TIMEOUT))
       return options.timeout();
-    Duration verificationTimeout = duration(console, TIMEOUT_VARIABLE, DEFAULT_TIMEOUT);
-    if (console.variable(LIMIT_VARIABLE).matches("0[a-z]*")) {
+    Duration verificationTimeout = duration(console, VERIFICATION_TIMEOUT_VARIABLE, DEFAULT_TIMEOUT);
+    if (console.variable(OVERALL_TIMEOUT_VARIABLE).matches("0[a-z]*")) {
       return verificationTimeout;
     }
-    Duration limit = duration(console, LIMIT_VARIABLE, verificationTimeout);
+    Duration limit = duration(console, OVERALL_TIMEOUT_VARIABLE, verificationTimeout);
     return limit.compareTo(verificationTimeout) < 0 ? limit : verificationTimeout;
   }
 

@@ -2,7 +2,7 @@ package io.spike.cli;
 
 import io.spike.api.BuildVersion;
 import io.spike.cli.audit.AuditCommands;
-import io.spike.cli.audit.Why;
+import io.spike.cli.audit.ExplainDenial;
 import io.spike.cli.auth.AuthCommands;
 import io.spike.cli.cipher.CipherCommands;
 import io.spike.cli.command.CommandTable;
@@ -37,7 +37,7 @@ public final class CommandTree {
   static final String HELP = "--help";
   static final String VERSION = "--version";
 
-  static final CommandTable TOP = new CommandTable()
+  static final CommandTable TOP_LEVEL = new CommandTable()
       .group("secret", () -> SecretCommands.table())
       .group("policy", () -> PolicyCommands.table())
       .group("auth", () -> AuthCommands.table())
@@ -55,7 +55,7 @@ public final class CommandTree {
       .add("export", () -> new TreeExport())
       .add("run", () -> new SecretRun())
       .add("watch", () -> new WatchChanges())
-      .add("why", () -> new Why())
+      .add("why", () -> new ExplainDenial())
       .add("status", () -> new Status())
       .add("ui", () -> new Ui())
       .add("bootstrap", () -> new Bootstrap())
@@ -65,18 +65,18 @@ public final class CommandTree {
   private CommandTree() {}
 
   /** Returns the command at {@code path}, such as {@code secret get}, or null if there is none. */
-  static @Nullable Verb verb(String path) {
-    return TOP.find(List.of(path.split(" ")));
+  static @Nullable Verb findVerb(String path) {
+    return TOP_LEVEL.find(List.of(path.split(" ")));
   }
 
   /** Returns only the path to the command that {@code arguments} name, or the whole tree if they name none. */
   static Command forArguments(String[] arguments) {
-    Verb verb = TOP.find(List.of(arguments));
+    Verb verb = TOP_LEVEL.find(List.of(arguments));
     if (verb == null)
       return whole();
     Command root = root();
     Command parent = root;
-    CommandTable table = TOP;
+    CommandTable table = TOP_LEVEL;
     for (int i = 0; table.entries().get(arguments[i]) instanceof CommandTable.Group next; i++) {
       Command group = group(arguments[i]);
       parent.with(group);
@@ -89,8 +89,8 @@ public final class CommandTree {
 
   /** Returns all commands, including those that run as separate programs. */
   public static Command whole() {
-    Command root = addAll(root(), TOP);
-    Programs.commands().forEach(root::with);
+    Command root = addAll(root(), TOP_LEVEL);
+    StandalonePrograms.commands().forEach(root::with);
     return root;
   }
 

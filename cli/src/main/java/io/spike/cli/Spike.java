@@ -8,7 +8,7 @@ import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
 public final class Spike {
 
   /** Logback configuration for commands: only warnings from libraries, on standard error. */
-  public static final String LOGGING = "io/spike/cli/logback.xml";
+  public static final String LOGBACK_CONFIG = "io/spike/cli/logback.xml";
 
   private Spike() {}
 
@@ -25,12 +25,12 @@ public final class Spike {
   public static void main(String[] arguments) {
     DnsCache.limit();
     // Some commands run with Logback on the class path, which would print debug lines to standard output.
-    if (!Programs.isProgram(arguments))
-      System.setProperty("logback.configurationFile", LOGGING);
+    if (!StandalonePrograms.isProgram(arguments))
+      System.setProperty("logback.configurationFile", LOGBACK_CONFIG);
     Console console = Console.ofProcess(new ContextConnector());
     int exitCode = checkLocaleAndRun(arguments, console);
     console.out().flush();
-    if (exitCode == ExitCode.OK && Programs.isProgram(arguments))
+    if (exitCode == ExitCode.OK && StandalonePrograms.isProgram(arguments))
       return;
     if (console.out().checkError() && exitCode == ExitCode.OK)
       exitCode = ExitCode.UNAVAILABLE;
@@ -48,8 +48,8 @@ public final class Spike {
 
   static int run(String[] arguments, Console console) {
     try {
-      if (Programs.isProgram(arguments)) {
-        Programs.run(arguments);
+      if (StandalonePrograms.isProgram(arguments)) {
+        StandalonePrograms.run(arguments);
         return ExitCode.OK;
       }
       return execute(arguments, console);
@@ -70,20 +70,20 @@ public final class Spike {
     // kubectl accepts it here.
     if (arguments.length > 0 && arguments[0].startsWith(GlobalOptions.CONTEXT))
       throw CommandException.usage("put --context after the command, for example: spike status --context prod");
-    Parsed parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
+    ParsedArguments parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
     Command command = parsed.command();
     if (parsed.has(CommandTree.HELP))
       return printUsage(command, console);
-    if (command.pathBelowTop().isEmpty() && parsed.has(CommandTree.VERSION))
+    if (command.relativePath().isEmpty() && parsed.has(CommandTree.VERSION))
       return Version.print(console);
-    Verb verb = CommandTree.verb(command.pathBelowTop());
+    Verb verb = CommandTree.findVerb(command.relativePath());
     return verb == null ? printUsage(command, console) : verb.run(parsed, console);
   }
 
   private static int help(String[] arguments, Console console) throws CommandException {
     Command command = CommandTree.whole();
     for (String word : List.of(arguments).subList(1, arguments.length)) {
-      Command next = command.command(word);
+      Command next = command.subcommand(word);
       if (next == null)
         throw Parser.unknownCommand(word, command);
       command = next;

@@ -11,14 +11,14 @@ public final class StartupTraining {
   private StartupTraining() {}
 
   public static void main(String[] arguments) {
-    link(CommandTree.TOP);
+    loadAllGroups(CommandTree.TOP_LEVEL);
     Spike.main(arguments);
   }
 
-  private static void link(CommandTable table) {
+  private static void loadAllGroups(CommandTable table) {
     for (var entry : table.entries().values()) {
       if (entry instanceof CommandTable.Group group) {
-        link(group.table().get());
+        loadAllGroups(group.table().get());
       }
     }
   }

@@ -13,7 +13,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -31,14 +31,14 @@ final class Status extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("status", "", "Show the cluster's nodes, leader, seal state and Keepers.",
         "Exits with 6 if the cluster is not initialized, has no leader or has no unsealed node." + "\n\nExample:"
             + "\n  spike status -f json"));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     Format format = Format.of(parsed);
     return client -> {
       ClusterAnswer cluster = client.cluster();
@@ -59,7 +59,7 @@ final class Status extends ClusterVerb {
   }
 
   private static void printTable(PrintStream out, ClusterAnswer cluster) {
-    out.print("Cluster   " + orDash(cluster.clusterId()) + initialization(cluster) + "\n");
+    out.print("Cluster   " + orDash(cluster.clusterId()) + initializationSuffix(cluster) + "\n");
     out.print("Leader    " + orDash(cluster.leader()) + "\n");
     out.print("Term      " + cluster.term() + "\n");
     out.print("Position  " + orDash(Renderer.text(cluster.position())) + "\n");
@@ -74,7 +74,7 @@ final class Status extends ClusterVerb {
     Table nodes = new Table("NODE", "ROLE", "TERM", "APPLIED", "LAG", "SEAL", "CLOCK", "VERSION", "ADDRESS", "");
     for (ClusterNode node : cluster.nodes()) {
       nodes.row(node.name(), node.role().wire(), Long.toString(node.term()), Long.toString(node.appliedIndex()),
-          node.lag() < 0 ? "-" : Long.toString(node.lag()), node.seal().wire(), clock(node.clockOffset()),
+          node.lag() < 0 ? "-" : Long.toString(node.lag()), node.seal().wire(), formatClockOffset(node.clockOffset()),
           orDash(node.version()), node.address(),
           node.reason() == null ? "" : node.reason());
     }
@@ -89,7 +89,7 @@ final class Status extends ClusterVerb {
     keepers.print(out);
   }
 
-  private static String initialization(ClusterAnswer cluster) {
+  private static String initializationSuffix(ClusterAnswer cluster) {
     if (cluster.initialized())
       return "";
     for (ClusterNode node : cluster.nodes()) {
@@ -110,7 +110,7 @@ final class Status extends ClusterVerb {
   }
 
   /** Whole milliseconds below a second. */
-  private static String clock(@Nullable Long offset) {
+  private static String formatClockOffset(@Nullable Long offset) {
     if (offset == null)
       return "-";
     String sign = offset < 0 ? "-" : "+";

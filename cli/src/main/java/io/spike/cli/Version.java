@@ -5,7 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** {@code spike version}. */
 final class Version implements Verb {
@@ -16,7 +16,7 @@ final class Version implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) {
+  public int run(ParsedArguments parsed, Console console) {
     return print(console);
   }
 

@@ -44,7 +44,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
       .that(resideInAPackage("io.spike.cli..")
-          .and(not(belongToAnyOf(BootstrapRun.class)))
+          .and(not(belongToAnyOf(BootstrapRunner.class)))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey"))))
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",
           "io.spike.identity.http..",

@@ -50,9 +50,9 @@ class BackupCommandsTest {
       apply(store, ClusterProposals.initialize(root, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
       store.unsealing().unseal(key.duplicate());
-      apply(store, store.control().distributed(NODE, 1));
+      apply(store, store.controlProposals().recordShardsDistributed(NODE, 1));
       while (!store.backups().isSupported()) {
-        apply(store, store.control().featureLevel(NODE));
+        apply(store, store.controlProposals().raiseFeatureLevel(NODE));
       }
       ByteArrayOutputStream file = new ByteArrayOutputStream();
       store.backups().write(file);
@@ -61,7 +61,7 @@ class BackupCommandsTest {
   }
 
   private static void apply(EventStore store, byte[] proposal) throws IOException {
-    store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
+    store.replica().apply(new RaftPosition(1, store.replica().appliedPosition().index() + 1),
         BatchFrame.encode(TimeUnit.SECONDS.toNanos(TIME.getEpochSecond()), List.of(proposal)));
   }
 }

@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class BootstrapTest {
 
   private static Duration timeout(Map<String, String> environment, String... arguments) throws CommandException {
     Console console = console(environment);
-    Parsed parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
+    ParsedArguments parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
     return Bootstrap.timeout(parsed, GlobalOptions.of(parsed, console), console);
   }
 

@@ -66,16 +66,16 @@ class CommandLineTest {
   @Test
   void everyListedCommandIsInvocable() {
     Command root = CommandTree.whole();
-    root.commands().stream().filter(command -> !Programs.isProgram(new String[]{command.name()}))
+    root.subcommands().stream().filter(command -> !StandalonePrograms.isProgram(new String[]{command.name()}))
         .forEach(this::assertInvocable);
   }
 
   private void assertInvocable(Command command) {
-    String path = command.pathBelowTop();
-    assertThat(CommandTree.verb(path) != null).as(path).isEqualTo(command.commands().isEmpty());
+    String path = command.relativePath();
+    assertThat(CommandTree.findVerb(path) != null).as(path).isEqualTo(command.subcommands().isEmpty());
     assertThat(shell.run(path + " --help")).isEqualTo(new Result(ExitCode.OK, Usage.of(command), ""));
     assertThat(shell.run("help " + path).out()).isEqualTo(Usage.of(command));
-    command.commands().forEach(this::assertInvocable);
+    command.subcommands().forEach(this::assertInvocable);
   }
 
   /** The wording of every command's help is checked against docs/cli.md, in the dev module. */

@@ -7,7 +7,7 @@ import io.spike.api.wire.RawJson;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.command.Console;
 import io.spike.cli.connection.ContextConnector;
-import io.spike.cli.env.Variables;
+import io.spike.cli.env.SecretEnvironment;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -107,7 +107,7 @@ class DotenvOutputIT {
     StringBuilder file = new StringBuilder();
     for (String value : values) {
       String key = "K" + written.size();
-      try (Variables variables = new Variables(Parser.parse(Command.named("get", ""), new String[0]), console)) {
+      try (SecretEnvironment variables = new SecretEnvironment(Parser.parse(Command.named("get", ""), new String[0]), console)) {
         variables.add("a", SecretValues.of(Map.of(key, value)));
         file.append(new String(variables.forDotenv(), StandardCharsets.UTF_8));
         written.put(key, value);

@@ -66,7 +66,7 @@ class RendererTest {
   void streamedListEqualsCompleteList(Format format) {
     for (List<Object> list : List.of(List.of(), List.<Object>of("a", Map.of("b", List.of(1, 2))))) {
       assertThat(render(format, Style.DEFAULT, renderer -> {
-        list.forEach(element -> renderer.element(element, RendererTest::noText));
+        list.forEach(element -> renderer.printListElement(element, RendererTest::noText));
         renderer.endList(RendererTest::noText);
       })).isEqualTo(print(format, Style.DEFAULT, list));
     }
@@ -83,7 +83,7 @@ class RendererTest {
   @Test
   void csvQuotesCellsAndDisablesFormulas() {
     assertThat(
-        render(Format.CSV, Style.DEFAULT, renderer -> renderer.csv(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
+        render(Format.CSV, Style.DEFAULT, renderer -> renderer.printCsvLine(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
         .isEqualTo("'=1+1,\"'-2,3\",\"a\"\"b\",\\t@x\\r\\n,\r\n");
   }
 

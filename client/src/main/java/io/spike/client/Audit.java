@@ -36,16 +36,16 @@ import org.jspecify.annotations.Nullable;
 public final class Audit {
 
   private final SpikeClient client;
-  private final Consumer<AuditGap> gaps;
+  private final Consumer<AuditGap> gapListener;
 
   Audit(SpikeClient client) {
     this(client, gap -> System.getLogger(Audit.class.getName()).log(System.Logger.Level.WARNING,
         "an audit result is incomplete: {0}", gap.message()));
   }
 
-  private Audit(SpikeClient client, Consumer<AuditGap> gaps) {
+  private Audit(SpikeClient client, Consumer<AuditGap> gapListener) {
     this.client = client;
-    this.gaps = gaps;
+    this.gapListener = gapListener;
   }
 
   /** Returns a copy that reports gaps to {@code listener}. Every page of a result repeats its gaps. */
@@ -60,7 +60,7 @@ public final class Audit {
       // A node of an earlier version ignored the filter. Its log cannot contain a login, so nothing matches.
       return new AuditPage(List.of(), List.of(), "", page.first(), page.last(), null, List.of(), query.login());
     }
-    page.gaps().forEach(gaps);
+    page.gaps().forEach(gapListener);
     return page;
   }
 
@@ -106,15 +106,15 @@ public final class Audit {
 
   /** Fetches and merges all pages of a usage query, newest first. */
   public List<SecretUse> uses(SecretUsesRequest request) {
-    record Kind(String path, String actor, String tokenOf, boolean read, boolean exported, long version) {}
-    Map<Kind, SecretUse> uses = new LinkedHashMap<>();
+    record UseKey(String path, String actor, String tokenOf, boolean read, boolean exported, long version) {}
+    Map<UseKey, SecretUse> uses = new LinkedHashMap<>();
     String next = "";
     do {
       SecretUsesAnswer page = client.call(AuditEndpoints.AUDIT_USES, request.after(next));
-      page.gaps().forEach(gaps);
+      page.gaps().forEach(gapListener);
       page.uses()
           .forEach(use -> uses.merge(
-              new Kind(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version()),
+              new UseKey(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version()),
               use, SecretUse::and));
       next = page.next();
     } while (!next.isEmpty());
@@ -128,7 +128,7 @@ public final class Audit {
    */
   public WhoCanAnswer whoCan(String path, String action) {
     WhoCanAnswer response = client.call(AuditEndpoints.AUDIT_WHO_CAN, new WhoCanRequest(path, action));
-    response.gaps().forEach(gaps);
+    response.gaps().forEach(gapListener);
     return response;
   }
 
@@ -147,7 +147,7 @@ public final class Audit {
       skipped.addAll(page.gaps());
       next = page.next();
     } while (!next.isEmpty());
-    skipped.forEach(gaps);
+    skipped.forEach(gapListener);
     return new UnusedAnswer(secrets, policies, "", null, List.copyOf(skipped));
   }
 

@@ -18,11 +18,11 @@ public final class Changes {
     EXPIRY
   }
 
-  private final Attempts attempts;
+  private final RetryingCaller caller;
   private final CallOptions options;
 
-  Changes(Attempts attempts, CallOptions options) {
-    this.attempts = attempts;
+  Changes(RetryingCaller caller, CallOptions options) {
+    this.caller = caller;
     this.options = options;
   }
 
@@ -51,6 +51,6 @@ public final class Changes {
    * @param from as for {@link #watch(String, Position)}; null to start from now
    */
   public Watch watch(String path, @Nullable Position from, Set<Include> include) {
-    return new Watch(attempts, options, path, from, include, StreamedCall.READ_TIMEOUT);
+    return new Watch(caller, options, path, from, include, StreamedCall.READ_TIMEOUT);
   }
 }

@@ -45,7 +45,7 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
 
   /** Copies the address list. Throws {@link IllegalArgumentException} naming any invalid value. */
   public ClientSettings {
-    addresses = addresses.stream().map(Endpoints::checked).toList();
+    addresses = addresses.stream().map(NodeSelector::validate).toList();
     if (addresses.isEmpty())
       throw new IllegalArgumentException("at least one Nexus address is required");
     CallOptions.checkDeadline(deadline);
@@ -135,6 +135,6 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
 
   /** Parses addresses. Throws {@link IllegalArgumentException} naming any malformed one. */
   public static List<URI> parse(List<String> addresses) {
-    return addresses.stream().map(Endpoints::parse).toList();
+    return addresses.stream().map(NodeSelector::parse).toList();
   }
 }

@@ -3,7 +3,7 @@ package io.spike.client;
 import io.spike.api.ErrorCode;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginRequest;
-import io.spike.client.Failure.Verdict;
+import io.spike.client.AttemptFailure.RetryDecision;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
   private String token = "";
   private Instant refreshAt = Instant.MIN;
   private Instant expiresAt = Instant.MIN;
-  private @Nullable CompletableFuture<String> pending;
+  private @Nullable CompletableFuture<String> pendingLogin;
 
   JwtLogin(ClientSettings settings, String tenant, String issuer, String role, Path file, InstantSource clock) {
     this.client = SpikeClient.open(settings.withToken(NONE));
@@ -91,15 +91,15 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
 
   /** Concurrent callers share one login, so that they all fail after one timeout instead of one after another. */
   private synchronized CompletableFuture<String> sharedLogin() {
-    if (pending == null || pending.isDone())
-      pending = CompletableFuture.supplyAsync(this::login, Thread.ofVirtual().name("spike-login")::start);
-    return pending;
+    if (pendingLogin == null || pendingLogin.isDone())
+      pendingLogin = CompletableFuture.supplyAsync(this::login, Thread.ofVirtual().name("spike-login")::start);
+    return pendingLogin;
   }
 
   private String login() {
     LoginAnswer response;
     try {
-      response = client.login(new LoginRequest(tenant, issuer, role, jwt()));
+      response = client.login(new LoginRequest(tenant, issuer, role, readJwt()));
     } catch (SpikeException e) {
       synchronized (this) {
         refreshAt = clock.instant().plus(RETRY_INTERVAL);
@@ -112,12 +112,12 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
       token = response.token();
       expiresAt = response.expires().isAfter(earliest) ? response.expires() : earliest;
       refreshAt = expiresAt.minus(Duration.between(now, expiresAt).dividedBy(3));
-      pending = null;
+      pendingLogin = null;
       return token;
     }
   }
 
-  private String jwt() {
+  private String readJwt() {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
@@ -126,7 +126,7 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
   }
 
   private static SpikeException unavailable(String text, Exception cause) {
-    Failure failure = new Failure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, Verdict.FINAL, cause);
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL, cause);
     return new SpikeException(text, SpikeException.Kind.UNAVAILABLE, failure, "", false);
   }
 

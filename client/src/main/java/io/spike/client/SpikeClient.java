@@ -61,7 +61,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codec;
-import io.spike.client.Failure.Verdict;
+import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.identity.SpiffeId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -82,11 +82,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpikeClient implements AutoCloseable {
 
-  private final Attempts attempts;
+  private final RetryingCaller caller;
   private final CallOptions options;
 
-  private SpikeClient(Attempts attempts, CallOptions options) {
-    this.attempts = attempts;
+  private SpikeClient(RetryingCaller caller, CallOptions options) {
+    this.caller = caller;
     this.options = options;
   }
 
@@ -101,7 +101,7 @@ public final class SpikeClient implements AutoCloseable {
       System.getLogger(SpikeClient.class.getName()).log(System.Logger.Level.WARNING,
           "the isNexus predicate accepts IDs of other workloads, so any workload with an SVID can pose as SPIKE and receive "
               + "secrets and tokens; accept only the IDs at or below spiffe://<trust domain>/spike/nexus");
-    return new SpikeClient(new Attempts(settings, observer), CallOptions.DEFAULT);
+    return new SpikeClient(new RetryingCaller(settings, observer), CallOptions.DEFAULT);
   }
 
   private static boolean acceptsAnyWorkload(ClientSettings settings) {
@@ -113,7 +113,7 @@ public final class SpikeClient implements AutoCloseable {
 
   /** Returns a client that shares this one's connections but uses the given call options. */
   public SpikeClient with(CallOptions callOptions) {
-    return new SpikeClient(attempts, callOptions);
+    return new SpikeClient(caller, callOptions);
   }
 
   /** Returns the options applied to this client's calls. */
@@ -132,7 +132,7 @@ public final class SpikeClient implements AutoCloseable {
       throw new IllegalArgumentException(endpoint + " streams its response; use changes().watch()");
     byte[] body = endpoint.hasBody() ? endpoint.requestCodec().encode(request) : null;
     try {
-      return decode(attempts.call(new Operation(endpoint, body), options), endpoint.responseCodec());
+      return decode(caller.call(new Operation(endpoint, body), options), endpoint.responseCodec());
     } finally {
       if (body != null && endpoint.requestType() != byte[].class)
         Arrays.fill(body, (byte) 0);
@@ -397,7 +397,7 @@ public final class SpikeClient implements AutoCloseable {
   void stream(Endpoint<byte[], byte[]> endpoint, Upload upload, OutputStream response) throws IOException {
     StreamedCall streamed = new StreamedCall(upload, response);
     try {
-      attempts.call(new Operation(endpoint, endpoint.target(), null, streamed), options);
+      caller.call(new Operation(endpoint, endpoint.target(), null, streamed), options);
     } catch (SpikeException e) {
       IOException localFailure = streamed.failure();
       if (localFailure != null)
@@ -521,18 +521,18 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   public Changes changes() {
-    return new Changes(attempts, options);
+    return new Changes(caller, options);
   }
 
   /** Checks one node's health, without retries. Sealed and leaderless nodes also respond. */
   public HealthAnswer health(URI address) {
-    return decode(attempts.sendOnce(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
+    return decode(caller.sendOnce(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
         OperatorEndpoints.HEALTH.responseCodec());
   }
 
   /** Returns the latest position in any response so far, or null before the first. */
   public @Nullable Position position() {
-    return attempts.position();
+    return caller.position();
   }
 
   public Members members() {
@@ -554,7 +554,7 @@ public final class SpikeClient implements AutoCloseable {
   /** Aborts calls in flight and closes all connections, including those of clients returned by {@link #with}. */
   @Override
   public void close() {
-    attempts.close();
+    caller.close();
   }
 
   private <T> T decode(byte[] body, Codec<T> codec) {
@@ -562,17 +562,17 @@ public final class SpikeClient implements AutoCloseable {
       T response = codec.decode(body);
       ErrorCode err = codec.errorOf(response);
       if (err != null)
-        throw unusable("the response has status 200 but contains error code " + err.wire(), err, null);
+        throw invalidResponseError("the response has status 200 but contains error code " + err.wire(), err, null);
       return response;
     } catch (BadMessageException e) {
-      throw unusable("the response is not a valid SPIKE response: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
+      throw invalidResponseError("the response is not a valid SPIKE response: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
     } finally {
       Arrays.fill(body, (byte) 0);
     }
   }
 
-  private SpikeException unusable(String text, ErrorCode code, @Nullable Exception cause) {
-    Failure failure = new Failure(URI.create(""), text, 200, code, null, Verdict.UNKNOWN, cause);
+  private SpikeException invalidResponseError(String text, ErrorCode code, @Nullable Exception cause) {
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 200, code, null, RetryDecision.UNKNOWN, cause);
     String id = options.requestId();
     return new SpikeException(text, SpikeException.Kind.UNAVAILABLE, failure, id == null ? "" : id, true);
   }

@@ -43,7 +43,7 @@ public final class SpikeException extends RuntimeException {
   private final long currentVersion;
   private final @Nullable String neighbour;
 
-  SpikeException(String message, Kind kind, Failure failure, String requestId, boolean outcomeUnknown) {
+  SpikeException(String message, Kind kind, AttemptFailure failure, String requestId, boolean outcomeUnknown) {
     super(message, failure.cause());
     this.kind = kind;
     this.code = failure.code();
@@ -53,7 +53,7 @@ public final class SpikeException extends RuntimeException {
     this.outcomeUnknown = outcomeUnknown;
     this.invalidToken = failure.isInvalidToken();
     this.currentVersion = failure.currentVersion();
-    this.neighbour = failure.neighbour();
+    this.neighbour = failure.similarPath();
   }
 
   /** The category of a failure, for deciding how to handle it. */
@@ -89,7 +89,7 @@ public final class SpikeException extends RuntimeException {
     return outcomeUnknown;
   }
 
-  /** Returns whether the token is missing, expired or revoked, so that the caller must log in. The kind is then {@link Kind#DENIED}. */
+  /** Returns whether the token is missing, expired or revoked, so that the caller must log in. The kind is then {@link UseKey#DENIED}. */
   public boolean invalidToken() {
     return invalidToken;
   }

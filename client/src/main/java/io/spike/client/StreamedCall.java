@@ -30,8 +30,8 @@ final class StreamedCall {
   private final Upload upload;
   private final OutputStream output;
   private final Duration readTimeout;
-  private volatile Runnable connected = () -> {};
-  private volatile boolean opened;
+  private volatile Runnable connectListener = () -> {};
+  private volatile boolean inputOpened;
   private volatile boolean outputStarted;
   private volatile @Nullable IOException localFailure;
 
@@ -64,7 +64,7 @@ final class StreamedCall {
    * response begins.
    */
   void onConnected(Runnable listener) {
-    connected = listener;
+    connectListener = listener;
   }
 
   /** The body of the next attempt. */
@@ -84,14 +84,14 @@ final class StreamedCall {
   /** Streams the body of a 200 response and buffers any other. The read timeout applies to both. */
   BodyHandler<byte[]> responseHandler(BodyHandler<byte[]> errorHandler) {
     return ReadTimeout.of(info -> {
-      connected.run();
+      connectListener.run();
       return info.statusCode() == OK ? streamingSubscriber() : errorHandler.apply(info);
     }, readTimeout.toNanos());
   }
 
   /** Whether a retry is possible: no output has been written and the input can be resent. */
-  boolean canRepeat() {
-    return localFailure == null && !outputStarted && (!opened || upload.repeatable());
+  boolean canRetry() {
+    return localFailure == null && !outputStarted && (!inputOpened || upload.repeatable());
   }
 
   /** The local error from reading the input or writing the output; null if none. */
@@ -101,8 +101,8 @@ final class StreamedCall {
   }
 
   private InputStream open() {
-    connected.run();
-    opened = true;
+    connectListener.run();
+    inputOpened = true;
     InputStream in;
     try {
       in = upload.source().open();

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  */
 final class TenantFile {
 
-  private static final byte[] FORM = "spike tenant 1\n".getBytes(UTF_8);
+  private static final byte[] FORMAT_LINE = "spike tenant 1\n".getBytes(UTF_8);
   private static final int MAX_KEY_LENGTH = 200;
   private static final int MAX_CHUNK_LENGTH = 2 << 20;
 
@@ -33,58 +33,58 @@ final class TenantFile {
     DataOutputStream out = new DataOutputStream(file);
     long secrets = 0;
     long versions = 0;
-    List<TenantImportAnswer.Loss> notCarried = new ArrayList<>();
-    String next = "";
+    List<TenantImportAnswer.Loss> omissions = new ArrayList<>();
+    String pageToken = "";
     do {
-      TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, next));
-      byte[] part = response.part() == null ? new byte[0] : response.part();
-      if (next.isEmpty()) {
-        out.write(FORM);
+      TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, pageToken));
+      byte[] chunk = response.part() == null ? new byte[0] : response.part();
+      if (pageToken.isEmpty()) {
+        out.write(FORMAT_LINE);
         out.write((importKey + "\n").getBytes(UTF_8));
       }
-      out.writeInt(part.length);
-      out.write(part);
+      out.writeInt(chunk.length);
+      out.write(chunk);
       secrets += response.secrets();
       versions += response.versions();
-      notCarried.addAll(response.notCarried());
-      next = response.next();
-    } while (!next.isEmpty());
+      omissions.addAll(response.notCarried());
+      pageToken = response.next();
+    } while (!pageToken.isEmpty());
     out.flush();
-    return new Tenants.Exported(secrets, versions, List.copyOf(notCarried));
+    return new Tenants.Exported(secrets, versions, List.copyOf(omissions));
   }
 
-  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> each)
+  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> onChunkImported)
       throws IOException {
     DataInputStream in = new DataInputStream(file);
-    if (!Arrays.equals(in.readNBytes(FORM.length), FORM)) {
+    if (!Arrays.equals(in.readNBytes(FORMAT_LINE.length), FORMAT_LINE)) {
       throw new IOException("the file was not written by 'spike tenant export'");
     }
-    String importKey = line(in);
+    String importKey = readLine(in);
     String localKey = tenants.importKey();
     if (!importKey.equals(localKey)) {
       throw new IOException(
           "the file is encrypted for import key " + importKey + ", but this cluster's import key is " + localKey);
     }
     String signer = logKey;
-    String id = "";
-    boolean last = false;
+    String fileId = "";
+    boolean isLastChunk = false;
     try {
-      for (long number = 0; !last; number++) {
-        TenantImportAnswer imported = tenants.take(new TenantImportRequest(part(in), signer, dryRun));
-        if (imported.number() != number || !id.isEmpty() && !id.equals(imported.file())) {
-          throw new IOException("chunk " + number + " of the file is out of place");
+      for (long chunkNumber = 0; !isLastChunk; chunkNumber++) {
+        TenantImportAnswer imported = tenants.take(new TenantImportRequest(readChunk(in), signer, dryRun));
+        if (imported.number() != chunkNumber || !fileId.isEmpty() && !fileId.equals(imported.file())) {
+          throw new IOException("chunk " + chunkNumber + " of the file is out of place");
         }
-        id = imported.file();
+        fileId = imported.file();
         signer = imported.logKey();
-        last = imported.last();
-        each.accept(imported);
+        isLastChunk = imported.last();
+        onChunkImported.accept(imported);
       }
     } catch (EOFException e) {
       throw new IOException("the file is truncated", e);
     }
   }
 
-  private static String line(InputStream in) throws IOException {
+  private static String readLine(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int c = in.read(); c >= 0 && c != '\n' && line.length() < MAX_KEY_LENGTH; c = in.read()) {
       line.append((char) c);
@@ -92,13 +92,13 @@ final class TenantFile {
     return line.toString();
   }
 
-  private static byte[] part(DataInputStream in) throws IOException {
+  private static byte[] readChunk(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 1 || length > MAX_CHUNK_LENGTH) {
       throw new IOException("the file contains a chunk with an invalid length");
     }
-    byte[] part = new byte[length];
-    in.readFully(part);
-    return part;
+    byte[] chunk = new byte[length];
+    in.readFully(chunk);
+    return chunk;
   }
 }

@@ -42,12 +42,12 @@ public final class Tenants {
 
   /** Creates a tenant. Fails with a conflict if the name is or ever was in use. */
   public TenantDetails create(TenantRequest tenant) {
-    return one(TenantEndpoints.CREATE_TENANT, tenant);
+    return callForTenant(TenantEndpoints.CREATE_TENANT, tenant);
   }
 
   /** Returns the named tenant. */
   public TenantDetails get(String name) {
-    return one(TenantEndpoints.GET_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.GET_TENANT, TenantRequest.of(name));
   }
 
   /** Lists all tenants, sorted by name. */
@@ -57,7 +57,7 @@ public final class Tenants {
 
   /** Updates limits, class and labels. Anything not set in {@code tenant} is unchanged. */
   public TenantDetails update(TenantRequest tenant) {
-    return one(TenantEndpoints.UPDATE_TENANT, tenant);
+    return callForTenant(TenantEndpoints.UPDATE_TENANT, tenant);
   }
 
   /**
@@ -81,26 +81,26 @@ public final class Tenants {
   }
 
   /**
-   * Suspends a tenant: reads and writes fail with {@link SpikeException.Kind#CLOSED} until {@link #resume}. No data is
+   * Suspends a tenant: reads and writes fail with {@link SpikeException.UseKey#CLOSED} until {@link #resume}. No data is
    * changed.
    */
   public TenantDetails suspend(String name) {
-    return one(TenantEndpoints.SUSPEND_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.SUSPEND_TENANT, TenantRequest.of(name));
   }
 
   /** Resumes a suspended tenant. */
   public TenantDetails resume(String name) {
-    return one(TenantEndpoints.RESUME_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.RESUME_TENANT, TenantRequest.of(name));
   }
 
   /** Hides the tenant's values from superusers, who can still see names, versions and counts. */
   public TenantDetails close(String name) {
-    return one(TenantEndpoints.CLOSE_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.CLOSE_TENANT, TenantRequest.of(name));
   }
 
   /** Lets superusers read the tenant's values again. Requires the tenant's own pilot. */
   public TenantDetails open(String name) {
-    return one(TenantEndpoints.OPEN_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.OPEN_TENANT, TenantRequest.of(name));
   }
 
   /**
@@ -121,12 +121,12 @@ public final class Tenants {
 
   /** Seals a tenant: all nodes wipe its keys until {@link #unseal}. Other tenants are unaffected. */
   public TenantDetails seal(String name) {
-    return one(TenantEndpoints.SEAL_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.SEAL_TENANT, TenantRequest.of(name));
   }
 
   /** Unseals a tenant. */
   public TenantDetails unseal(String name) {
-    return one(TenantEndpoints.UNSEAL_TENANT, TenantRequest.of(name));
+    return callForTenant(TenantEndpoints.UNSEAL_TENANT, TenantRequest.of(name));
   }
 
   /**
@@ -138,12 +138,12 @@ public final class Tenants {
    * @param shards 32-byte shards in SPIKE's format, indexed consecutively from 1; still owned by the caller
    */
   public TenantDetails holdKey(String name, int threshold, SortedMap<Integer, byte[]> shards) {
-    return one(TenantEndpoints.HOLD_TENANT_KEY, new TenantKeyRequest(name, threshold, shards));
+    return callForTenant(TenantEndpoints.HOLD_TENANT_KEY, new TenantKeyRequest(name, threshold, shards));
   }
 
   /** Switches back from a tenant-held key to the cluster's key. Requires the tenant's own pilot. */
   public TenantDetails returnKey(String name) {
-    return one(TenantEndpoints.RETURN_TENANT_KEY, new TenantKeyRequest(name, 0, null));
+    return callForTenant(TenantEndpoints.RETURN_TENANT_KEY, new TenantKeyRequest(name, 0, null));
   }
 
   /**
@@ -162,7 +162,7 @@ public final class Tenants {
    * TenantDetails#certificate} then identifies the entry that proves it.
    */
   public TenantDetails erase(String name) {
-    return one(TenantEndpoints.ERASE_TENANT, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
+    return callForTenant(TenantEndpoints.ERASE_TENANT, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
   }
 
   /**
@@ -231,7 +231,7 @@ public final class Tenants {
     return client.call(TenantEndpoints.TENANT_IMPORT, request);
   }
 
-  private <Q> TenantDetails one(Endpoint<Q, TenantAnswer> endpoint, Q request) {
+  private <Q> TenantDetails callForTenant(Endpoint<Q, TenantAnswer> endpoint, Q request) {
     return client.call(endpoint, request).tenants().getFirst();
   }
 }

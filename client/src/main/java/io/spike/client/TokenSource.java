@@ -22,7 +22,7 @@ public interface TokenSource {
    * @throws IllegalArgumentException if it contains characters that no token has
    */
   static TokenSource of(String token) {
-    String checked = Attempts.checkedToken(token);
+    String checked = RetryingCaller.requireValidToken(token);
     return () -> checked;
   }
 }

@@ -42,30 +42,30 @@ final class Transport implements AutoCloseable {
   }
 
   private final ClientSettings settings;
-  private final Function<HttpClient.Builder, HttpClient> build;
+  private final Function<HttpClient.Builder, HttpClient> clientFactory;
   private final Consumer<URI> onUnreachable;
   private final ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final Consumer<Identity> rotation = _ -> rotate();
-  private final Set<Pool> pools = ConcurrentHashMap.newKeySet();
+  private final Consumer<Identity> rotationListener = _ -> rotate();
+  private final Set<HttpConnectionPool> pools = ConcurrentHashMap.newKeySet();
   /** Changed only while holding this object's lock, and never after close. */
-  private volatile Pool current;
+  private volatile HttpConnectionPool current;
   private volatile boolean closed;
 
   /**
-   * @param build creates the JDK clients
+   * @param clientFactory creates the JDK clients
    * @param onUnreachable called with an address that has become unusable
    */
-  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> build, Consumer<URI> onUnreachable) {
+  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> clientFactory, Consumer<URI> onUnreachable) {
     this.settings = settings;
-    this.build = build;
+    this.clientFactory = clientFactory;
     this.onUnreachable = onUnreachable;
     this.verifier = settings.credentials() instanceof Credentials.Token token
         ? token.bundle()::verifyServer
         : new PeerVerifier(settings.identity())::verifyServer;
     this.current = newPool();
     if (settings.credentials() instanceof Credentials.Svid svid)
-      svid.source().onChange(rotation);
+      svid.source().onChange(rotationListener);
   }
 
   /**
@@ -78,11 +78,11 @@ final class Transport implements AutoCloseable {
    */
   HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, @Nullable StreamedCall streamed, long timeout)
       throws IOException, InterruptedException {
-    Pool pool = acquire();
+    HttpConnectionPool pool = acquire();
     try {
       HttpResponse<byte[]> response = pool.send(address, request,
           streamed == null ? ReadTimeout.of(BUFFERED, timeout) : streamed.responseHandler(BUFFERED), streamed, timeout);
-      check(response);
+      verifyPeer(response);
       pool.onResponse(response);
       return response;
     } catch (SSLPeerUnverifiedException e) {
@@ -95,7 +95,7 @@ final class Transport implements AutoCloseable {
   }
 
   /** Verifies the peer on every response, because a connection can outlive the trust established at its handshake. */
-  private void check(HttpResponse<byte[]> response) throws SSLPeerUnverifiedException {
+  private void verifyPeer(HttpResponse<byte[]> response) throws SSLPeerUnverifiedException {
     try {
       SpiffeId peer = verifier.verifyServer(response.sslSession().orElseThrow());
       if (!settings.isNexus().test(peer))
@@ -113,12 +113,12 @@ final class Transport implements AutoCloseable {
       closed = true;
     }
     if (settings.credentials() instanceof Credentials.Svid svid)
-      svid.source().removeListener(rotation);
-    List<Pool> left = List.copyOf(pools);
-    left.forEach(Pool::end);
+      svid.source().removeListener(rotationListener);
+    List<HttpConnectionPool> openPools = List.copyOf(pools);
+    openPools.forEach(HttpConnectionPool::shutDown);
     try {
-      for (Pool pool : left) {
-        pool.awaitEnd(CONNECT_TIMEOUT);
+      for (HttpConnectionPool pool : openPools) {
+        pool.awaitShutdown(CONNECT_TIMEOUT);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -126,10 +126,10 @@ final class Transport implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  private Pool acquire() throws IOException {
+  private HttpConnectionPool acquire() throws IOException {
     while (!closed) {
-      Pool pool = current;
-      if (pool.isOld()) {
+      HttpConnectionPool pool = current;
+      if (pool.isDueForReplacement()) {
         replace(pool);
         pool = current;
       }
@@ -145,31 +145,31 @@ final class Transport implements AutoCloseable {
   }
 
   /** Switches later requests to new connections, unless another thread already has. */
-  private synchronized void replace(Pool old) {
+  private synchronized void replace(HttpConnectionPool old) {
     if (closed || current != old)
       return;
     try {
       current = newPool();
     } catch (UncheckedIOException | OutOfMemoryError _) {
       // Out of file descriptors or threads: keep using the current pool for now.
-      old.postpone();
+      old.postponeReplacement();
       return;
     }
     old.retire();
   }
 
-  private Pool newPool() {
+  private HttpConnectionPool newPool() {
     HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
     SSLContext tls = settings.credentials() instanceof Credentials.Token token
         ? Tls.clientWithoutSvid(token.bundle(), settings.isNexus())
         : Tls.briefClient(settings.identity(), settings.isNexus());
-    HttpClient client = build.apply(HttpClient.newBuilder().version(version).connectTimeout(CONNECT_TIMEOUT)
+    HttpClient client = clientFactory.apply(HttpClient.newBuilder().version(version).connectTimeout(CONNECT_TIMEOUT)
         .executor(executor).sslContext(tls)
         .sslParameters(Tls.parameters()).followRedirects(HttpClient.Redirect.NEVER));
     Duration limit = settings.attemptTimeout();
-    Duration silence = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
+    Duration unresponsiveAfter = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
     // The JDK client's timers fire up to a millisecond early.
-    Pool pool = new Pool(client, silence.minusMillis(1), onUnreachable, pools::remove);
+    HttpConnectionPool pool = new HttpConnectionPool(client, unresponsiveAfter.minusMillis(1), onUnreachable, pools::remove);
     pools.add(pool);
     return pool;
   }

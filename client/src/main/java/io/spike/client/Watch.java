@@ -13,7 +13,7 @@ import io.spike.api.WatchLine;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.WatchCodecs;
-import io.spike.client.Failure.Verdict;
+import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,11 +51,11 @@ public final class Watch implements AutoCloseable {
   private static final int QUEUE_CAPACITY = 1000;
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(5));
   private static final long POLL_MILLIS = 200;
-  private static final String ENDED = "read access to all watched paths was revoked at position ";
+  private static final String ACCESS_REVOKED_PREFIX = "read access to all watched paths was revoked at position ";
   /** Marks the end of the queue. */
   private static final QueueItem END = new QueueItem(null, null);
 
-  private final Attempts attempts;
+  private final RetryingCaller caller;
   private final CallOptions options;
   private final String path;
   private final String include;
@@ -65,7 +65,7 @@ public final class Watch implements AutoCloseable {
   /** The last position received; confined to the receiving thread. */
   private @Nullable Position lastReceived;
   /** The time up to which expiries at {@link #lastReceived} have arrived; null if unknown. */
-  private @Nullable Instant since;
+  private @Nullable Instant expiriesReceivedUntil;
   /** The last position consumed. */
   private volatile @Nullable Position position;
   private volatile boolean closed;
@@ -74,12 +74,12 @@ public final class Watch implements AutoCloseable {
   private record QueueItem(@Nullable Change change, @Nullable SpikeException failure) {}
 
   /** @param readTimeout the read timeout; nodes send a heartbeat every 10 s */
-  Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include,
+  Watch(RetryingCaller caller, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include,
       Duration readTimeout) {
     this.include = include.stream().sorted().map(kind -> kind.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.joining(","));
     this.readTimeout = readTimeout;
-    this.attempts = attempts;
+    this.caller = caller;
     this.options = options;
     this.path = path;
     this.lastReceived = from;
@@ -92,7 +92,7 @@ public final class Watch implements AutoCloseable {
    *
    * @return the change, or null if the watch or its client is closed or the thread is interrupted
    * @throws SpikeException if no node responds initially or the cluster rejects the watch; changes after {@link
-   *     #position} may be available later. The kind is {@link Kind#DENIED} if access to everything watched has been
+   *     #position} may be available later. The kind is {@link UseKey#DENIED} if access to everything watched has been
    *     revoked. Later calls throw the same exception
    */
   public @Nullable Change next() {
@@ -149,46 +149,46 @@ public final class Watch implements AutoCloseable {
     try {
       boolean connectedOnce = false;
       long retries = 0;
-      while (!closed && !attempts.isClosed()) {
-        Lines lines = new Lines();
-        String id = options.requestId() == null ? attempts.newRequestId() : options.requestId();
+      while (!closed && !caller.isClosed()) {
+        EventLineParser lines = new EventLineParser();
+        String id = options.requestId() == null ? caller.newRequestId() : options.requestId();
         SpikeException failure = null;
         try {
-          attempts.call(
+          caller.call(
               new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
               options.withRequestId(id));
         } catch (SpikeException e) {
-          failure = !lines.received && (!connectedOnce || isFinal(e)) ? e : null;
+          failure = !lines.received && (!connectedOnce || isPermanentFailure(e)) ? e : null;
           reconnectFailure = lines.received ? null : e;
         } catch (RuntimeException | Error e) {
           // Otherwise the consumer would wait forever.
-          failure = broken(e, id);
+          failure = unexpectedFailure(e, id);
         }
         WatchEnd end = lines.end;
         if (end != null)
-          failure = Attempts.streamFailure(end.err(), ENDED + end.position(), id);
+          failure = RetryingCaller.streamFailure(end.err(), ACCESS_REVOKED_PREFIX + end.position(), id);
         // A failure caused by closing the client is not reported.
-        if (failure != null && !attempts.isClosed()) {
-          put(new QueueItem(null, failure));
+        if (failure != null && !caller.isClosed()) {
+          enqueue(new QueueItem(null, failure));
           return;
         }
         connectedOnce |= lines.received;
         retries = lines.received ? 0 : retries + 1;
         Thread.sleep(BACKOFF.delay(retries));
       }
-      put(END);
+      enqueue(END);
     } catch (InterruptedException | InterruptedIOException _) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static boolean isFinal(SpikeException e) {
+  private static boolean isPermanentFailure(SpikeException e) {
     return e.kind() != Kind.NOT_READY && e.kind() != Kind.UNAVAILABLE;
   }
 
-  private static SpikeException broken(Throwable e, String requestId) {
+  private static SpikeException unexpectedFailure(Throwable e, String requestId) {
     String text = "the watch failed: " + e;
-    Failure failure = new Failure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, Verdict.FINAL,
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL,
         new ExecutionException(e));
     return new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, false);
   }
@@ -201,13 +201,13 @@ public final class Watch implements AutoCloseable {
       query.add("path=" + URLEncoder.encode(path, UTF_8));
     if (lastReceived != null)
       query.add("from=" + lastReceived);
-    if (since != null)
-      query.add("since=" + since);
+    if (expiriesReceivedUntil != null)
+      query.add("since=" + expiriesReceivedUntil);
     return Routes.WATCH + query;
   }
 
   /** Waits for space in the queue, or until the watch is closed. */
-  private void put(QueueItem next) throws InterruptedIOException {
+  private void enqueue(QueueItem next) throws InterruptedIOException {
     try {
       while (!closed) {
         if (queue.offer(next, POLL_MILLIS, TimeUnit.MILLISECONDS))
@@ -220,7 +220,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Splits the response into lines. A truncated last line is sent again after reconnecting. */
-  private final class Lines extends OutputStream {
+  private final class EventLineParser extends OutputStream {
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private volatile boolean received;
@@ -238,13 +238,13 @@ public final class Watch implements AutoCloseable {
         received = true;
         reconnectFailure = null;
         switch (decoded) {
-          case Change change -> put(new QueueItem(change, null));
+          case Change change -> enqueue(new QueueItem(change, null));
           case WatchEnd last -> end = last;
         }
-        if (decoded instanceof Change mark && mark.isNone() && !mark.time().equals(SecretMetadata.ZERO_TIME))
-          since = mark.time();
+        if (decoded instanceof Change heartbeat && heartbeat.isNone() && !heartbeat.time().equals(SecretMetadata.ZERO_TIME))
+          expiriesReceivedUntil = heartbeat.time();
         else if (!decoded.position().equals(lastReceived))
-          since = null;
+          expiriesReceivedUntil = null;
         lastReceived = decoded.position();
       } catch (BadMessageException e) {
         throw new IOException("cannot parse a watch event", e);

@@ -83,7 +83,7 @@ class WatchTest {
   void failsOverWhenNodeGoesSilent() {
     first.script(_ -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());
-    try (Attempts attempts = new Attempts(settings(), CallObserver.NONE);
+    try (RetryingCaller attempts = new RetryingCaller(settings(), CallObserver.NONE);
         Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Set.of(), Duration.ofSeconds(2))) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(3L);
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(4L);

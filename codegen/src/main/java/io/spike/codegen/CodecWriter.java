@@ -2,7 +2,7 @@ package io.spike.codegen;
 
 import static java.util.stream.Collectors.joining;
 
-import io.spike.codegen.Binding.Field;
+import io.spike.codegen.JsonBinding.Field;
 import java.util.List;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
@@ -19,21 +19,21 @@ final class CodecWriter {
 
   static final String PACKAGE = "io.spike.api.wire";
 
-  private final List<Binding> bindings;
+  private final List<JsonBinding> bindings;
 
-  CodecWriter(List<Binding> bindings) {
+  CodecWriter(List<JsonBinding> bindings) {
     this.bindings = bindings;
   }
 
-  static String className(Binding binding) {
+  static String className(JsonBinding binding) {
     return binding.name() + "Codec";
   }
 
-  String codec(Binding binding) {
+  String codecSource(JsonBinding binding) {
     boolean replaces = !binding.source().equals(binding.target());
     List<String> order = binding.fields().stream().map(Field::component).toList();
     String arguments = binding.source().getRecordComponents().stream()
-        .map(each -> "(" + erased(each.asType()) + ") values[" + order.indexOf(each.getSimpleName().toString()) + "]")
+        .map(each -> "(" + erasedTypeName(each.asType()) + ") values[" + order.indexOf(each.getSimpleName().toString()) + "]")
         .collect(joining(", "));
     return """
         package %1$s;
@@ -60,14 +60,14 @@ final class CodecWriter {
           }
         }
         """.formatted(PACKAGE, className(binding), binding.target(),
-        binding.strict() ? '"' + binding.json().text("strict") + '"' : "null",
-        binding.fields().stream().map(field -> ",\n        " + field(binding, field)).collect(joining()),
+        binding.isStrict() ? '"' + binding.json().text("strict") + '"' : "null",
+        binding.fields().stream().map(field -> ",\n        " + fieldExpression(binding, field)).collect(joining()),
         "new " + binding.source() + "(" + arguments + ")" + (replaces ? ".toMessage()" : ""),
         replaces ? binding.source() + ".of(message)" : "message",
         order.stream().map(name -> "fields." + name + "()").collect(joining(", ")));
   }
 
-  String lookup() {
+  String lookupSource() {
     return """
         package %s;
 
@@ -91,22 +91,22 @@ final class CodecWriter {
         .collect(joining()));
   }
 
-  private String field(Binding binding, Field field) {
+  private String fieldExpression(JsonBinding binding, Field field) {
     TypeMirror type = field.element().asType();
     String custom = field.options().text("kind");
     String absent = field.options().text("absent");
-    String kind = custom.isEmpty() ? kind(binding, field, type) : "CustomKinds." + custom;
+    String kind = custom.isEmpty() ? kindExpression(binding, field, type) : "CustomKinds." + custom;
     if (!absent.isEmpty())
-      kind += ".absent(" + (type.getKind() == TypeKind.LONG ? absent + "L" : erased(type) + "." + absent) + ")";
+      kind += ".absent(" + (type.getKind() == TypeKind.LONG ? absent + "L" : erasedTypeName(type) + "." + absent) + ")";
     return "new Field(\"%s\", \"%s\", %s, %s)".formatted(field.name(), field.options().text("alias"), kind,
         field.omitEmpty());
   }
 
   /** The expression for the {@code Kind} that reads and writes {@code type}. */
-  private String kind(Binding binding, Field field, TypeMirror type) {
+  private String kindExpression(JsonBinding binding, Field field, TypeMirror type) {
     if (type instanceof ArrayType array && array.getComponentType().getKind() == TypeKind.BYTE)
-      return Binding.nullable(type) ? "Kind.BYTES" : "CustomKinds.CANONICAL_BASE64";
-    String name = Binding.simpleName(type);
+      return JsonBinding.isNullable(type) ? "Kind.BYTES" : "CustomKinds.CANONICAL_BASE64";
+    String name = JsonBinding.simpleName(type);
     if (name.equals("ErrorCode") || name.equals("SecretValues"))
       return name.equals("ErrorCode") ? "Kind.ERR" : "Kind.VALUES";
     String kind = switch (name) {
@@ -117,35 +117,35 @@ final class CodecWriter {
       case "Instant" -> "Kind.TIME";
       case "Position" -> "Kind.POSITION";
       case "OptionalLong" -> "Kind.CAS";
-      case "Map" -> "Kind.map(" + kind(binding, field, Binding.content(type)) + ")";
-      case "List" -> (binding.strict() || Binding.content(type) instanceof ArrayType
+      case "Map" -> "Kind.map(" + kindExpression(binding, field, JsonBinding.elementType(type)) + ")";
+      case "List" -> (binding.isStrict() || JsonBinding.elementType(type) instanceof ArrayType
           ? "CustomKinds.nonNullList("
-          : "Kind.list(") + kind(binding, field, Binding.content(type)) + ")";
-      default -> declared(field, type);
+          : "Kind.list(") + kindExpression(binding, field, JsonBinding.elementType(type)) + ")";
+      default -> declaredKindExpression(field, type);
     };
-    return Binding.nullable(type) ? "Kind.orNull(" + kind + ")" : kind;
+    return JsonBinding.isNullable(type) ? "Kind.orNull(" + kind + ")" : kind;
   }
 
-  private String declared(Field field, TypeMirror type) {
+  private String declaredKindExpression(Field field, TypeMirror type) {
     if (type instanceof DeclaredType) {
-      TypeElement element = Binding.element(type);
+      TypeElement element = JsonBinding.element(type);
       if (element.getKind() == ElementKind.ENUM) {
-        List<String> constants = Binding.constants(element);
+        List<String> constants = JsonBinding.enumConstants(element);
         return "Kind.word(%1$s.%2$s, %1$s::wire, %1$s::fromWire)".formatted(element,
             constants.contains("UNKNOWN") ? "UNKNOWN" : constants.getFirst());
       }
-      for (Binding other : bindings) {
+      for (JsonBinding other : bindings) {
         if (other.target().equals(element))
           return className(other) + ".INSTANCE.kind()";
       }
     }
     throw new DeclarationException(field.owner(), "'" + field.component()
-        + "' has no JSON mapping for " + erased(type) + ": annotate that record with @Json, or set @JsonField(kind)");
+        + "' has no JSON mapping for " + erasedTypeName(type) + ": annotate that record with @Json, or set @JsonField(kind)");
   }
 
-  private static String erased(TypeMirror type) {
+  private static String erasedTypeName(TypeMirror type) {
     if (type instanceof ArrayType array)
-      return erased(array.getComponentType()) + "[]";
-    return type instanceof DeclaredType ? Binding.element(type).toString() : type.toString();
+      return erasedTypeName(array.getComponentType()) + "[]";
+    return type instanceof DeclaredType ? JsonBinding.element(type).toString() : type.toString();
   }
 }

@@ -32,13 +32,13 @@ public final class JsonProcessor extends AbstractProcessor {
     if (annotations.isEmpty())
       return false;
     try {
-      List<Binding> bindings = ElementFilter.typesIn(round.getElementsAnnotatedWith(annotations.iterator().next()))
-          .stream().map(Binding::of).sorted(Comparator.comparing(Binding::name)).toList();
+      List<JsonBinding> bindings = ElementFilter.typesIn(round.getElementsAnnotatedWith(annotations.iterator().next()))
+          .stream().map(JsonBinding::of).sorted(Comparator.comparing(JsonBinding::name)).toList();
       CodecWriter codecs = new CodecWriter(bindings);
-      for (Binding binding : bindings) {
-        source(CodecWriter.className(binding), codecs.codec(binding));
+      for (JsonBinding binding : bindings) {
+        writeSource(CodecWriter.className(binding), codecs.codecSource(binding));
       }
-      source("Codecs", codecs.lookup());
+      writeSource("Codecs", codecs.lookupSource());
       String schemas = new SchemaWriter(new Javadoc(processingEnv.getElementUtils()))
           .document(bindings, ElementFilter.typesIn(round.getRootElements()));
       try (var out = processingEnv.getFiler()
@@ -53,7 +53,7 @@ public final class JsonProcessor extends AbstractProcessor {
     return false;
   }
 
-  private void source(String name, String text) throws IOException {
+  private void writeSource(String name, String text) throws IOException {
     try (Writer out = processingEnv.getFiler().createSourceFile(CodecWriter.PACKAGE + "." + name).openWriter()) {
       out.write(text);
     }

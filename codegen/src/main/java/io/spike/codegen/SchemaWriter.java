@@ -2,7 +2,7 @@ package io.spike.codegen;
 
 import static java.util.stream.Collectors.joining;
 
-import io.spike.codegen.Binding.Field;
+import io.spike.codegen.JsonBinding.Field;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,23 +26,23 @@ final class SchemaWriter {
   }
 
   /** A JSON object with {@code schemas} by record name, and {@code endpoints} by class and constant name. */
-  String document(List<Binding> bindings, Collection<TypeElement> types) {
+  String document(List<JsonBinding> bindings, Collection<TypeElement> types) {
     Map<String, Object> schemas = new TreeMap<>();
     bindings.forEach(binding -> schemas.put(binding.name(), schema(binding)));
     Map<String, Object> endpoints = new TreeMap<>();
     for (TypeElement type : types) {
       Map<String, Object> constants = new LinkedHashMap<>();
       for (VariableElement field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
-        if (Binding.simpleName(field.asType()).equals("Endpoint"))
+        if (JsonBinding.simpleName(field.asType()).equals("Endpoint"))
           constants.put(field.getSimpleName().toString(), javadoc.description(field));
       }
       if (!constants.isEmpty())
         endpoints.put(type.toString(), constants);
     }
-    return json(object("schemas", schemas, "endpoints", endpoints));
+    return toJson(object("schemas", schemas, "endpoints", endpoints));
   }
 
-  private Map<String, Object> schema(Binding binding) {
+  private Map<String, Object> schema(JsonBinding binding) {
     Map<String, Object> properties = new LinkedHashMap<>();
     for (Field field : binding.fields()) {
       Map<String, Object> schema = schema(field.element().asType(), field.options().text("kind"));
@@ -58,7 +58,7 @@ final class SchemaWriter {
       properties.put(field.name(), schema);
     }
     Map<String, Object> schema = object("type", "object");
-    if (binding.strict())
+    if (binding.isStrict())
       schema.put("additionalProperties", false);
     List<String> required = binding.json().values().containsKey("required")
         ? binding.json().texts("required")
@@ -70,7 +70,7 @@ final class SchemaWriter {
   }
 
   private static Map<String, Object> schema(TypeMirror type, String kind) {
-    Map<String, Object> schema = switch (Binding.simpleName(type)) {
+    Map<String, Object> schema = switch (JsonBinding.simpleName(type)) {
       case "String", "ErrorCode" -> object("type", "string");
       case "long", "Long", "OptionalLong" -> object("type", "integer", "format", "int64");
       case "int" -> object("type", "integer");
@@ -78,11 +78,11 @@ final class SchemaWriter {
       case "Instant" -> object("type", "string", "format", "date-time");
       case "Position" -> object("type", "string", "pattern", "^[0-9]+\\.[0-9]+$");
       case "SecretValues" -> object("type", "object", "additionalProperties", object("type", "string"));
-      case "List" -> object("type", "array", "items", schema(Binding.content(type), kind));
-      case "Map", "SortedMap" -> object("type", "object", "additionalProperties", schema(Binding.content(type), kind));
-      default -> type instanceof ArrayType ? bytes(kind) : declared(Binding.element(type));
+      case "List" -> object("type", "array", "items", schema(JsonBinding.elementType(type), kind));
+      case "Map", "SortedMap" -> object("type", "object", "additionalProperties", schema(JsonBinding.elementType(type), kind));
+      default -> type instanceof ArrayType ? byteArraySchema(kind) : declaredTypeSchema(JsonBinding.element(type));
     };
-    if (!Binding.nullable(type))
+    if (!JsonBinding.isNullable(type))
       return schema;
     if (schema.containsKey("$ref"))
       return object("oneOf", List.of(schema, object("type", "null")));
@@ -90,7 +90,7 @@ final class SchemaWriter {
     return schema;
   }
 
-  private static Map<String, Object> bytes(String kind) {
+  private static Map<String, Object> byteArraySchema(String kind) {
     if (kind.equals("JSON_OBJECT"))
       return object("type", "object");
     return kind.startsWith("SHARD")
@@ -99,11 +99,11 @@ final class SchemaWriter {
         : object("type", "string", "contentEncoding", "base64");
   }
 
-  private static Map<String, Object> declared(TypeElement type) {
+  private static Map<String, Object> declaredTypeSchema(TypeElement type) {
     return type.getKind() == ElementKind.ENUM
         ? object("type", "string", "enum",
-            Binding.constants(type).stream().map(name -> name.toLowerCase(Locale.ROOT).replace('_', '-')).toList())
-        : object("$ref", "#/components/schemas/" + Binding.name(type));
+            JsonBinding.enumConstants(type).stream().map(name -> name.toLowerCase(Locale.ROOT).replace('_', '-')).toList())
+        : object("$ref", "#/components/schemas/" + JsonBinding.name(type));
   }
 
   private static Map<String, Object> object(Object... namesAndValues) {
@@ -114,11 +114,11 @@ final class SchemaWriter {
     return object;
   }
 
-  private static String json(Object value) {
+  private static String toJson(Object value) {
     return switch (value) {
-      case Map<?, ?> map -> map.entrySet().stream().map(each -> json(each.getKey()) + ": " + json(each.getValue()))
+      case Map<?, ?> map -> map.entrySet().stream().map(each -> toJson(each.getKey()) + ": " + toJson(each.getValue()))
           .collect(joining(", ", "{", "}"));
-      case List<?> list -> list.stream().map(SchemaWriter::json).collect(joining(", ", "[", "]"));
+      case List<?> list -> list.stream().map(SchemaWriter::toJson).collect(joining(", ", "[", "]"));
       case String text -> '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
       default -> value.toString();
     };

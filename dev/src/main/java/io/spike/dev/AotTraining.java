@@ -34,9 +34,9 @@ import org.eclipse.jetty.util.Callback;
  */
 final class AotTraining {
 
-  private static final Duration SVID_LIFE = Duration.ofMinutes(10);
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final int MAX_BODY = 65_536;
+  private static final Duration SVID_LIFETIME = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int MAX_BODY_BYTES = 65_536;
 
   private AotTraining() {}
 
@@ -51,15 +51,15 @@ final class AotTraining {
    */
   static void run(Path java, Path flags, String classPath, Path cache) throws IOException, InterruptedException {
     Files.deleteIfExists(cache);
-    Path sockets = Files.createTempDirectory("spike-aot-");
-    DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, SVID_LIFE);
+    Path socketDirectory = Files.createTempDirectory("spike-aot-");
+    DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, SVID_LIFETIME);
     SpiffeId superuser = new SpiffeId(authority.trustDomain(), "/spike/pilot/role/superuser");
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
-        DevSocket socket = api.listen(sockets.resolve("workload.sock"), Registrations.everyone(superuser));
+        DevSocket socket = api.listen(socketDirectory.resolve("workload.sock"), Registrations.everyone(superuser));
         SvidSource nexus = authority.svidSource(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
         MtlsServer server = MtlsServer.start(MtlsServer.Settings.of("nexus",
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nexus, superuser::equals, MAX_BODY),
-            new OneSecret())) {
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nexus, superuser::equals, MAX_BODY_BYTES),
+            new FixedSecretHandler())) {
       List<String> command = List.of(java.toString(), "@" + flags, "-XX:AOTCacheOutput=" + cache, "-cp", classPath,
           StartupTraining.class.getName(), "secret", "get", "tenants/acme/db/creds");
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -69,7 +69,7 @@ final class AotTraining {
       builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
       train(builder);
     } finally {
-      Files.deleteIfExists(sockets);
+      Files.deleteIfExists(socketDirectory);
     }
     if (!Files.exists(cache))
       throw new IOException("the JVM wrote no AOT cache to " + cache);
@@ -79,9 +79,9 @@ final class AotTraining {
     Path log = Files.createTempFile("spike-aot-", ".log");
     try {
       Process process = builder.redirectOutput(log.toFile()).start();
-      if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException("the training run for the AOT cache took more than " + LIMIT.toSeconds() + " s");
+        throw new IOException("the training run for the AOT cache took more than " + TIMEOUT.toSeconds() + " s");
       }
       if (process.exitValue() != 0) {
         throw new IOException("the training run for the AOT cache exited with status " + process.exitValue() + ": "
@@ -93,11 +93,11 @@ final class AotTraining {
   }
 
   /** Responds to every request with the same secret. */
-  private static final class OneSecret extends Handler.Abstract.NonBlocking {
+  private static final class FixedSecretHandler extends Handler.Abstract.NonBlocking {
 
     private final byte[] body;
 
-    OneSecret() {
+    FixedSecretHandler() {
       try (SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
         body = SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(values, null));
       }

@@ -13,7 +13,7 @@ import sun.misc.Signal;
 public final class ChildMain {
 
   /** Exit status after the parent has exited. */
-  static final int ORPHANED = 70;
+  static final int EXIT_ORPHANED = 70;
 
   private ChildMain() {}
 
@@ -23,7 +23,7 @@ public final class ChildMain {
     for (String name : List.of("INT", "HUP")) {
       Signal.handle(new Signal(name), _ -> {});
     }
-    Thread.ofPlatform().daemon().name("parent-watch").start(ChildMain::endWithParent);
+    Thread.ofPlatform().daemon().name("parent-watch").start(ChildMain::exitWithParent);
     try {
       Class.forName(args[0]).getMethod("main", String[].class)
           .invoke(null, (Object) Arrays.copyOfRange(args, 1, args.length));
@@ -32,14 +32,14 @@ public final class ChildMain {
     }
   }
 
-  private static void endWithParent() {
-    int status = ORPHANED;
+  private static void exitWithParent() {
+    int status = EXIT_ORPHANED;
     try {
       while (System.in.read() >= 0) {
         // Nothing is ever sent; only EOF matters.
       }
     } catch (IOException e) {
-      status = ORPHANED + 1;
+      status = EXIT_ORPHANED + 1;
     }
     // Halting loses no data and frees the ports for the next start.
     Runtime.getRuntime().halt(status);

@@ -22,8 +22,8 @@ public final class ControlClient implements AutoCloseable {
   }
 
   /** The cluster running in {@code directory}; throws if none is. */
-  static DevFile running(Path directory) throws IOException, DevException {
-    return DevFile.running(directory)
+  static DevFile findRunningCluster(Path directory) throws IOException, DevException {
+    return DevFile.findRunning(directory)
         .orElseThrow(() -> new DevException("no development cluster is running in "
             + directory.toAbsolutePath().normalize() + "; start one with 'spike dev'"));
   }

@@ -32,14 +32,14 @@ final class ControlServer implements AutoCloseable {
      * Handles one request.
      *
      * @param words the request
-     * @param call lasts until the client disconnects
+     * @param connection lasts until the client disconnects
      * @return lines of words
      */
-    List<List<String>> handle(List<String> words, Call call) throws DevException;
+    List<List<String>> handle(List<String> words, ClientConnection connection) throws DevException;
   }
 
   /** One connection. */
-  interface Call {
+  interface ClientConnection {
 
     /** Keeps the connection open after the response, and runs {@code action} when the client disconnects. */
     void onDisconnect(Runnable action);
@@ -98,7 +98,7 @@ final class ControlServer implements AutoCloseable {
         out.println("ok");
       } catch (DevException e) {
         out.println("error " + e.getMessage());
-      } catch (Shutdown.Asked _) {
+      } catch (Shutdown.ShutdownRequestedException _) {
         out.println("error the cluster is shutting down");
       }
       out.flush();
@@ -112,7 +112,7 @@ final class ControlServer implements AutoCloseable {
   }
 
   /** Used only by its connection's thread. */
-  private static final class DisconnectHook implements Call {
+  private static final class DisconnectHook implements ClientConnection {
 
     private Runnable action = () -> {};
     private boolean registered;

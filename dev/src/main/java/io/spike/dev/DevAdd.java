@@ -3,12 +3,12 @@ package io.spike.dev;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 
 /** {@code spike dev add}: starts another Nexus (secret store) node, which does not vote until an operator adds it. */
-record DevAdd() implements DevVerb {
+record DevAdd() implements DevSubcommand {
 
   @Override
   public Command command() {
@@ -17,9 +17,9 @@ record DevAdd() implements DevVerb {
   }
 
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
-    given.arguments(0, 0);
-    String name = ControlClient.requestOnce(DevVerb.running(given), "add").getFirst().getLast();
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+    parsed.arguments(0, 0);
+    String name = ControlClient.requestOnce(DevSubcommand.findRunningCluster(parsed), "add").getFirst().getLast();
     err.println("started " + name + "; to add it to the cluster, run './spike operator members add " + name + "'");
     return ExitCode.OK;
   }

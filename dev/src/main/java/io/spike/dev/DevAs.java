@@ -3,19 +3,19 @@ package io.spike.dev;
 import io.spike.cli.process.CallersEnvironment;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.context.DevFile;
-import io.spike.cli.process.PassedSignals;
+import io.spike.cli.process.SignalForwarder;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 
 /** {@code spike dev as}: runs a command with another identity, for testing policies. */
-final class DevAs implements DevVerb {
+final class DevAs implements DevSubcommand {
 
-  private static final int NOT_STARTED = 127;
+  private static final int EXIT_NOT_STARTED = 127;
 
   @Override
   public Command command() {
@@ -27,11 +27,11 @@ final class DevAs implements DevVerb {
   }
 
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
-    List<String> words = given.arguments(2, Integer.MAX_VALUE);
-    DevFile cluster = DevVerb.running(given);
-    try (ControlClient line = ControlClient.connect(cluster)) {
-      String socket = line.request("as", words.getFirst()).getFirst().getFirst();
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+    List<String> words = parsed.arguments(2, Integer.MAX_VALUE);
+    DevFile cluster = DevSubcommand.findRunningCluster(parsed);
+    try (ControlClient control = ControlClient.connect(cluster)) {
+      String socket = control.request("as", words.getFirst()).getFirst().getFirst();
       return run(words.subList(1, words.size()), cluster, socket, err);
     }
   }
@@ -49,12 +49,12 @@ final class DevAs implements DevVerb {
       builder.environment().putAll(VaultLogin.variables(cluster, socket, err));
     }
     try {
-      return PassedSignals.run(builder);
+      return SignalForwarder.run(builder);
     } catch (IOException e) {
       err.println("Error: '" + command.getFirst() + "' cannot be run: " + e.getMessage() + ".");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return NOT_STARTED;
+    return EXIT_NOT_STARTED;
   }
 }

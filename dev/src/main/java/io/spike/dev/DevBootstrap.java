@@ -14,18 +14,18 @@ import java.util.function.Consumer;
  */
 final class DevBootstrap {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private DevBootstrap() {}
 
   /** Initializes the cluster; {@code progress} gets a line for each step. */
-  static void run(Layout layout, DevIdentities identities, Consumer<String> progress) throws DevException {
+  static void run(ClusterLayout layout, DevIdentities identities, Consumer<String> progress) throws DevException {
     List<URI> keepers = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
     List<URI> nodes = layout.nodes().stream().map(node -> URI.create(node.address())).toList();
     Roles roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
-    try (SvidSource bootstrap = identities.source("/spike/bootstrap")) {
+    try (SvidSource bootstrap = identities.svidSource("/spike/bootstrap")) {
       new Bootstrap(bootstrap, roles,
-          new Bootstrap.Settings(keepers, nodes, keepers.size(), layout.threshold(), false, LIMIT), progress).run();
+          new Bootstrap.Settings(keepers, nodes, keepers.size(), layout.threshold(), false, TIMEOUT), progress).run();
     } catch (BootstrapException e) {
       throw new DevException("the cluster could not be bootstrapped: " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -28,18 +28,18 @@ import java.util.concurrent.atomic.AtomicReference;
  * A development cluster: the SPIFFE Workload API in this process, and in separate processes the Nexus nodes, which
  * store the secrets, and the Keepers, which hold the shards of the root key.
  *
- * <p>{@link #run} is for the main thread; the rest is thread-safe and serves {@link DevRequests}.
+ * <p>{@link #run} is for the main thread; the rest is thread-safe and serves {@link ControlRequestHandler}.
  */
 final class DevCluster implements AutoCloseable {
 
   /** Usually seconds, but concurrent starts take much longer on a busy machine. */
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
-  private static final Duration READY_LIMIT = Duration.ofSeconds(90);
-  private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(30);
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
   /** A root key rotation completes about a second after the Keepers get new shards. */
-  private static final Duration RECOVERY_CHECK = Duration.ofMillis(500);
-  private static final int KEEPER_HEAP = 64;
+  private static final Duration SHARD_CHECK_INTERVAL = Duration.ofMillis(500);
+  private static final int KEEPER_HEAP_MEGABYTES = 64;
 
   /**
    * The cluster's settings.
@@ -62,32 +62,32 @@ final class DevCluster implements AutoCloseable {
 
   private final Settings settings;
   private final DevDirectory directory;
-  private volatile Layout layout;
+  private volatile ClusterLayout layout;
   private final DevIdentities identities;
-  private final DevRecovery recovery;
+  private final DevShardFile recovery;
   private final Shutdown shutdown;
   private final PrintWriter err;
   private final ScheduledExecutorService timer = Executors
       .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("restarts").factory());
-  private final Restarts restarts;
+  private final RestartScheduler restarts;
   private final int vaultPort;
-  private final Map<String, Child> keepers = new LinkedHashMap<>();
-  private final Map<String, Child> nodes = new ConcurrentSkipListMap<>();
+  private final Map<String, ChildProcess> keepers = new LinkedHashMap<>();
+  private final Map<String, ChildProcess> nodes = new ConcurrentSkipListMap<>();
 
-  private DevCluster(Settings settings, DevDirectory directory, Layout layout, DevIdentities identities,
+  private DevCluster(Settings settings, DevDirectory directory, ClusterLayout layout, DevIdentities identities,
       int vaultPort, Shutdown shutdown, PrintWriter err) {
     this.settings = settings;
     this.directory = directory;
     this.layout = layout;
     this.identities = identities;
-    this.recovery = new DevRecovery(directory.recovery(), layout, identities);
+    this.recovery = new DevShardFile(directory.shardFile(), layout, identities);
     this.shutdown = shutdown;
     this.err = err;
-    this.restarts = new Restarts(this::restart,
+    this.restarts = new RestartScheduler(this::restart,
         (task, time) -> timer.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS), System::nanoTime, err::println);
     this.vaultPort = vaultPort;
-    layout.keepers().forEach(keeper -> keepers.put(keeper.name(), child(plan(keeper), "/spike/keeper/")));
-    layout.nodes().forEach(node -> nodes.put(node.name(), child(plan(node), "/spike/nexus/")));
+    layout.keepers().forEach(keeper -> keepers.put(keeper.name(), child(launchSpec(keeper), "/spike/keeper/")));
+    layout.nodes().forEach(node -> nodes.put(node.name(), child(launchSpec(node), "/spike/nexus/")));
   }
 
   /**
@@ -98,55 +98,55 @@ final class DevCluster implements AutoCloseable {
    */
   static void run(Settings settings, PrintWriter out, PrintWriter err) throws IOException, DevException {
     // Before the directory is opened, which deletes the cluster with --fresh.
-    settings.variables.requireNodes(settings.fresh || !DevDirectory.isOurs(settings.data)
+    settings.variables.validateForNodeCount(settings.fresh || !DevDirectory.isClusterDirectory(settings.data)
         ? orDefault(settings.nodes)
-        : Layout.load(settings.data).nodes().size());
+        : ClusterLayout.load(settings.data).nodes().size());
     Shutdown shutdown = Shutdown.install();
     try (DevDirectory directory = DevDirectory.open(settings.data, settings.fresh)) {
-      Layout layout = layout(settings, directory);
+      ClusterLayout layout = loadOrCreateLayout(settings, directory);
       try (DevIdentities identities = DevIdentities.start(directory, settings.trustRoot, settings.svidTtl);
           DevCluster cluster = new DevCluster(settings, directory, layout, identities, vaultPort(layout), shutdown,
               err)) {
         cluster.serve(out);
       }
-    } catch (Shutdown.Asked _) {
+    } catch (Shutdown.ShutdownRequestedException _) {
       err.println("stopped");
     } finally {
-      shutdown.done();
+      shutdown.markCleanupDone();
     }
   }
 
   /** Starts another Nexus node, which requests to join. */
-  Child add() throws IOException, DevException {
-    Child child;
+  ChildProcess addNode() throws IOException, DevException {
+    ChildProcess child;
     synchronized (this) {
-      Layout extended;
-      try (Ports ports = new Ports()) {
+      ClusterLayout extended;
+      try (PortReservations ports = new PortReservations()) {
         extended = layout.withNode(ports);
       }
       extended.store(directory.root());
       layout = extended;
-      Layout.Nexus node = extended.nodes().getLast();
-      child = child(plan(node), "/spike/nexus/");
+      ClusterLayout.Nexus node = extended.nodes().getLast();
+      child = child(launchSpec(node), "/spike/nexus/");
       nodes.put(node.name(), child);
-      writeFile();
+      writeDiscoveryFile();
     }
     start(child);
     return child;
   }
 
   /** All processes, Keepers first. */
-  Collection<Child> children() {
-    List<Child> all = new ArrayList<>(keepers.values());
+  Collection<ChildProcess> children() {
+    List<ChildProcess> all = new ArrayList<>(keepers.values());
     all.addAll(nodes.values());
     return all;
   }
 
   /** The named process; {@code leader} means the Nexus leader, waiting up to ten seconds for an election. */
-  Child child(String name) throws DevException {
+  ChildProcess child(String name) throws DevException {
     if (name.equals("leader"))
       return awaitLeader();
-    Child child = nodes.getOrDefault(name, keepers.get(name));
+    ChildProcess child = nodes.getOrDefault(name, keepers.get(name));
     if (child == null) {
       throw new DevException("unknown process '" + name + "'; use " + String.join(", ", keepers.keySet())
           + ", " + String.join(", ", nodes.keySet()) + " or leader");
@@ -158,27 +158,27 @@ final class DevCluster implements AutoCloseable {
    * A Nexus node's health. Empty for a Keeper, an unresponsive node, or a stopped node, whose port may belong to
    * another process.
    */
-  Optional<Health> health(Child child) {
+  Optional<Health> health(ChildProcess child) {
     if (!child.isRunning())
       return Optional.empty();
-    return layout.nodes().stream().filter(node -> node.name().equals(child.plan().name()))
+    return layout.nodes().stream().filter(node -> node.name().equals(child.spec().name()))
         .findAny().map(node -> HealthProbe.fetch(node.healthPort()));
   }
 
   /** Starts a process and waits until it accepts requests; throws if its ports are in use. */
-  void start(Child child) throws DevException {
+  void start(ChildProcess child) throws DevException {
     spawn(child);
     awaitListening(child);
   }
 
-  private synchronized void spawn(Child child) throws DevException {
+  private synchronized void spawn(ChildProcess child) throws DevException {
     if (child.isRunning())
       return;
     claimPorts(child);
     child.start();
   }
 
-  private synchronized void restart(Child child) throws DevException {
+  private synchronized void restart(ChildProcess child) throws DevException {
     if (child.isRunning() || !child.shouldRun())
       return;
     claimPorts(child);
@@ -186,9 +186,9 @@ final class DevCluster implements AutoCloseable {
   }
 
   /** One at a time: a port being probed appears in use to everyone else. */
-  private void claimPorts(Child child) throws DevException {
-    try (Ports ports = new Ports()) {
-      layout.claim(child.plan().name(), ports);
+  private void claimPorts(ChildProcess child) throws DevException {
+    try (PortReservations ports = new PortReservations()) {
+      layout.reservePorts(child.spec().name(), ports);
     }
   }
 
@@ -203,33 +203,33 @@ final class DevCluster implements AutoCloseable {
   @Override
   public void close() throws DevException {
     timer.shutdownNow();
-    end(nodes.values());
+    stopAll(nodes.values());
     try (recovery) {
       recovery.refreshBeforeStop();
     } finally {
-      end(keepers.values());
+      stopAll(keepers.values());
     }
   }
 
-  private static Layout layout(Settings settings, DevDirectory directory) throws IOException, DevException {
-    try (Ports ports = new Ports()) {
-      if (!directory.isUsed()) {
-        Layout layout = Layout.choose(settings.port, orDefault(settings.nodes), orDefault(settings.keepers), ports);
+  private static ClusterLayout loadOrCreateLayout(Settings settings, DevDirectory directory) throws IOException, DevException {
+    try (PortReservations ports = new PortReservations()) {
+      if (!directory.hasCluster()) {
+        ClusterLayout layout = ClusterLayout.allocate(settings.port, orDefault(settings.nodes), orDefault(settings.keepers), ports);
         layout.store(directory.root());
         return layout;
       }
-      Layout layout = Layout.load(directory.root());
+      ClusterLayout layout = ClusterLayout.load(directory.root());
       requireMatch("--nodes", settings.nodes, layout.nodes().size(), directory);
       requireMatch("--keepers", settings.keepers, layout.keepers().size(), directory);
-      layout.claim(ports);
+      layout.reservePorts(ports);
       return layout;
     }
   }
 
   /** Picks a port after the first node's, which no other cluster probes concurrently. */
-  private static int vaultPort(Layout layout) throws DevException {
-    try (Ports ports = new Ports()) {
-      return ports.next(layout.nodes().getFirst().healthPort() + 1);
+  private static int vaultPort(ClusterLayout layout) throws DevException {
+    try (PortReservations ports = new PortReservations()) {
+      return ports.reserveNextFree(layout.nodes().getFirst().healthPort() + 1);
     }
   }
 
@@ -248,27 +248,27 @@ final class DevCluster implements AutoCloseable {
 
   private void serve(PrintWriter out) throws IOException, DevException {
     Path socket = directory.socket("control.sock");
-    try (ControlServer _ = ControlServer.start(socket, new DevRequests(this));
+    try (ControlServer _ = ControlServer.start(socket, new ControlRequestHandler(this));
         DevConsole console = DevConsole.start(addresses(), identities)) {
-      Readiness readiness = new Readiness(() -> Readiness.voters(addresses(), identities), System::nanoTime);
-      boolean ready = !bringUp() || awaitMembers(readiness);
-      writeFile();
+      Readiness readiness = new Readiness(() -> Readiness.fetchVoters(addresses(), identities), System::nanoTime);
+      boolean ready = !startProcesses() || awaitMembers(readiness);
+      writeDiscoveryFile();
       if (ready)
         DevGreeting.print(out, directory.root(), layout, console.proxy().link());
-      SleepWatch sleep = new SleepWatch(InstantSource.system(), System::nanoTime);
-      Optional<Position> known = Optional.empty();
+      SuspendDetector suspendDetector = new SuspendDetector(InstantSource.system(), System::nanoTime);
+      Optional<Position> savedPosition = Optional.empty();
       while (true) {
-        shutdown.await(RECOVERY_CHECK);
-        if (!ready && readiness.pending(notServing()).isEmpty()) {
+        shutdown.await(SHARD_CHECK_INTERVAL);
+        if (!ready && readiness.awaitedNodes(nodesNotServing()).isEmpty()) {
           ready = true;
           DevGreeting.print(out, directory.root(), layout, console.proxy().link());
         }
-        if (sleep.hasSlept())
-          identities.renew();
+        if (suspendDetector.hasSlept())
+          identities.reissueAll();
         // Shard changes appear in the log, so poll the Keepers only when it has advanced.
-        Optional<Position> now = position();
-        if (!now.equals(known) && recovery.refresh())
-          known = now;
+        Optional<Position> currentPosition = position();
+        if (!currentPosition.equals(savedPosition) && recovery.refresh())
+          savedPosition = currentPosition;
       }
     } finally {
       Files.deleteIfExists(directory.devFile());
@@ -278,8 +278,8 @@ final class DevCluster implements AutoCloseable {
   /** False if a member does not serve in time. The cluster then keeps running, because repairing it needs the others. */
   private boolean awaitMembers(Readiness readiness) {
     try {
-      shutdown.await(() -> readiness.pending(notServing()).isEmpty(), MEMBERS_LIMIT,
-          () -> "not ready: still waiting for " + String.join(", ", readiness.pending(notServing()))
+      shutdown.await(() -> readiness.awaitedNodes(nodesNotServing()).isEmpty(), MEMBERS_TIMEOUT,
+          () -> "not ready: still waiting for " + String.join(", ", readiness.awaitedNodes(nodesNotServing()))
               + "; run './spike status' for the reason, or see the logs in " + directory.logs());
       return true;
     } catch (DevException e) {
@@ -288,46 +288,46 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  private List<String> notServing() {
+  private List<String> nodesNotServing() {
     return nodes.values().stream().filter(node -> !health(node).map(Health::isServing).orElse(false))
-        .map(node -> node.plan().name()).toList();
+        .map(node -> node.spec().name()).toList();
   }
 
   /** Writes the discovery file. */
-  private void writeFile() throws IOException {
+  private void writeDiscoveryFile() throws IOException {
     new DevFile(ProcessHandle.current().pid(), identities.endpoint(), addresses(), identities.trustRoot(),
-        directory.bundle(), directory.socket("control.sock"), "https://localhost:" + vaultPort)
+        directory.caBundleFile(), directory.socket("control.sock"), "https://localhost:" + vaultPort)
         .write(directory.devFile());
   }
 
   /** False if the nodes cannot serve until an operator acts: the cluster is empty or sealed. */
-  private boolean bringUp() throws IOException, DevException {
+  private boolean startProcesses() throws IOException, DevException {
     err.println("starting " + layout.keepers().size() + " Keepers and " + layout.nodes().size() + " Nexus nodes in "
         + directory.root());
-    if (settings.port != Layout.FIRST_PORT && settings.port != layout.keepers().getFirst().port())
+    if (settings.port != ClusterLayout.FIRST_PORT && settings.port != layout.keepers().getFirst().port())
       err.println("--port " + settings.port
           + " is in use, or the cluster was created with a different port; its ports start at "
           + layout.keepers().getFirst().port());
     startAll(keepers.values());
-    boolean again = recovery.exists();
-    if (again) {
+    boolean isRestart = recovery.exists();
+    if (isRestart) {
       awaitListening(keepers.values());
       recovery.restoreShards();
     }
     startAll(nodes.values());
     awaitListening(keepers.values());
     awaitListening(nodes.values());
-    if (!again && settings.empty)
+    if (!isRestart && settings.empty)
       return false;
     if (settings.empty)
       err.println("--empty has no effect: this cluster already has data; add --fresh to discard it");
-    if (!again) {
+    if (!isRestart) {
       bootstrap();
       recovery.refresh();
     }
-    shutdown.await(() -> leader().isPresent() || sealedByOperator(), READY_LIMIT,
-        () -> "no leader was elected within " + READY_LIMIT.toSeconds() + " s; see the logs in " + directory.logs());
-    if (sealedByOperator()) {
+    shutdown.await(() -> leader().isPresent() || isSealedByOperator(), READY_TIMEOUT,
+        () -> "no leader was elected within " + READY_TIMEOUT.toSeconds() + " s; see the logs in " + directory.logs());
+    if (isSealedByOperator()) {
       err.println("the cluster is still sealed; run './spike operator unseal' to unseal it");
       return false;
     }
@@ -335,58 +335,58 @@ final class DevCluster implements AutoCloseable {
   }
 
   private void bootstrap() throws DevException {
-    for (Child node : nodes.values()) {
+    for (ChildProcess node : nodes.values()) {
       if (health(node).map(health -> health.response().initialized()).orElse(false)) {
         throw new DevException(
             "cannot unseal the cluster in " + directory.root() + ": it is initialized, but its shard file "
-                + directory.recovery() + " is missing; discard the cluster with --fresh");
+                + directory.shardFile() + " is missing; discard the cluster with --fresh");
       }
     }
     DevBootstrap.run(layout, identities, step -> err.println("bootstrap: " + step));
   }
 
-  private static void startAll(Collection<Child> some) throws DevException {
-    for (Child child : some) {
+  private static void startAll(Collection<ChildProcess> processes) throws DevException {
+    for (ChildProcess child : processes) {
       child.start();
     }
   }
 
-  private void awaitListening(Collection<Child> some) throws DevException {
-    for (Child child : some) {
+  private void awaitListening(Collection<ChildProcess> processes) throws DevException {
+    for (ChildProcess child : processes) {
       awaitListening(child);
     }
   }
 
-  private void awaitListening(Child child) throws DevException {
-    shutdown.await(() -> child.plan().isListening().getAsBoolean() || !child.isRunning(), START_LIMIT,
-        () -> child.plan().name() + " is not listening on " + child.plan().address() + child.logTail());
+  private void awaitListening(ChildProcess child) throws DevException {
+    shutdown.await(() -> child.spec().isListening().getAsBoolean() || !child.isRunning(), START_TIMEOUT,
+        () -> child.spec().name() + " is not listening on " + child.spec().address() + child.logTail());
     if (!child.isRunning())
-      throw new DevException(child.plan().name() + " exited during startup" + child.logTail());
+      throw new DevException(child.spec().name() + " exited during startup" + child.logTail());
   }
 
   /** Call before stopping a process: a Keeper's shard is lost with it. */
-  void beforeStop(Child child) throws DevException {
+  void beforeStop(ChildProcess child) throws DevException {
     if (keepers.containsValue(child))
       recovery.refreshBeforeStop();
   }
 
-  private static void end(Collection<Child> some) throws DevException {
-    some.forEach(Child::requestEnd);
-    for (Child child : some) {
+  private static void stopAll(Collection<ChildProcess> processes) throws DevException {
+    processes.forEach(ChildProcess::requestImmediateStop);
+    for (ChildProcess child : processes) {
       child.awaitStopped();
     }
   }
 
-  private Child awaitLeader() throws DevException {
-    AtomicReference<Child> found = new AtomicReference<>();
+  private ChildProcess awaitLeader() throws DevException {
+    AtomicReference<ChildProcess> found = new AtomicReference<>();
     shutdown.await(() -> {
       leader().ifPresent(found::set);
       return found.get() != null;
-    }, ELECTION_LIMIT, () -> "no leader was elected within " + ELECTION_LIMIT.toSeconds() + " s");
+    }, ELECTION_TIMEOUT, () -> "no leader was elected within " + ELECTION_TIMEOUT.toSeconds() + " s");
     return found.get();
   }
 
-  private Optional<Child> leader() {
+  private Optional<ChildProcess> leader() {
     return nodes.values().stream().filter(node -> health(node).map(Health::isLeader).orElse(false)).findFirst();
   }
 
@@ -397,41 +397,41 @@ final class DevCluster implements AutoCloseable {
   }
 
   /** Only an operator can unseal such a cluster. */
-  private boolean sealedByOperator() {
+  private boolean isSealedByOperator() {
     return nodes.values().stream()
         .anyMatch(node -> health(node).map(health -> health.response().sealedByOperator()).orElse(false));
   }
 
   private List<String> addresses() {
-    return layout.nodes().stream().map(Layout.Nexus::address).toList();
+    return layout.nodes().stream().map(ClusterLayout.Nexus::address).toList();
   }
 
-  private Child child(Child.Plan plan, String idPrefix) {
-    SpiffeId id = identities.id(idPrefix + plan.name());
-    return new Child(plan, new Child.Listener() {
+  private ChildProcess child(ChildProcess.LaunchSpec spec, String idPrefix) {
+    SpiffeId id = identities.id(idPrefix + spec.name());
+    return new ChildProcess(spec, new ChildProcess.Listener() {
       @Override
-      public void started(Child child, long pid) {
+      public void onStarted(ChildProcess child, long pid) {
         identities.assign(pid, id);
         restarts.started(child);
       }
 
       @Override
-      public void ended(Child child, long pid, int status, boolean requested) {
+      public void onExited(ChildProcess child, long pid, int status, boolean requested) {
         identities.withdraw(pid);
         if (!requested && !shutdown.isRequested())
-          restarts.ended(child, status);
+          restarts.onCrashed(child, status);
       }
     });
   }
 
-  private Child.Plan plan(Layout.Keeper keeper) {
-    return new Child.Plan(keeper.name(), "io.spike.keeper.KeeperMain",
-        Environment.keeper(keeper, identities.endpoint(), identities.trustRoot()), KEEPER_HEAP,
+  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Keeper keeper) {
+    return new ChildProcess.LaunchSpec(keeper.name(), "io.spike.keeper.KeeperMain",
+        Environment.keeper(keeper, identities.endpoint(), identities.trustRoot()), KEEPER_HEAP_MEGABYTES,
         keeper.address(), null, directory.logOf(keeper.name()), directory.auditOf(keeper.name()),
-        () -> Ports.isListening(keeper.port()));
+        () -> PortReservations.isListening(keeper.port()));
   }
 
-  private Child.Plan plan(Layout.Nexus node) {
+  private ChildProcess.LaunchSpec launchSpec(ClusterLayout.Nexus node) {
     Path data = directory.dataOf(node.name());
     Map<String, String> environment = new TreeMap<>(
         Environment.nexus(layout, node, data, identities.endpoint(), identities.trustRoot()));
@@ -442,8 +442,8 @@ final class DevCluster implements AutoCloseable {
     if (settings.zones > 0) {
       environment.putAll(Environment.zones(layout, node, settings.zones));
     }
-    environment.putAll(settings.variables.of(node.name(), first));
-    return new Child.Plan(node.name(), "io.spike.nexus.NexusMain",
+    environment.putAll(settings.variables.forNode(node.name(), first));
+    return new ChildProcess.LaunchSpec(node.name(), "io.spike.nexus.NexusMain",
         environment, settings.heapMegabytes,
         node.address(), data, directory.logOf(node.name()), directory.auditOf(node.name()),
         () -> HealthProbe.fetch(node.healthPort()) != null);

@@ -6,7 +6,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.TrustRoot;
 import io.spike.identity.dev.DevAuthority;
 import java.io.IOException;
@@ -15,12 +15,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** {@code spike dev}: runs a local cluster in the foreground. */
-record DevCommand(String name) implements DevVerb {
+record DevCommand(String name) implements DevSubcommand {
 
   private static final int MAX_NODES = 9;
   private static final int LOWEST_PORT = 1024;
   /** In MiB; a node barely starts with less. */
-  private static final int MIN_HEAP = 64;
+  private static final int MIN_HEAP_MEGABYTES = 64;
   /** Nine nodes fit above it. */
   private static final int HIGHEST_PORT = 64_000;
 
@@ -38,7 +38,7 @@ record DevCommand(String name) implements DevVerb {
             Flag.value("Z", "number of zones (zone-1, zone-2, ...) to spread nodes and Keepers across", "--zones")
                 .withDefault(0))
         .with(Flag.value("PORT", "lowest port to use; fixed after the first start", "--port")
-            .withDefault(Layout.FIRST_PORT))
+            .withDefault(ClusterLayout.FIRST_PORT))
         .with(Flag.toggle("delete the existing cluster in the data directory first", "--fresh"))
         .with(Flag.toggle("skip bootstrap, so that a backup can be restored into the cluster", "--empty"))
         .with(Flag.value("ROOT",
@@ -56,34 +56,34 @@ record DevCommand(String name) implements DevVerb {
 
   /** Runs until stopped. */
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
-    int nodes = count(given, "--nodes");
-    int keepers = count(given, "--keepers");
-    int zones = given.number("--zones");
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+    int nodes = processCount(parsed, "--nodes");
+    int keepers = processCount(parsed, "--keepers");
+    int zones = parsed.number("--zones");
     if (zones < 0 || zones > MAX_NODES)
       throw CommandException.usage("--zones must be between 0 and " + MAX_NODES + ", not " + zones + ".");
-    int port = given.number("--port");
+    int port = parsed.number("--port");
     if (port < LOWEST_PORT || port > HIGHEST_PORT)
       throw CommandException
           .usage("--port must be between " + LOWEST_PORT + " and " + HIGHEST_PORT + ", not " + port + ".");
-    int svidTtl = given.number("--svid-ttl");
+    int svidTtl = parsed.number("--svid-ttl");
     if (svidTtl < 2)
       throw CommandException.usage("--svid-ttl must be at least 2 seconds, not " + svidTtl + ".");
-    int heap = given.number("--heap");
-    if (heap < MIN_HEAP)
-      throw CommandException.usage("--heap must be at least " + MIN_HEAP + " MiB, not " + heap + ".");
-    NodeVariables variables = new NodeVariables(given.pairs("--set"));
-    refuseAgents();
+    int heap = parsed.number("--heap");
+    if (heap < MIN_HEAP_MEGABYTES)
+      throw CommandException.usage("--heap must be at least " + MIN_HEAP_MEGABYTES + " MiB, not " + heap + ".");
+    NodeVariables variables = new NodeVariables(parsed.pairs("--set"));
+    rejectJavaAgents();
     DevCluster
-        .run(new DevCluster.Settings(DevVerb.data(given), port, nodes, keepers, zones, given.has("--fresh"),
-            given.has("--empty"),
-            trustRoot(given),
+        .run(new DevCluster.Settings(DevSubcommand.dataDirectory(parsed), port, nodes, keepers, zones, parsed.has("--fresh"),
+            parsed.has("--empty"),
+            trustRoot(parsed),
             Duration.ofSeconds(svidTtl), heap, variables), out, err);
     return ExitCode.OK;
   }
 
   /** The child processes would reject them too. */
-  private static void refuseAgents() throws DevException {
+  private static void rejectJavaAgents() throws DevException {
     try {
       ForeignAgents.refuse(System.getenv());
     } catch (ConfigException e) {
@@ -92,19 +92,19 @@ record DevCommand(String name) implements DevVerb {
   }
 
   /** 0 when it was not given. */
-  private static int count(Parsed given, String flag) throws CommandException {
-    if (!given.has(flag))
+  private static int processCount(ParsedArguments parsed, String flag) throws CommandException {
+    if (!parsed.has(flag))
       return 0;
-    int count = given.number(flag);
+    int count = parsed.number(flag);
     if (count < 1 || count > MAX_NODES)
       throw CommandException.usage(flag + " must be between 1 and " + MAX_NODES + ", not " + count + ".");
     return count;
   }
 
-  private static TrustRoot trustRoot(Parsed given) throws CommandException {
+  private static TrustRoot trustRoot(ParsedArguments parsed) throws CommandException {
     try {
       List<TrustRoot> roots = TrustRoot.parseList("--trust-root",
-          given.value("--trust-root", DevAuthority.DEFAULT_TRUST_DOMAIN),
+          parsed.value("--trust-root", DevAuthority.DEFAULT_TRUST_DOMAIN),
           DevAuthority.DEFAULT_TRUST_DOMAIN);
       if (roots.size() == 1)
         return roots.getFirst();

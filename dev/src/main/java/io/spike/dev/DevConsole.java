@@ -13,7 +13,7 @@ record DevConsole(SvidSource identity, SpikeClient client, ConsoleProxy proxy) i
 
   static DevConsole start(List<String> addresses, DevIdentities identities) throws IOException {
     Roles roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
-    SvidSource identity = identities.source("/spike/pilot/role/superuser");
+    SvidSource identity = identities.svidSource("/spike/pilot/role/superuser");
     SpikeClient client = SpikeClient.open(ClientSettings.of(addresses, identity, roles::isNexus));
     return new DevConsole(identity, client, ConsoleProxy.start(0, client));
   }

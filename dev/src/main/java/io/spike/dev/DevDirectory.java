@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data directory of a development cluster, locked while open and readable only by its owner.
  *
- * <p>A non-empty directory without {@link Layout#FILE} is rejected, so that a typo or {@code --fresh} cannot destroy
+ * <p>A non-empty directory without {@link ClusterLayout#FILE} is rejected, so that a typo or {@code --fresh} cannot destroy
  * unrelated files.
  */
 final class DevDirectory implements AutoCloseable {
@@ -26,7 +26,7 @@ final class DevDirectory implements AutoCloseable {
 
   private final Path root;
   private final FileChannel lockFile;
-  private @Nullable Path sockets;
+  private @Nullable Path socketDirectory;
 
   private DevDirectory(Path root, FileChannel lockFile) {
     this.root = root;
@@ -38,9 +38,9 @@ final class DevDirectory implements AutoCloseable {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.exists(root) && !Files.isDirectory(root))
       throw new DevException(root + " is not a directory");
-    if (Files.isDirectory(root) && !isOurs(root) && !isEmpty(root)) {
+    if (Files.isDirectory(root) && !isClusterDirectory(root) && !isEmpty(root)) {
       throw new DevException(root + " is not empty and is not a development cluster's data directory (it has no "
-          + Layout.FILE + "); choose another directory with --data");
+          + ClusterLayout.FILE + "); choose another directory with --data");
     }
     Files.createDirectories(root);
     Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
@@ -51,8 +51,8 @@ final class DevDirectory implements AutoCloseable {
   }
 
   /** Whether an earlier run saved a layout here. */
-  boolean isUsed() {
-    return isOurs(root);
+  boolean hasCluster() {
+    return isClusterDirectory(root);
   }
 
   /** The absolute path. */
@@ -65,7 +65,7 @@ final class DevDirectory implements AutoCloseable {
   }
 
   /** The CA certificates, for other clients. */
-  Path bundle() {
+  Path caBundleFile() {
     return root.resolve("ca.pem");
   }
 
@@ -87,7 +87,7 @@ final class DevDirectory implements AutoCloseable {
   }
 
   /** The shards that unseal a restarted development cluster. */
-  Path recovery() {
+  Path shardFile() {
     return root.resolve("dev-recovery");
   }
 
@@ -95,21 +95,21 @@ final class DevDirectory implements AutoCloseable {
   Path socket(String name) throws IOException {
     if (root.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_SOCKET_PARENT)
       return root.resolve(name);
-    if (sockets == null)
-      sockets = Files.createTempDirectory("spike-dev-");
-    return sockets.resolve(name);
+    if (socketDirectory == null)
+      socketDirectory = Files.createTempDirectory("spike-dev-");
+    return socketDirectory.resolve(name);
   }
 
   /** Releases the lock. */
   @Override
   public void close() throws IOException {
-    if (sockets != null)
-      Trees.delete(sockets);
+    if (socketDirectory != null)
+      Trees.delete(socketDirectory);
     lockFile.close();
   }
 
-  static boolean isOurs(Path root) {
-    return Files.isRegularFile(root.resolve(Layout.FILE));
+  static boolean isClusterDirectory(Path root) {
+    return Files.isRegularFile(root.resolve(ClusterLayout.FILE));
   }
 
   private static boolean isEmpty(Path root) throws IOException {
@@ -131,10 +131,10 @@ final class DevDirectory implements AutoCloseable {
   /** Deletes the marker file last, so that an interrupted wipe can be repeated. */
   private static void wipe(Path root) throws IOException {
     try (Stream<Path> files = Files.list(root)) {
-      for (Path file : files.filter(each -> !each.endsWith(LOCK) && !each.endsWith(Layout.FILE)).toList()) {
+      for (Path file : files.filter(each -> !each.endsWith(LOCK) && !each.endsWith(ClusterLayout.FILE)).toList()) {
         Trees.delete(file);
       }
     }
-    Files.deleteIfExists(root.resolve(Layout.FILE));
+    Files.deleteIfExists(root.resolve(ClusterLayout.FILE));
   }
 }

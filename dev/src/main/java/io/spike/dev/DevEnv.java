@@ -5,7 +5,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.ShellWord;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.Command;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SvidConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code spike dev env}: prints the environment for other clients. */
-final class DevEnv implements DevVerb {
+final class DevEnv implements DevSubcommand {
 
   @Override
   public Command command() {
@@ -22,8 +22,8 @@ final class DevEnv implements DevVerb {
   }
 
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws DevException, IOException {
-    DevFile cluster = DevVerb.running(given);
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws DevException, IOException {
+    DevFile cluster = DevSubcommand.findRunningCluster(parsed);
     Map<String, String> variables = variables(cluster);
     if (!cluster.vault().isEmpty()) {
       variables.putAll(VaultLogin.variables(cluster, cluster.socket(), err));

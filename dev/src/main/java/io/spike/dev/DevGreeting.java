@@ -11,7 +11,7 @@ final class DevGreeting {
   private DevGreeting() {}
 
   /** Prints {@code ready} and the next steps. */
-  static void print(PrintWriter out, Path data, Layout layout, String consoleLink) {
+  static void print(PrintWriter out, Path data, ClusterLayout layout, String consoleLink) {
     boolean isDefault = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
     String option = isDefault ? "" : " --data " + ShellWord.of(data.toString());
     out.println("ready");

@@ -28,17 +28,17 @@ final class DevIdentities implements AutoCloseable {
   private final DevAuthority authority;
   private final DevWorkloadApi api;
   private final Registrations registrations;
-  private final DevSocket main;
-  private final AtomicInteger served = new AtomicInteger();
+  private final DevSocket mainSocket;
+  private final AtomicInteger socketCount = new AtomicInteger();
 
   private DevIdentities(DevDirectory directory, TrustRoot root, DevAuthority authority, DevWorkloadApi api,
-      Registrations registrations, DevSocket main) {
+      Registrations registrations, DevSocket mainSocket) {
     this.directory = directory;
     this.root = root;
     this.authority = authority;
     this.api = api;
     this.registrations = registrations;
-    this.main = main;
+    this.mainSocket = mainSocket;
   }
 
   /** Opens the main socket and writes a new CA's bundle. */
@@ -46,14 +46,14 @@ final class DevIdentities implements AutoCloseable {
     DevAuthority authority = DevAuthority.create(root.trustDomain(), svidTtl);
     Registrations registrations = Registrations.everyone(root.id("/spike/pilot/role/superuser"));
     DevWorkloadApi api = DevWorkloadApi.start(authority, true);
-    Files.writeString(directory.bundle(), Pem.of(authority.x509Bundle()));
-    DevSocket main = api.listen(directory.socket("workload.sock"), registrations);
-    return new DevIdentities(directory, root, authority, api, registrations, main);
+    Files.writeString(directory.caBundleFile(), Pem.of(authority.x509Bundle()));
+    DevSocket mainSocket = api.listen(directory.socket("workload.sock"), registrations);
+    return new DevIdentities(directory, root, authority, api, registrations, mainSocket);
   }
 
   /** The main socket, in {@code SPIFFE_ENDPOINT_SOCKET} format. */
   String endpoint() {
-    return main.endpoint();
+    return mainSocket.endpoint();
   }
 
   /** The trust root of the cluster's processes, as written in environment variables. */
@@ -81,21 +81,21 @@ final class DevIdentities implements AutoCloseable {
   }
 
   /** Reissues all certificates now. */
-  void renew() {
+  void reissueAll() {
     authority.rotateSvids();
   }
 
   /** An identity for this process itself; close it after use. */
-  SvidSource source(String path) {
+  SvidSource svidSource(String path) {
     return authority.svidSource(id(path));
   }
 
   /** Opens a socket that issues {@code id}; close it after use. */
-  DevSocket serve(SpiffeId id) throws DevException {
+  DevSocket openSocketFor(SpiffeId id) throws DevException {
     if (!id.trustDomain().equals(root.trustDomain()))
       throw new DevException(id + " is not in the trust domain " + root.trustDomain());
     try {
-      Path socket = directory.socket("as-" + served.incrementAndGet() + ".sock");
+      Path socket = directory.socket("as-" + socketCount.incrementAndGet() + ".sock");
       return api.listen(socket, Registrations.everyone(id));
     } catch (IOException e) {
       throw new DevException(String.valueOf(e.getMessage()), e);

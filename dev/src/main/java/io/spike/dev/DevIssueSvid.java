@@ -8,7 +8,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.FileAuthority;
 import io.spike.identity.dev.IssuedSvid;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** {@code spike dev issue-svid}: writes an X.509-SVID in the layout of a Kubernetes TLS Secret. */
-final class DevIssueSvid implements DevVerb {
+final class DevIssueSvid implements DevSubcommand {
 
   private static final Duration MAX_TTL = Duration.ofDays(36_500);
   private static final String LABEL = "[a-zA-Z0-9]([a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?";
@@ -47,14 +47,14 @@ final class DevIssueSvid implements DevVerb {
   }
 
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, IOException {
-    given.arguments(0, 0);
-    Path caCertificate = Path.of(required(given, "--ca-cert"));
-    Path caKey = Path.of(required(given, "--ca-key"));
-    Path directory = Path.of(required(given, "--out"));
-    SpiffeId id = spiffeId(given);
-    List<String> dnsNames = dnsNames(given);
-    Duration ttl = ttl(given);
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, IOException {
+    parsed.arguments(0, 0);
+    Path caCertificate = Path.of(required(parsed, "--ca-cert"));
+    Path caKey = Path.of(required(parsed, "--ca-key"));
+    Path directory = Path.of(required(parsed, "--out"));
+    SpiffeId id = spiffeId(parsed);
+    List<String> dnsNames = dnsNames(parsed);
+    Duration ttl = ttl(parsed);
     FileAuthority authority;
     IssuedSvid svid;
     try {
@@ -78,16 +78,16 @@ final class DevIssueSvid implements DevVerb {
     return ExitCode.OK;
   }
 
-  private static String required(Parsed given, String flag) throws CommandException {
-    if (!given.has(flag))
+  private static String required(ParsedArguments parsed, String flag) throws CommandException {
+    if (!parsed.has(flag))
       throw CommandException.usage(flag + " is required; run 'spike dev issue-svid --help' for usage.");
-    return given.value(flag, "");
+    return parsed.value(flag, "");
   }
 
-  private static SpiffeId spiffeId(Parsed given) throws CommandException {
+  private static SpiffeId spiffeId(ParsedArguments parsed) throws CommandException {
     SpiffeId id;
     try {
-      id = SpiffeId.parse(required(given, "--spiffe-id"));
+      id = SpiffeId.parse(required(parsed, "--spiffe-id"));
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(Printable.line("--spiffe-id: " + e.getMessage() + "."));
     }
@@ -96,8 +96,8 @@ final class DevIssueSvid implements DevVerb {
     return id;
   }
 
-  private static List<String> dnsNames(Parsed given) throws CommandException {
-    List<String> names = given.values("--dns-name");
+  private static List<String> dnsNames(ParsedArguments parsed) throws CommandException {
+    List<String> names = parsed.values("--dns-name");
     for (String name : names) {
       if (!DNS_NAME.matcher(name).matches())
         throw CommandException
@@ -106,9 +106,9 @@ final class DevIssueSvid implements DevVerb {
     return names;
   }
 
-  private static Duration ttl(Parsed given) throws CommandException {
+  private static Duration ttl(ParsedArguments parsed) throws CommandException {
     try {
-      return GoDuration.parse(given.value("--ttl", ""), MAX_TTL);
+      return GoDuration.parse(parsed.value("--ttl", ""), MAX_TTL);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(Printable.line("--ttl: " + e.getMessage() + "."));
     }

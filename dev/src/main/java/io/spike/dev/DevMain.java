@@ -6,7 +6,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.Spike;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
 import java.io.IOException;
@@ -19,17 +19,17 @@ import java.util.List;
 public final class DevMain {
 
   private static final String HELP = "--help";
-  private static final List<DevVerb> SUBCOMMANDS = List.of(new DevPs(),
-      new DevProcess("stop", "Stop a process (SIGTERM)."),
-      new DevProcess("start", "Start a stopped or killed process and wait until it is listening."),
-      new DevProcess("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(), new DevIssueSvid());
+  private static final List<DevSubcommand> SUBCOMMANDS = List.of(new DevPs(),
+      new DevProcessCommand("stop", "Stop a process (SIGTERM)."),
+      new DevProcessCommand("start", "Start a stopped or killed process and wait until it is listening."),
+      new DevProcessCommand("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(), new DevIssueSvid());
 
   private DevMain() {}
 
   /** Takes the arguments after {@code dev}; exits the process on failure. */
   public static void main(String[] arguments) {
     // Before the first logger: Logback reads its configuration once.
-    System.setProperty("logback.configurationFile", Spike.LOGGING);
+    System.setProperty("logback.configurationFile", Spike.LOGBACK_CONFIG);
     int exitCode = run(arguments, new PrintWriter(System.out, true, StandardCharsets.UTF_8),
         new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     if (exitCode != ExitCode.OK)
@@ -38,12 +38,12 @@ public final class DevMain {
 
   /** Returns the command tree for help and completion. The cli module calls this by name. */
   public static Command command() {
-    return tree(new DevCommand("dev"));
+    return commandTree(new DevCommand("dev"));
   }
 
-  private static Command tree(DevVerb top) {
+  private static Command commandTree(DevSubcommand top) {
     Command dev = withHelp(top.command());
-    SUBCOMMANDS.forEach(verb -> dev.with(withHelp(verb.command())));
+    SUBCOMMANDS.forEach(subcommand -> dev.with(withHelp(subcommand.command())));
     return dev;
   }
 
@@ -52,17 +52,17 @@ public final class DevMain {
   }
 
   static int run(String[] arguments, PrintWriter out, PrintWriter err) {
-    DevVerb start = new DevCommand("spike dev");
+    DevSubcommand start = new DevCommand("spike dev");
     try {
-      Parsed given = Parser.parse(tree(start), arguments);
-      if (given.has(HELP)) {
-        out.print(Usage.of(given.command()));
+      ParsedArguments parsed = Parser.parse(commandTree(start), arguments);
+      if (parsed.has(HELP)) {
+        out.print(Usage.of(parsed.command()));
         out.flush();
         return ExitCode.OK;
       }
-      String name = given.command().name();
-      return SUBCOMMANDS.stream().filter(verb -> verb.command().name().equals(name)).findFirst().orElse(start)
-          .run(given, out, err);
+      String name = parsed.command().name();
+      return SUBCOMMANDS.stream().filter(subcommand -> subcommand.command().name().equals(name)).findFirst().orElse(start)
+          .run(parsed, out, err);
     } catch (CommandException e) {
       err.println("Error: " + e.getMessage());
       return e.exitCode();

@@ -8,7 +8,7 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code spike dev ps}: the processes of the cluster. */
-final class DevPs implements DevVerb {
+final class DevPs implements DevSubcommand {
 
   @Override
   public Command command() {
@@ -27,11 +27,11 @@ final class DevPs implements DevVerb {
   }
 
   @Override
-  public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
-    Format format = Format.named(given.value("--format", ""));
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+    Format format = Format.named(parsed.value("--format", ""));
     Table table = new Table("NAME", "ROLE", "PID", "ADDRESS", "DATA");
     List<Fields> processes = new ArrayList<>();
-    for (List<String> row : ControlClient.requestOnce(DevVerb.running(given), "ps")) {
+    for (List<String> row : ControlClient.requestOnce(DevSubcommand.findRunningCluster(parsed), "ps")) {
       table.row(row.stream().map(cell -> cell.equals("0") ? "-" : cell).toArray(String[]::new));
       processes.add(new Fields().add("name", row.get(0)).add("role", row.get(1)).add("pid", Long.parseLong(row.get(2)))
           .add("address", row.get(3)).add("data", row.get(4)));

@@ -23,15 +23,15 @@ final class Environment {
     return variables;
   }
 
-  static Map<String, String> keeper(Layout.Keeper keeper, String socket, String trustRoot) {
+  static Map<String, String> keeper(ClusterLayout.Keeper keeper, String socket, String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
     variables.put("SPIKE_KEEPER_TLS_PORT", "127.0.0.1:" + keeper.port());
     return variables;
   }
 
-  static Map<String, String> nexus(Layout layout, Layout.Nexus node, Path data, String socket, String trustRoot) {
+  static Map<String, String> nexus(ClusterLayout layout, ClusterLayout.Nexus node, Path data, String socket, String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
-    variables.putAll(shareSet(layout));
+    variables.putAll(shamirVariables(layout));
     variables.put("SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + node.apiPort());
     variables.put("SPIKE_NEXUS_HEALTH_PORT", Integer.toString(node.healthPort()));
     variables.put("SPIKE_NEXUS_DATA_DIR", data.toString());
@@ -49,15 +49,15 @@ final class Environment {
         "SPIKE_NEXUS_CONSOLE_URL", "https://localhost:" + port);
   }
 
-  private static Map<String, String> shareSet(Layout layout) {
+  private static Map<String, String> shamirVariables(ClusterLayout layout) {
     return Map.of("SPIKE_NEXUS_KEEPER_PEERS", layout.keeperPeers(), "SPIKE_NEXUS_SHAMIR_SHARES",
         Integer.toString(layout.keepers().size()), "SPIKE_NEXUS_SHAMIR_THRESHOLD",
         Integer.toString(layout.threshold()));
   }
 
   /** The node's zone variables. Zones are assigned round-robin, starting with zone-1. */
-  static Map<String, String> zones(Layout layout, Layout.Nexus node, int count) {
-    List<String> names = layout.nodes().stream().map(Layout.Nexus::name).toList();
+  static Map<String, String> zones(ClusterLayout layout, ClusterLayout.Nexus node, int count) {
+    List<String> names = layout.nodes().stream().map(ClusterLayout.Nexus::name).toList();
     return Map.of("SPIKE_NEXUS_ZONE", zone(names.indexOf(node.name()), count), "SPIKE_NEXUS_KEEPER_ZONES",
         IntStream.range(0, layout.keepers().size()).mapToObj(keeper -> zone(keeper, count))
             .collect(Collectors.joining(",")));

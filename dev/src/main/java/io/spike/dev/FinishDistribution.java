@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class FinishDistribution {
 
   /** Name prefixes of the jars in {@code lean.classpath}, in order. */
-  private static final List<String> LEAN = List.of("spike-cli-", "spike-client-", "spike-identity-", "spike-api-",
+  private static final List<String> CLI_JAR_PREFIXES = List.of("spike-cli-", "spike-client-", "spike-identity-", "spike-api-",
       "jackson-core-", "slf4j-api-", "snakeyaml-engine-", "spike-console-",
       // Help and completion include the subcommands of spike dev.
       "spike-dev-");
@@ -36,11 +36,11 @@ public final class FinishDistribution {
    * @param args the distribution directory, with a complete {@code lib}; then {@code --no-caches} to skip the caches
    */
   public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
-    System.setProperty("logback.configurationFile", Spike.LOGGING);
+    System.setProperty("logback.configurationFile", Spike.LOGBACK_CONFIG);
     Logger log = LoggerFactory.getLogger(FinishDistribution.class);
     Path dist = Path.of(args[0]).toAbsolutePath().normalize();
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-    List<Path> jars = leanJars(dist);
+    List<Path> jars = cliJars(dist);
     Files.writeString(dist.resolve("java"), java + "\n");
     Files.writeString(dist.resolve("lean.classpath"), classPath(jars.stream().map(dist::relativize)) + "\n");
     if (!List.of(args).contains(NO_CACHES))
@@ -51,21 +51,21 @@ public final class FinishDistribution {
   }
 
   /** Trains both caches concurrently, because each run leaves a processor idle for much of its time. */
-  private static void train(Path java, Path dist, String lean, Logger log)
+  private static void train(Path java, Path dist, String cliClassPath, Logger log)
       throws InterruptedException, ExecutionException {
-    FutureTask<Path> commands = new FutureTask<>(() -> {
+    FutureTask<Path> cliTraining = new FutureTask<>(() -> {
       Path cache = dist.resolve("spike.aot");
-      AotTraining.run(java, dist.resolve("lean.flags"), lean, cache);
+      AotTraining.run(java, dist.resolve("lean.flags"), cliClassPath, cache);
       return cache;
     });
-    Thread.ofPlatform().start(commands);
+    Thread.ofPlatform().start(cliTraining);
     try {
       ServerTraining.run(java, dist);
     } catch (IOException e) {
       log.warn("servers will start without an AOT cache: {}", e.getMessage());
     }
     try {
-      commands.get();
+      cliTraining.get();
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof IOException cause))
         throw e;
@@ -73,15 +73,15 @@ public final class FinishDistribution {
     }
   }
 
-  private static List<Path> leanJars(Path dist) throws IOException {
+  private static List<Path> cliJars(Path dist) throws IOException {
     List<Path> jars = new ArrayList<>();
-    for (String prefix : LEAN) {
-      jars.add(named(prefix, dist.resolve("lib")));
+    for (String prefix : CLI_JAR_PREFIXES) {
+      jars.add(findJar(prefix, dist.resolve("lib")));
     }
     return jars;
   }
 
-  private static Path named(String prefix, Path lib) throws IOException {
+  private static Path findJar(String prefix, Path lib) throws IOException {
     try (Stream<Path> files = Files.list(lib)) {
       List<Path> matches = files.filter(file -> file.getFileName().toString().startsWith(prefix)).toList();
       if (matches.size() != 1)

@@ -36,7 +36,7 @@ final class Readiness {
   }
 
   /** Those of {@code notServing} that must serve before the cluster is ready. */
-  List<String> pending(List<String> notServing) {
+  List<String> awaitedNodes(List<String> notServing) {
     if (!notServing.isEmpty() && nanoTime.getAsLong() - lastFetched >= MEMBERSHIP_INTERVAL.toNanos()) {
       members = membership.get();
       lastFetched = nanoTime.getAsLong();
@@ -45,11 +45,11 @@ final class Readiness {
   }
 
   /** Fetches the cluster's voters as a superuser. */
-  static Optional<Set<String>> voters(List<String> addresses, DevIdentities identities) {
+  static Optional<Set<String>> fetchVoters(List<String> addresses, DevIdentities identities) {
     Roles roles = Roles.from(Environment.trustRoots(identities.trustRoot()));
-    try (SvidSource pilot = identities.source("/spike/pilot/role/superuser");
+    try (SvidSource superuser = identities.svidSource("/spike/pilot/role/superuser");
         SpikeClient client = SpikeClient
-            .open(ClientSettings.of(addresses, pilot, roles::isNexus).withDeadline(MEMBERSHIP_INTERVAL))) {
+            .open(ClientSettings.of(addresses, superuser, roles::isNexus).withDeadline(MEMBERSHIP_INTERVAL))) {
       return Optional.of(client.members().list().stream().filter(member -> member.state().equals(MemberDetails.VOTER))
           .map(MemberDetails::name).collect(Collectors.toSet()));
     } catch (SpikeException _) {

@@ -30,15 +30,15 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerTraining {
 
-  static final String CACHE = "server.aot";
+  static final String CACHE_FILE = "server.aot";
   /** The node that records the training run. */
-  static final String NODE = "nexus-1";
+  static final String RECORDING_NODE = "nexus-1";
   /** System property of {@code spike dev}: the file to which that node writes its AOT configuration on exit. */
   static final String RECORDING_PROPERTY = "spike.training";
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration POLL = Duration.ofMillis(100);
-  private static final Duration IDENTITY_LIMIT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   /** Below Linux's ephemeral ports, which any outgoing connection could use. */
   private static final String PORT = "22000";
   private static final Logger LOG = LoggerFactory.getLogger(ServerTraining.class);
@@ -53,28 +53,28 @@ final class ServerTraining {
    * @throws IOException if the training run fails, leaving no cache
    */
   static void run(Path java, Path dist) throws IOException, InterruptedException {
-    Path cache = dist.resolve(CACHE);
+    Path cache = dist.resolve(CACHE_FILE);
     Files.deleteIfExists(cache);
-    Path work = Files.createTempDirectory("spike-training-");
+    Path workDirectory = Files.createTempDirectory("spike-training-");
     try {
-      Path configuration = work.resolve("configuration");
+      Path configuration = workDirectory.resolve("configuration");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      runTraining(with(server, Child.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist,
+      runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist,
           Spike.class.getName(),
           "dev", "--data",
-          work.resolve("data").toString(), "--keepers", "1", "--port", PORT), work);
-      finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
-          work);
+          workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
+      createCache(withArguments(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
+          workDirectory);
     } finally {
-      Trees.delete(work);
+      Trees.delete(workDirectory);
     }
     if (!Files.exists(cache)) {
       throw new IOException("the JVM wrote no AOT cache to " + cache);
     }
   }
 
-  private static List<String> with(List<String> command, String... more) {
+  private static List<String> withArguments(List<String> command, String... more) {
     List<String> all = new ArrayList<>(command);
     all.addAll(List.of(more));
     return all;
@@ -84,34 +84,34 @@ final class ServerTraining {
    * The JVM options for recording. The cache marks the methods that reached the optimizing compiler, so its thresholds
    * are lowered until a short run gets the request path there.
    */
-  static List<String> record(String configuration) {
+  static List<String> recordingOptions(String configuration) {
     return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration, "-XX:Tier3InvocationThreshold=50",
         "-XX:Tier0InvokeNotifyFreqLog=5", "-XX:Tier3InvokeNotifyFreqLog=5", "-XX:Tier4InvocationThreshold=60",
         "-XX:Tier3DelayOn=100000", "-XX:Tier3LoadFeedback=100000", "-XX:Tier4LoadFeedback=100000");
   }
 
   /** Starts the cluster, sends it requests and stops it. */
-  private static void runTraining(List<String> command, Path work) throws IOException, InterruptedException {
-    Process dev = start(command, work);
+  private static void runTraining(List<String> command, Path workDirectory) throws IOException, InterruptedException {
+    Process dev = start(command, workDirectory);
     try {
-      long end = System.nanoTime() + LIMIT.toNanos();
-      Path ready = work.resolve("data").resolve(DevFile.NAME);
+      long deadline = System.nanoTime() + TIMEOUT.toNanos();
+      Path ready = workDirectory.resolve("data").resolve(DevFile.NAME);
       while (!Files.exists(ready)) {
-        if (!dev.isAlive() || System.nanoTime() > end) {
-          throw new IOException("the training cluster did not start: " + output(work));
+        if (!dev.isAlive() || System.nanoTime() > deadline) {
+          throw new IOException("the training cluster did not start: " + output(workDirectory));
         }
-        LockSupport.parkNanos(POLL.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
       sendLoad(DevFile.read(ready));
     } finally {
       dev.destroy();
-      end(dev, work);
+      awaitExit(dev, workDirectory);
     }
   }
 
   private static void sendLoad(DevFile cluster) throws IOException, InterruptedException {
     SpiffeId nexus = new SpiffeId(cluster.trustRoot(), "/spike/nexus");
-    try (SvidSource identity = WorkloadSvidSource.open(cluster.socket(), IDENTITY_LIMIT, _ -> true);
+    try (SvidSource identity = WorkloadSvidSource.open(cluster.socket(), IDENTITY_TIMEOUT, _ -> true);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus)));
         SpikeClient recording = SpikeClient.open(ClientSettings
@@ -119,43 +119,43 @@ final class ServerTraining {
             .withOnly(List.of(URI.create(cluster.addresses().getFirst()))));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
       client.put("tenants/acme/db/0", values);
-      profile(cluster, client, recording, values);
-      lead(cluster, client, values);
+      recordProfiles(cluster, client, recording, values);
+      makeRecordingNodeLeader(cluster, client, values);
     } catch (SpikeException e) {
       throw new IOException("the training cluster did not respond: " + e.getMessage(), e);
     }
   }
 
   /** Puts load on the recording node in both roles. A failure, as on a very busy machine, leaves a usable cache. */
-  private static void profile(DevFile cluster, SpikeClient client, SpikeClient recording, SecretValues values)
+  private static void recordProfiles(DevFile cluster, SpikeClient client, SpikeClient recording, SecretValues values)
       throws InterruptedException {
     try {
       TrainingLoad load = new TrainingLoad(recording, values, cluster.vault(),
           VaultLogin.token(cluster, cluster.socket()), cluster.bundle());
-      transfer(client, NODE);
+      transferLeadership(client, RECORDING_NODE);
       load.send();
-      transfer(client, "nexus-2");
+      transferLeadership(client, "nexus-2");
       load.send();
     } catch (IOException | SpikeException | BadMessageException e) {
       LOG.warn("the AOT cache lacks some method profiles, so nodes will warm up more slowly: {}", e.getMessage());
     }
   }
 
-  private static void transfer(SpikeClient client, String node) {
+  private static void transferLeadership(SpikeClient client, String node) {
     if (!node.equals(client.cluster().leader())) {
       client.members().lead(node);
     }
   }
 
   /** Makes the recording node the leader, because clients wait while a new leader loads its classes. */
-  private static void lead(DevFile cluster, SpikeClient client, SecretValues values) throws IOException {
+  private static void makeRecordingNodeLeader(DevFile cluster, SpikeClient client, SecretValues values) throws IOException {
     try {
-      if (!NODE.equals(client.cluster().leader())) {
+      if (!RECORDING_NODE.equals(client.cluster().leader())) {
         ControlClient.requestOnce(cluster, "kill", "leader");
         client.put("tenants/acme/db/0", values);
       }
       // The second leader transfers leadership to the recording node, the only one left.
-      if (!NODE.equals(client.cluster().leader())) {
+      if (!RECORDING_NODE.equals(client.cluster().leader())) {
         ControlClient.requestOnce(cluster, "stop", "leader");
       }
     } catch (DevException | SpikeException e) {
@@ -163,30 +163,30 @@ final class ServerTraining {
     }
   }
 
-  private static void finish(List<String> command, Path work) throws IOException, InterruptedException {
-    int status = end(start(command, work), work);
+  private static void createCache(List<String> command, Path workDirectory) throws IOException, InterruptedException {
+    int status = awaitExit(start(command, workDirectory), workDirectory);
     if (status != 0) {
-      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + output(work));
+      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + output(workDirectory));
     }
   }
 
-  private static Process start(List<String> command, Path work) throws IOException {
+  private static Process start(List<String> command, Path workDirectory) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-        .redirectOutput(work.resolve("output").toFile());
+        .redirectOutput(workDirectory.resolve("output").toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK"));
     builder.environment().keySet().removeAll(ForeignAgents.VARIABLES);
     return builder.start();
   }
 
-  private static int end(Process process, Path work) throws IOException, InterruptedException {
-    if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+  private static int awaitExit(Process process, Path workDirectory) throws IOException, InterruptedException {
+    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IOException("training took more than " + LIMIT.toSeconds() + " s: " + output(work));
+      throw new IOException("training took more than " + TIMEOUT.toSeconds() + " s: " + output(workDirectory));
     }
     return process.exitValue();
   }
 
-  private static String output(Path work) throws IOException {
-    return Files.readString(work.resolve("output")).strip();
+  private static String output(Path workDirectory) throws IOException {
+    return Files.readString(workDirectory.resolve("output")).strip();
   }
 }

@@ -7,22 +7,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Graceful shutdown on Ctrl-C or SIGTERM. Callers of {@link #await} get an exception, unwind and call {@link #done};
+ * Graceful shutdown on Ctrl-C or SIGTERM. Callers of {@link #await} get an exception, unwind and call {@link #markCleanupDone};
  * the JVM waits a limited time for that. Thread-safe.
  */
 final class Shutdown {
 
-  private static final Duration UNWIND_LIMIT = Duration.ofSeconds(40);
-  private static final Duration STEP = Duration.ofMillis(50);
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(40);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch done = new CountDownLatch(1);
 
   /** Thrown from {@link #await} on shutdown. */
-  static final class Asked extends RuntimeException {
+  static final class ShutdownRequestedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Asked() {
+    ShutdownRequestedException() {
       super("shutdown requested", null, false, false);
     }
   }
@@ -32,18 +32,18 @@ final class Shutdown {
   /** Starts listening for signals. */
   static Shutdown install() {
     Shutdown shutdown = new Shutdown();
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("shutdown").unstarted(shutdown::unwind));
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("shutdown").unstarted(shutdown::requestAndAwaitCleanup));
     return shutdown;
   }
 
-  /** Waits for {@code time}; throws {@link Asked} as soon as shutdown is requested. */
+  /** Waits for {@code time}; throws {@link ShutdownRequestedException} as soon as shutdown is requested. */
   void await(Duration time) {
     try {
       if (requested.await(time.toNanos(), TimeUnit.NANOSECONDS))
-        throw new Asked();
+        throw new ShutdownRequestedException();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new Asked();
+      throw new ShutdownRequestedException();
     }
   }
 
@@ -53,7 +53,7 @@ final class Shutdown {
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0)
         throw new DevException(timeoutMessage.get());
-      await(STEP);
+      await(POLL_INTERVAL);
     }
   }
 
@@ -62,14 +62,14 @@ final class Shutdown {
   }
 
   /** Signals that cleanup is complete. */
-  void done() {
+  void markCleanupDone() {
     done.countDown();
   }
 
-  private void unwind() {
+  private void requestAndAwaitCleanup() {
     requested.countDown();
     try {
-      if (!done.await(UNWIND_LIMIT.toSeconds(), TimeUnit.SECONDS))
+      if (!done.await(CLEANUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         Runtime.getRuntime().halt(1);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -36,14 +36,14 @@ final class TrainingLoad {
   private static final int HANDSHAKES = 60;
   private static final int TIMEOUT_MILLIS = 30_000;
   /** Per step. A slow machine gets fewer profiles rather than a slower build. */
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final SpikeClient client;
   private final SecretValues values;
   private final String vault;
   private final String token;
   private final Path bundle;
-  private final SSLSocketFactory keptAlive;
+  private final SSLSocketFactory keepAliveTls;
 
   /** One repetition of a step. */
   @FunctionalInterface
@@ -58,29 +58,29 @@ final class TrainingLoad {
     this.vault = vault;
     this.token = token;
     this.bundle = bundle;
-    this.keptAlive = newTls();
+    this.keepAliveTls = newTls();
   }
 
   void send() throws IOException, InterruptedException {
     repeat(CLIENTS, CONCURRENT_ROUNDS, path -> {
       client.put("tenants/acme/" + path, values);
-      kv(path, true, keptAlive);
+      sendVaultKvRequest(path, true, keepAliveTls);
       for (int i = 0; i < 2; i++) {
         try (SecretValues _ = client.get("tenants/acme/" + path)) {
-          kv(path, false, keptAlive);
+          sendVaultKvRequest(path, false, keepAliveTls);
         }
       }
     });
     // Code that runs once per Raft entry or connection is rare under concurrent load.
     repeat(1, SEQUENTIAL_WRITES, path -> client.put(path, values));
-    repeat(2, HANDSHAKES, path -> kv(path, false, newTls()));
+    repeat(2, HANDSHAKES, path -> sendVaultKvRequest(path, false, newTls()));
   }
 
   private static void repeat(int threads, int times, Step step) throws IOException, InterruptedException {
-    long end = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + STEP_TIMEOUT.toNanos();
     AtomicInteger next = new AtomicInteger();
     Callable<Integer> work = () -> {
-      for (int i; (i = next.getAndIncrement()) < times && System.nanoTime() - end < 0;) {
+      for (int i; (i = next.getAndIncrement()) < times && System.nanoTime() - deadline < 0;) {
         step.run("db/" + i % SECRETS);
       }
       return 0;
@@ -99,7 +99,7 @@ final class TrainingLoad {
     return ExternalTls.context(bundle, null, Map.of()).getSocketFactory();
   }
 
-  private void kv(String path, boolean write, SSLSocketFactory tls) throws IOException {
+  private void sendVaultKvRequest(String path, boolean write, SSLSocketFactory tls) throws IOException {
     HttpsURLConnection request = (HttpsURLConnection) URI.create(vault + "/v1/secret/data/" + path).toURL()
         .openConnection(Proxy.NO_PROXY);
     request.setSSLSocketFactory(tls);

@@ -30,7 +30,7 @@ final class CliReference {
   private final List<Flag> global;
 
   private CliReference(Command root) {
-    global = Objects.requireNonNull(root.command("status")).flags().stream()
+    global = Objects.requireNonNull(root.subcommand("status")).flags().stream()
         .filter(flag -> GLOBAL.contains(flag.names().getLast())).toList();
   }
 
@@ -49,9 +49,9 @@ final class CliReference {
     paragraph("```text\n" + Usage.synopsis(command) + "\n```");
     if (description.length > 1)
       paragraph(details(description[1].strip()));
-    if (!command.commands().isEmpty()) {
+    if (!command.subcommands().isEmpty()) {
       paragraph("| Command | Description |\n|---|---|");
-      for (Command child : command.commands()) {
+      for (Command child : command.subcommands()) {
         row("[" + child.name() + "](#" + child.path().replace(' ', '-') + ")", child.summary());
       }
     }
@@ -62,7 +62,7 @@ final class CliReference {
       paragraph("[Global flags](#global-flags): `" + accepted + "`.");
     if (help.length > 1)
       paragraph("Examples:\n\n```sh\n" + help[1].stripIndent() + "\n```");
-    command.commands().forEach(child -> command(child, depth + 1));
+    command.subcommands().forEach(child -> command(child, depth + 1));
   }
 
   /** Text that is aligned with spaces keeps its layout. */

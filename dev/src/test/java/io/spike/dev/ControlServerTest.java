@@ -56,7 +56,7 @@ final class ControlServerTest {
 
   @Test
   void errorNamesDirectoryWithoutRunningCluster() {
-    assertThatThrownBy(() -> ControlClient.running(directory)).isInstanceOf(DevException.class)
+    assertThatThrownBy(() -> ControlClient.findRunningCluster(directory)).isInstanceOf(DevException.class)
         .hasMessage("no development cluster is running in " + directory + "; start one with 'spike dev'");
   }
 
@@ -93,9 +93,9 @@ final class ControlServerTest {
       Files.setAttribute(file, "unix:uid", 4321);
     }
     try (ControlServer _ = ControlServer.start(socket(), (_, _) -> List.of())) {
-      assertThatThrownBy(() -> DevFile.running(data, 4322)).isInstanceOf(IOException.class)
+      assertThatThrownBy(() -> DevFile.findRunning(data, 4322)).isInstanceOf(IOException.class)
           .hasMessageStartingWith((owner == 0 ? file : data) + " belongs to " + Files.getOwner(file) + ", ");
-      assertThat(DevFile.running(data, owner == 0 ? 4321 : owner)).contains(cluster());
+      assertThat(DevFile.findRunning(data, owner == 0 ? 4321 : owner)).contains(cluster());
     }
   }
 

@@ -42,15 +42,15 @@ final class DevDirectoryTest {
   void freshOptionDeletesDataOfPreviousCluster() throws Exception {
     Path root = parent.resolve("used");
     try (DevDirectory directory = DevDirectory.open(root, false)) {
-      Files.writeString(root.resolve(Layout.FILE), "");
+      Files.writeString(root.resolve(ClusterLayout.FILE), "");
       Files.createDirectories(directory.dataOf("nexus-1").resolve("store"));
       Files.writeString(directory.dataOf("nexus-1").resolve("store").resolve("file"), "x");
     }
     try (DevDirectory directory = DevDirectory.open(root, false)) {
-      assertThat(directory.isUsed()).isTrue();
+      assertThat(directory.hasCluster()).isTrue();
     }
     try (DevDirectory directory = DevDirectory.open(root, true)) {
-      assertThat(directory.isUsed()).isFalse();
+      assertThat(directory.hasCluster()).isFalse();
       assertThat(directory.dataOf("nexus-1")).doesNotExist();
     }
   }

@@ -16,12 +16,12 @@ class ReadinessTest {
   @Test
   void startupWaitsForClusterMembersButNotRemovedNodes() {
     List<String> notServing = List.of("nexus-1", "nexus-4");
-    assertThat(readiness.pending(notServing)).isEqualTo(notServing);
+    assertThat(readiness.awaitedNodes(notServing)).isEqualTo(notServing);
     now += Readiness.MEMBERSHIP_INTERVAL.toNanos();
-    assertThat(readiness.pending(notServing)).as("membership is unknown").isEqualTo(notServing);
+    assertThat(readiness.awaitedNodes(notServing)).as("membership is unknown").isEqualTo(notServing);
     voters = Optional.of(Set.of("nexus-1", "nexus-2", "nexus-3"));
     now += Readiness.MEMBERSHIP_INTERVAL.toNanos();
-    assertThat(readiness.pending(notServing)).containsExactly("nexus-1");
-    assertThat(readiness.pending(List.of("nexus-4"))).isEmpty();
+    assertThat(readiness.awaitedNodes(notServing)).containsExactly("nexus-1");
+    assertThat(readiness.awaitedNodes(List.of("nexus-4"))).isEmpty();
   }
 }

@@ -28,7 +28,7 @@ final class RestartsTest {
   private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
   private final List<Duration> pauses = new ArrayList<>();
   private final List<String> messages = new ArrayList<>();
-  private final Restarts restarts = new Restarts(Child::restart, (task, pause) -> {
+  private final RestartScheduler restarts = new RestartScheduler(ChildProcess::restart, (task, pause) -> {
     pauses.add(pause);
     due.add(task);
   }, nanos::get, messages::add);
@@ -51,21 +51,21 @@ final class RestartsTest {
     Files.createFile(directory.resolve("broken"));
   }
 
-  private Child child() {
+  private ChildProcess child() {
     Path log = directory.resolve("log");
-    Child.Plan plan = new Child.Plan("nexus-2", Program.class.getName(),
+    ChildProcess.LaunchSpec plan = new ChildProcess.LaunchSpec("nexus-2", Program.class.getName(),
         Map.of("SPIKE_TEST_BROKEN", directory.resolve("broken").toString()), 64, "https://127.0.0.1:1", null, log,
         directory.resolve("audit"), () -> true);
-    return new Child(plan, new Child.Listener() {
+    return new ChildProcess(plan, new ChildProcess.Listener() {
       @Override
-      public void started(Child child, long pid) {
+      public void onStarted(ChildProcess child, long pid) {
         restarts.started(child);
       }
 
       @Override
-      public void ended(Child child, long pid, int status, boolean requested) {
+      public void onExited(ChildProcess child, long pid, int status, boolean requested) {
         if (!requested) {
-          restarts.ended(child, status);
+          restarts.onCrashed(child, status);
         }
       }
     });
@@ -79,7 +79,7 @@ final class RestartsTest {
 
   @Test
   void crashedProcessRestartsWithBackoff() throws Exception {
-    Child child = child();
+    ChildProcess child = child();
     child.start();
     next().run();
     next().run();
@@ -91,7 +91,7 @@ final class RestartsTest {
     third.run();
     next();
     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
-    restarts.ended(child, CRASH_STATUS);
+    restarts.onCrashed(child, CRASH_STATUS);
     assertThat(pauses).as("backoff resets after a long run").last().isEqualTo(Duration.ofSeconds(1));
 
     Files.delete(directory.resolve("broken"));
@@ -102,7 +102,7 @@ final class RestartsTest {
 
   @Test
   void stoppedOrKilledProcessIsNotRestarted() throws Exception {
-    Child child = child();
+    ChildProcess child = child();
     child.start();
     Runnable again = next();
     child.requestStop();

@@ -108,10 +108,10 @@ public final class FileSvidSource implements SvidSource {
       update(files.read(), nowNanos);
       loadedFingerprint = fingerprint;
     } catch (IOException e) {
-      failed(String.valueOf(e.getMessage()));
+      recordFailure(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       // Catch everything: if polling stopped, the identity would expire.
-      failed(e.toString());
+      recordFailure(e.toString());
     }
   }
 
@@ -119,7 +119,7 @@ public final class FileSvidSource implements SvidSource {
     return Instant.now().isAfter(current.chain().getFirst().getNotAfter().toInstant());
   }
 
-  private void failed(String cause) {
+  private void recordFailure(String cause) {
     if (!cause.equals(problem)) {
       LOG.warn("cannot reload the SVID: {}; keeping {}", cause, current);
     }

@@ -22,7 +22,7 @@ public final class PeerVerifier {
   private static final String NO_CERTIFICATE = "the peer presented no certificate";
 
   private final SvidSource source;
-  private final VerifiedPeerCache verified = new VerifiedPeerCache();
+  private final VerifiedPeerCache peerCache = new VerifiedPeerCache();
 
   /** Verifies against the bundles that {@code source} holds at the time of each call. */
   public PeerVerifier(SvidSource source) {
@@ -36,18 +36,18 @@ public final class PeerVerifier {
    * @throws PeerRefusedException if the peer is not, or no longer, trusted
    */
   public SpiffeId verify(SSLSession session) throws PeerRefusedException {
-    Identity own = source.current();
+    Identity ownIdentity = source.current();
     Object cached = session.getValue(CACHE_KEY);
-    Peer peer = cached instanceof Peer known && known.isValidFor(own) ? known : null;
+    Peer peer = cached instanceof Peer known && known.isValidFor(ownIdentity) ? known : null;
     if (peer == null) {
       if (NO_CERTIFICATE.equals(cached) || !hasCertificate(session)) {
         session.putValue(CACHE_KEY, NO_CERTIFICATE);
         throw new PeerRefusedException(NO_CERTIFICATE);
       }
-      peer = verify(own, session, Direction.PEER_IS_CLIENT);
+      peer = verify(ownIdentity, session, Direction.PEER_IS_CLIENT);
       session.putValue(CACHE_KEY, peer);
     }
-    return unexpired(peer);
+    return requireUnexpired(peer);
   }
 
   /**
@@ -55,7 +55,7 @@ public final class PeerVerifier {
    * exposes cannot store values.
    */
   public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
-    return unexpired(verify(source.current(), session, Direction.PEER_IS_SERVER));
+    return requireUnexpired(verify(source.current(), session, Direction.PEER_IS_SERVER));
   }
 
   /** Slow if there is none, because the JDK reports that with an exception. */
@@ -67,17 +67,17 @@ public final class PeerVerifier {
     }
   }
 
-  static SpiffeId unexpired(Peer peer) throws PeerRefusedException {
+  static SpiffeId requireUnexpired(Peer peer) throws PeerRefusedException {
     if (peer.hasExpired()) {
       throw new PeerRefusedException("the certificate of " + peer.id() + ", or one in its chain, has expired");
     }
     return peer.id();
   }
 
-  private Peer verify(Identity own, SSLSession session, Direction direction) throws PeerRefusedException {
+  private Peer verify(Identity ownIdentity, SSLSession session, Direction direction) throws PeerRefusedException {
     X509Certificate[] chain = chain(session);
     try {
-      return verified.verify(own, chain, direction);
+      return peerCache.verify(ownIdentity, chain, direction);
     } catch (CertificateException e) {
       throw new PeerRefusedException(String.valueOf(e.getMessage()), e);
     }

@@ -10,16 +10,16 @@ final class RefusalLog {
 
   // A separate class, so that client-only programs never load a logging library.
   private static final Logger LOG = LoggerFactory.getLogger("io.spike.identity.refused");
-  private static final long QUIET_NANOS = 1_000_000_000L;
-  private static final AtomicLong LAST = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+  private static final long MIN_INTERVAL_NANOS = 1_000_000_000L;
+  private static final AtomicLong LAST_LOGGED_NANOS = new AtomicLong(System.nanoTime() - MIN_INTERVAL_NANOS);
   private static final AtomicLong SUPPRESSED = new AtomicLong();
 
   private RefusalLog() {}
 
   static void log(CertificateException refusal) {
-    long last = LAST.get();
+    long last = LAST_LOGGED_NANOS.get();
     long now = System.nanoTime();
-    if (now - last < QUIET_NANOS || !LAST.compareAndSet(last, now)) {
+    if (now - last < MIN_INTERVAL_NANOS || !LAST_LOGGED_NANOS.compareAndSet(last, now)) {
       SUPPRESSED.incrementAndGet();
       return;
     }

@@ -28,20 +28,20 @@ public final class Roles {
   public static final String SCOPES = "/spike/pilot/scope/tenants";
 
   /** An ID, and the role that it has. */
-  private record BuiltIn(SpiffeId id, Set<Role> alone) {}
+  private record BuiltInId(SpiffeId id, Set<Role> singleRole) {}
 
   private final String trustDomain;
   private final Map<Role, List<SpiffeId>> ids;
   private final List<SpiffeId> scopes;
-  private final BuiltIn[] builtIn;
+  private final BuiltInId[] builtIn;
 
   private Roles(String trustDomain, Map<Role, List<SpiffeId>> ids, List<SpiffeId> scopes) {
     this.trustDomain = trustDomain;
     this.ids = ids;
     this.scopes = scopes;
     this.builtIn = ids.entrySet().stream()
-        .flatMap(entry -> entry.getValue().stream().map(id -> new BuiltIn(id, Set.of(entry.getKey()))))
-        .toArray(BuiltIn[]::new);
+        .flatMap(entry -> entry.getValue().stream().map(id -> new BuiltInId(id, Set.of(entry.getKey()))))
+        .toArray(BuiltInId[]::new);
   }
 
   /**
@@ -51,18 +51,18 @@ public final class Roles {
    * @throws IllegalArgumentException with one sentence naming the variable at fault
    */
   public static Roles from(Map<String, String> environment) {
-    String home = TrustRoot.parseList(TRUST_ROOT, valueOf(environment, TRUST_ROOT), DEFAULT_TRUST_ROOT)
+    String homeDomain = TrustRoot.parseList(TRUST_ROOT, valueOf(environment, TRUST_ROOT), DEFAULT_TRUST_ROOT)
         .getFirst().trustDomain();
     Map<Role, List<SpiffeId>> ids = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {
-      ids.put(role, below(environment, role, home, role.path()));
+      ids.put(role, idsBelowRoots(environment, role, homeDomain, role.path()));
     }
-    return new Roles(home, ids, below(environment, Role.SUPERUSER, home, SCOPES));
+    return new Roles(homeDomain, ids, idsBelowRoots(environment, Role.SUPERUSER, homeDomain, SCOPES));
   }
 
   /** {@code path} below each trust root of {@code role}. */
-  private static List<SpiffeId> below(Map<String, String> environment, Role role, String home, String path) {
-    return TrustRoot.parseList(role.variable(), valueOf(environment, role.variable()), home).stream()
+  private static List<SpiffeId> idsBelowRoots(Map<String, String> environment, Role role, String homeDomain, String path) {
+    return TrustRoot.parseList(role.variable(), valueOf(environment, role.variable()), homeDomain).stream()
         .map(root -> root.id(path)).toList();
   }
 
@@ -101,15 +101,15 @@ public final class Roles {
   /** The roles of {@code id}: at most one, unless trust roots are nested. Called for every request. */
   public Set<Role> of(SpiffeId id) {
     Set<Role> found = Set.of();
-    for (BuiltIn each : builtIn) {
+    for (BuiltInId each : builtIn) {
       if (id.isAtOrBelow(each.id)) {
-        found = found.isEmpty() ? each.alone : with(found, each.alone);
+        found = found.isEmpty() ? each.singleRole : union(found, each.singleRole);
       }
     }
     return found;
   }
 
-  private static Set<Role> with(Set<Role> roles, Set<Role> others) {
+  private static Set<Role> union(Set<Role> roles, Set<Role> others) {
     Set<Role> more = EnumSet.copyOf(roles);
     more.addAll(others);
     return more;

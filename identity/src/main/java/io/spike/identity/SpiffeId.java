@@ -52,7 +52,7 @@ public record SpiffeId(String trustDomain, String path) {
     }
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
-      if (!isLowerOrDigit(c) && !isMark(c)) {
+      if (!isLowerOrDigit(c) && !isAllowedPunctuation(c)) {
         return false;
       }
     }
@@ -66,7 +66,7 @@ public record SpiffeId(String trustDomain, String path) {
     int start = 1;
     for (int i = 1; i <= path.length(); i++) {
       if (i == path.length() || path.charAt(i) == '/') {
-        if (i == start || isDots(path, start, i)) {
+        if (i == start || isDotSegment(path, start, i)) {
           return false;
         }
         start = i + 1;
@@ -77,19 +77,19 @@ public record SpiffeId(String trustDomain, String path) {
     return true;
   }
 
-  private static boolean isDots(String path, int start, int end) {
+  private static boolean isDotSegment(String path, int start, int end) {
     return end - start <= 2 && path.charAt(start) == '.' && path.charAt(end - 1) == '.';
   }
 
   private static boolean isSegmentCharacter(char c) {
-    return isLowerOrDigit(c) || c >= 'A' && c <= 'Z' || isMark(c);
+    return isLowerOrDigit(c) || c >= 'A' && c <= 'Z' || isAllowedPunctuation(c);
   }
 
   private static boolean isLowerOrDigit(char c) {
     return c >= 'a' && c <= 'z' || c >= '0' && c <= '9';
   }
 
-  private static boolean isMark(char c) {
+  private static boolean isAllowedPunctuation(char c) {
     return c == '.' || c == '_' || c == '-';
   }
 

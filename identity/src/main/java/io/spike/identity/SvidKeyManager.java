@@ -17,40 +17,40 @@ import org.jspecify.annotations.Nullable;
  */
 final class SvidKeyManager extends X509ExtendedKeyManager {
 
-  private static final String PREFIX = "svid-";
+  private static final String ALIAS_PREFIX = "svid-";
   private static final int KEPT_GENERATIONS = 4;
 
   private final SvidSource source;
-  private final @Nullable Identity[] recent = new Identity[KEPT_GENERATIONS];
-  private int newest;
+  private final @Nullable Identity[] recentIdentities = new Identity[KEPT_GENERATIONS];
+  private int newestSlot;
 
   SvidKeyManager(SvidSource source) {
     this.source = source;
   }
 
-  private @Nullable String pick(String... keyTypes) {
+  private @Nullable String chooseAlias(String... keyTypes) {
     Identity identity = source.current();
     if (identity.isWithdrawn()) {
       return null;
     }
     for (String keyType : keyTypes) {
       if (keyType.equals(identity.key().getAlgorithm())) {
-        keep(identity);
-        return PREFIX + identity.generation();
+        remember(identity);
+        return ALIAS_PREFIX + identity.generation();
       }
     }
     return null;
   }
 
-  private synchronized void keep(Identity identity) {
+  private synchronized void remember(Identity identity) {
     if (find(identity.generation()) == null) {
-      newest = (newest + 1) % KEPT_GENERATIONS;
-      recent[newest] = identity;
+      newestSlot = (newestSlot + 1) % KEPT_GENERATIONS;
+      recentIdentities[newestSlot] = identity;
     }
   }
 
   private synchronized @Nullable Identity find(long generation) {
-    for (Identity identity : recent) {
+    for (Identity identity : recentIdentities) {
       if (identity != null && identity.generation() == generation) {
         return identity;
       }
@@ -59,7 +59,7 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   }
 
   private @Nullable Identity byAlias(String alias) {
-    return alias.startsWith(PREFIX) ? find(Long.parseLong(alias, PREFIX.length(), alias.length(), 10)) : null;
+    return alias.startsWith(ALIAS_PREFIX) ? find(Long.parseLong(alias, ALIAS_PREFIX.length(), alias.length(), 10)) : null;
   }
 
   @Override
@@ -77,24 +77,24 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineClientAlias(String[] keyTypes, Principal @Nullable [] issuers,
       @Nullable SSLEngine engine) {
-    return pick(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseEngineServerAlias(String keyType, Principal @Nullable [] issuers,
       @Nullable SSLEngine engine) {
-    return pick(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
   public @Nullable String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers,
       @Nullable Socket socket) {
-    return pick(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseServerAlias(String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return pick(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
@@ -108,7 +108,7 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   }
 
   private String @Nullable [] aliases(String keyType) {
-    String alias = pick(keyType);
+    String alias = chooseAlias(keyType);
     return alias == null ? null : new String[]{alias};
   }
 }

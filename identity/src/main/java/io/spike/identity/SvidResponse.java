@@ -28,14 +28,14 @@ final class SvidResponse {
 
   /** One offered SVID, still encoded. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Offer(SpiffeId id, byte[] chain, byte[] key, byte[] bundle) {
+  private record OfferedSvid(SpiffeId id, byte[] chain, byte[] key, byte[] bundle) {
     @Override
     public String toString() {
       return "Offer[" + id + "]";
     }
   }
 
-  private final List<Offer> offers = new ArrayList<>();
+  private final List<OfferedSvid> offers = new ArrayList<>();
   private final Map<String, byte[]> federated = new HashMap<>();
 
   private SvidResponse() {}
@@ -57,7 +57,7 @@ final class SvidResponse {
       throw new IOException("cannot parse the private key of an SVID", e);
     } finally {
       Arrays.fill(message, (byte) 0);
-      for (Offer offer : response.offers) {
+      for (OfferedSvid offer : response.offers) {
         Arrays.fill(offer.key, (byte) 0);
       }
     }
@@ -79,14 +79,14 @@ final class SvidResponse {
         if (offers.size() == MAX_SVIDS) {
           throw new IOException("the response contains more than " + MAX_SVIDS + " SVIDs");
         }
-        offers.add(offer(in.message()));
+        offers.add(parseOfferedSvid(in.message()));
       } else if (in.field() == 3) {
-        federatedBundle(in.message());
+        parseFederatedBundle(in.message());
       }
     }
   }
 
-  private static Offer offer(ProtoReader in) throws IOException {
+  private static OfferedSvid parseOfferedSvid(ProtoReader in) throws IOException {
     String id = "";
     byte[] chain = new byte[0];
     byte[] key = chain;
@@ -103,13 +103,13 @@ final class SvidResponse {
       }
     }
     try {
-      return new Offer(SpiffeId.parse(id), chain, key, bundle);
+      return new OfferedSvid(SpiffeId.parse(id), chain, key, bundle);
     } catch (IllegalArgumentException e) {
       throw new IOException("the response contains a malformed SPIFFE ID: " + e.getMessage(), e);
     }
   }
 
-  private void federatedBundle(ProtoReader in) throws IOException {
+  private void parseFederatedBundle(ProtoReader in) throws IOException {
     String trustDomain = "";
     byte[] bundle = new byte[0];
     while (in.next()) {
@@ -127,13 +127,13 @@ final class SvidResponse {
   }
 
   private Identity choose(Predicate<SpiffeId> selector, long generation) throws IOException, GeneralSecurityException {
-    for (Offer offer : offers) {
+    for (OfferedSvid offer : offers) {
       if (selector.test(offer.id)) {
         return identity(offer, generation);
       }
     }
     StringBuilder names = new StringBuilder();
-    for (Offer offer : offers) {
+    for (OfferedSvid offer : offers) {
       names.append(names.isEmpty() ? "" : ", ").append(offer.id);
     }
     throw new NoMatchingIdentityException(
@@ -142,7 +142,7 @@ final class SvidResponse {
             : "none of the issued identities has the required SPIFFE ID: " + names);
   }
 
-  private Identity identity(Offer offer, long generation) throws IOException, GeneralSecurityException {
+  private Identity identity(OfferedSvid offer, long generation) throws IOException, GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> chain = certificates(factory, offer.chain);
     if (chain.isEmpty()) {
@@ -158,7 +158,7 @@ final class SvidResponse {
     for (Map.Entry<String, byte[]> bundle : federated.entrySet()) {
       bundles.put(bundle.getKey(), List.copyOf(certificates(factory, bundle.getValue())));
     }
-    for (Offer other : offers) {
+    for (OfferedSvid other : offers) {
       if (other == offer || !other.id.trustDomain().equals(offer.id.trustDomain())) {
         bundles.put(other.id.trustDomain(), List.copyOf(certificates(factory, other.bundle)));
       }

@@ -21,17 +21,17 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
   }
 
   private final Verifier verifier;
-  private final Predicate<SpiffeId> peers;
+  private final Predicate<SpiffeId> isTrustedPeer;
 
-  SvidTrustManager(SvidSource source, Predicate<SpiffeId> peers) {
-    VerifiedPeerCache verified = new VerifiedPeerCache();
-    this.verifier = (chain, direction) -> verified.verify(source.current(), chain, direction);
-    this.peers = peers;
+  SvidTrustManager(SvidSource source, Predicate<SpiffeId> isTrustedPeer) {
+    VerifiedPeerCache peerCache = new VerifiedPeerCache();
+    this.verifier = (chain, direction) -> peerCache.verify(source.current(), chain, direction);
+    this.isTrustedPeer = isTrustedPeer;
   }
 
-  SvidTrustManager(TrustBundle bundle, Predicate<SpiffeId> peers) {
+  SvidTrustManager(TrustBundle bundle, Predicate<SpiffeId> isTrustedPeer) {
     this.verifier = bundle::verifyHandshake;
-    this.peers = peers;
+    this.isTrustedPeer = isTrustedPeer;
   }
 
   private void check(X509Certificate @Nullable [] chain, Direction direction) throws CertificateException {
@@ -40,7 +40,7 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
         throw new CertificateException("the peer presented no certificate");
       }
       SpiffeId id = verifier.verify(chain, direction).id();
-      if (!peers.test(id)) {
+      if (!isTrustedPeer.test(id)) {
         throw new CertificateException(id + " is not an expected peer identity");
       }
     } catch (CertificateException e) {

@@ -40,14 +40,14 @@ public final class Tls {
    */
   public static SSLContext client(SvidSource source, Predicate<SpiffeId> peers) {
     SSLContext context = context(source, peers);
-    source.onChange(limited(context, source));
+    source.onChange(limitClientSessions(context, source));
     return context;
   }
 
   /** A client context for callers that create a new one on each rotation; the source keeps no reference to it. */
   public static SSLContext briefClient(SvidSource source, Predicate<SpiffeId> peers) {
     SSLContext context = context(source, peers);
-    limited(context, source);
+    limitClientSessions(context, source);
     return context;
   }
 
@@ -56,7 +56,7 @@ public final class Tls {
     return context(new KeyManager[0], new SvidTrustManager(bundle, peers));
   }
 
-  private static SessionLimit limited(SSLContext context, SvidSource source) {
+  private static SessionLimit limitClientSessions(SSLContext context, SvidSource source) {
     SessionLimit limit = new SessionLimit(context.getClientSessionContext(), true);
     limit.accept(source.current());
     return limit;

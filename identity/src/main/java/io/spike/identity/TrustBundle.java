@@ -22,7 +22,7 @@ public final class TrustBundle {
 
   private final String trustDomain;
   private final @Nullable Path file;
-  private final VerifiedPeerCache verified = new VerifiedPeerCache();
+  private final VerifiedPeerCache peerCache = new VerifiedPeerCache();
   private volatile Map<String, List<X509Certificate>> bundles;
 
   private TrustBundle(String trustDomain, List<X509Certificate> authorities, @Nullable Path file) {
@@ -70,7 +70,7 @@ public final class TrustBundle {
   /** Like {@link PeerVerifier#verifyServer}. */
   public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
     try {
-      return PeerVerifier.unexpired(verified.verify(bundles, PeerVerifier.chain(session), Direction.PEER_IS_SERVER));
+      return PeerVerifier.requireUnexpired(peerCache.verify(bundles, PeerVerifier.chain(session), Direction.PEER_IS_SERVER));
     } catch (CertificateException e) {
       throw new PeerRefusedException(String.valueOf(e.getMessage()), e);
     }
@@ -78,7 +78,7 @@ public final class TrustBundle {
 
   Peer verifyHandshake(X509Certificate[] chain, Direction direction) throws CertificateException {
     reload();
-    return verified.verify(bundles, chain, direction);
+    return peerCache.verify(bundles, chain, direction);
   }
 
   private void reload() {

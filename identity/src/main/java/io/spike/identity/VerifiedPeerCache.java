@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class VerifiedPeerCache {
 
-  private static final int MAX = 1024;
+  private static final int MAX_ENTRIES = 1024;
 
   /**
    * A verified peer.
@@ -35,8 +35,8 @@ final class VerifiedPeerCache {
   record Peer(SpiffeId id, long notAfterMillis, List<X509Certificate> authorities) {
 
     /** Whether it is still trusted, ignoring expiry. */
-    boolean isValidFor(Identity own) {
-      return isTrustedBy(own.bundles());
+    boolean isValidFor(Identity ownIdentity) {
+      return isTrustedBy(ownIdentity.bundles());
     }
 
     private boolean isTrustedBy(Map<String, List<X509Certificate>> bundles) {
@@ -53,11 +53,11 @@ final class VerifiedPeerCache {
   private final Map<CacheKey, Peer> peers = new ConcurrentHashMap<>();
 
   /** Fully verifies a non-empty chain, leaf first, but does not authorize its ID. */
-  Peer verify(Identity own, X509Certificate[] chain, Direction direction) throws CertificateException {
-    if (own.isWithdrawn()) {
-      throw new CertificateException("the Workload API withdrew this process's identity " + own.id());
+  Peer verify(Identity ownIdentity, X509Certificate[] chain, Direction direction) throws CertificateException {
+    if (ownIdentity.isWithdrawn()) {
+      throw new CertificateException("the Workload API withdrew this process's identity " + ownIdentity.id());
     }
-    return verify(own.bundles(), chain, direction);
+    return verify(ownIdentity.bundles(), chain, direction);
   }
 
   /** The same, against bundles by trust domain. */
@@ -67,7 +67,7 @@ final class VerifiedPeerCache {
     Peer peer = peers.get(key);
     if (peer == null || !peer.isTrustedBy(bundles) || peer.hasExpired()) {
       peer = verifyUncached(bundles, chain, direction);
-      if (peers.size() >= MAX) {
+      if (peers.size() >= MAX_ENTRIES) {
         peers.clear();
       }
       peers.put(key, peer);

@@ -25,7 +25,7 @@ public final class WorkloadApi {
 
   private static final String FETCH_X509_SVID = "/SpiffeWorkloadAPI/FetchX509SVID";
   private static final String VALIDATE_JWT_SVID = "/SpiffeWorkloadAPI/ValidateJWTSVID";
-  private static final long JWT_NANOS = 5_000_000_000L;
+  private static final long JWT_TIMEOUT_NANOS = 5_000_000_000L;
   private static final List<String> SECURITY_HEADER = List.of("workload.spiffe.io", "true");
   private static final String SCHEME = "unix:";
   private static final long RETRY_MILLIS = 200;
@@ -53,7 +53,7 @@ public final class WorkloadApi {
       } catch (SvidResponse.NoMatchingIdentityException e) {
         throw unavailable(socket, e);
       } catch (IOException e) {
-        boolean retryable = !isFinal(e) && (e instanceof GrpcStatusException || !isMissing(socket, e));
+        boolean retryable = !isPermanentFailure(e) && (e instanceof GrpcStatusException || !isSocketMissing(socket, e));
         if (!retryable || deadline - System.nanoTime() < RETRY_MILLIS * 1_000_000) {
           // The last attempt may have had almost no time, so its timeout must not hide the agent's earlier response.
           throw unavailable(socket,
@@ -75,7 +75,7 @@ public final class WorkloadApi {
   }
 
   /** Whether the standard forbids retrying the call (SPIFFE Workload Endpoint, section 6). */
-  static boolean isFinal(@Nullable IOException failure) {
+  static boolean isPermanentFailure(@Nullable IOException failure) {
     return failure instanceof GrpcStatusException e && e.status() == GrpcStatusException.INVALID_ARGUMENT;
   }
 
@@ -85,7 +85,7 @@ public final class WorkloadApi {
         || failure instanceof GrpcStatusException e && e.status() == GrpcStatusException.PERMISSION_DENIED;
   }
 
-  private static boolean isMissing(Path socket, IOException failure) {
+  private static boolean isSocketMissing(Path socket, IOException failure) {
     return !(failure instanceof SocketTimeoutException) && !Files.exists(socket);
   }
 
@@ -108,10 +108,10 @@ public final class WorkloadApi {
 
   /** Validates a JWT-SVID through the Workload API; see {@link SvidSource#jwtPeer}. */
   static SpiffeId validateJwt(Path socket, String svid, String audience) throws PeerRefusedException, IOException {
-    long deadline = System.nanoTime() + JWT_NANOS;
+    long deadline = System.nanoTime() + JWT_TIMEOUT_NANOS;
     ByteArrayOutputStream request = new ByteArrayOutputStream();
-    field(request, 1, audience);
-    field(request, 2, svid);
+    writeStringField(request, 1, audience);
+    writeStringField(request, 2, svid);
     try (GrpcCall call = GrpcCall.open(socket, VALIDATE_JWT_SVID, SECURITY_HEADER, request.toByteArray(), deadline)) {
       byte[] response = nextMessage(call, deadline);
       ProtoReader in = new ProtoReader(response, 0, response.length);
@@ -132,7 +132,7 @@ public final class WorkloadApi {
   }
 
   /** Writes a protobuf string field. */
-  private static void field(ByteArrayOutputStream out, int number, String text) {
+  private static void writeStringField(ByteArrayOutputStream out, int number, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     out.write(number << 3 | 2);
     int length = bytes.length;
@@ -160,7 +160,7 @@ public final class WorkloadApi {
     if (cause instanceof GrpcStatusException || cause instanceof SvidResponse.NoMatchingIdentityException) {
       return "the Workload API at " + socket + " returned no usable identity: " + cause.getMessage();
     }
-    if (isMissing(socket, cause)) {
+    if (isSocketMissing(socket, cause)) {
       return "there is no Workload API socket at " + socket;
     }
     String reason = cause.getMessage();

@@ -28,7 +28,7 @@ public final class WorkloadSvidSource implements SvidSource {
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(1, 1.25);
   /** Consecutive refusals, with pauses between them, before the identity is withdrawn. */
   private static final int DENIALS_BEFORE_WITHDRAWAL = 5;
-  private static final long CONNECT_NANOS = 5_000_000_000L;
+  private static final long CONNECT_TIMEOUT_NANOS = 5_000_000_000L;
 
   private final Path socket;
   private final Predicate<SpiffeId> selector;
@@ -59,7 +59,7 @@ public final class WorkloadSvidSource implements SvidSource {
     WorkloadSvidSource source = new WorkloadSvidSource(WorkloadApi.socketOf(endpoint), selector);
     source.watcher.start();
     try {
-      source.awaitFirst(initTimeout);
+      source.awaitFirstIdentity(initTimeout);
       return source;
     } catch (IdentityUnavailableException | RuntimeException e) {
       source.close();
@@ -67,12 +67,12 @@ public final class WorkloadSvidSource implements SvidSource {
     }
   }
 
-  private synchronized void awaitFirst(Duration timeout) throws IdentityUnavailableException {
+  private synchronized void awaitFirstIdentity(Duration timeout) throws IdentityUnavailableException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
       while (current == null) {
         long millis = (deadline - System.nanoTime()) / 1_000_000;
-        if (millis <= 0 || WorkloadApi.isFinal(problem)) {
+        if (millis <= 0 || WorkloadApi.isPermanentFailure(problem)) {
           IOException cause = problem;
           throw WorkloadApi.unavailable(socket,
               cause == null ? new IOException("timed out waiting for a response") : cause);
@@ -120,9 +120,9 @@ public final class WorkloadSvidSource implements SvidSource {
     int refusals = 0;
     while (!closed) {
       long updates = 0;
-      try (GrpcCall stream = WorkloadApi.openX509(socket, System.nanoTime() + CONNECT_NANOS)) {
+      try (GrpcCall stream = WorkloadApi.openX509(socket, System.nanoTime() + CONNECT_TIMEOUT_NANOS)) {
         setStream(stream);
-        long deadline = System.nanoTime() + CONNECT_NANOS;
+        long deadline = System.nanoTime() + CONNECT_TIMEOUT_NANOS;
         while (!closed) {
           update(WorkloadApi.nextMessage(stream, deadline));
           updates++;
@@ -130,13 +130,13 @@ public final class WorkloadSvidSource implements SvidSource {
           deadline = System.nanoTime() + timeoutNanos();
         }
       } catch (IOException e) {
-        failed(e);
+        recordFailure(e);
         if (WorkloadApi.isRefusal(e) && ++refusals == DENIALS_BEFORE_WITHDRAWAL) {
           withdraw();
         }
       } catch (RuntimeException | Error e) {
         // Catch everything: if the watcher stopped, the identity would expire.
-        failed(new IOException(e.toString(), e));
+        recordFailure(new IOException(e.toString(), e));
       } finally {
         setStream(null);
       }
@@ -149,7 +149,7 @@ public final class WorkloadSvidSource implements SvidSource {
     call = stream;
   }
 
-  private void failed(IOException failure) {
+  private void recordFailure(IOException failure) {
     if (closed) {
       return;
     }

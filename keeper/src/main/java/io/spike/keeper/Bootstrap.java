@@ -33,9 +33,9 @@ public final class Bootstrap {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ATTEMPTS = 5;
   private static final int MAX_FAILED_VERIFICATIONS = 3;
-  private static final int TEXT_BYTES = 32;
+  private static final int CHALLENGE_BYTES = 32;
 
-  private final SvidSource source;
+  private final SvidSource svidSource;
   private final Roles roles;
   private final Settings settings;
   private final RetryPolicy retryPolicy;
@@ -73,15 +73,15 @@ public final class Bootstrap {
   /**
    * Timeouts and backoff.
    *
-   * @param perKeeper time limit for all attempts at one Keeper
+   * @param timeoutPerKeeper time limit for all attempts at one Keeper
    * @param initialBackoff the initial backoff, which doubles after each attempt at a Keeper or at Nexus
    * @param maxBackoff the maximum backoff
    */
-  record RetryPolicy(Duration perKeeper, Duration initialBackoff, Duration maxBackoff) {
+  record RetryPolicy(Duration timeoutPerKeeper, Duration initialBackoff, Duration maxBackoff) {
     static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(500),
         Duration.ofSeconds(10));
 
-    Duration pause(int attempt) {
+    Duration delayAfter(int attempt) {
       return Backoff.of(initialBackoff, maxBackoff).delay(attempt);
     }
   }
@@ -89,15 +89,15 @@ public final class Bootstrap {
   /**
    * Nothing happens before {@link #run()}.
    *
-   * @param source our identity, with the Bootstrap role; not closed here
+   * @param svidSource our identity, with the Bootstrap role; not closed here
    * @param progress receives one human-readable line per step
    */
-  public Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress) {
-    this(source, roles, settings, progress, RetryPolicy.DEFAULT);
+  public Bootstrap(SvidSource svidSource, Roles roles, Settings settings, Consumer<String> progress) {
+    this(svidSource, roles, settings, progress, RetryPolicy.DEFAULT);
   }
 
-  Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress, RetryPolicy retryPolicy) {
-    this.source = source;
+  Bootstrap(SvidSource svidSource, Roles roles, Settings settings, Consumer<String> progress, RetryPolicy retryPolicy) {
+    this.svidSource = svidSource;
     this.roles = roles;
     this.settings = settings;
     this.progress = progress;
@@ -110,7 +110,7 @@ public final class Bootstrap {
    */
   public Outcome run() throws BootstrapException, InterruptedException {
     checkSettings();
-    try (var keepers = keepers(); var nexus = new NexusProbe(source, roles, settings.nexus, CALL_TIMEOUT)) {
+    try (var keepers = keepers(); var nexus = new NexusProbe(svidSource, roles, settings.nexus, CALL_TIMEOUT)) {
       if (awaitNexus(nexus) == Health.INITIALIZED) {
         progress.accept("already initialized; nothing was changed");
         return Outcome.ALREADY_INITIALIZED;
@@ -125,9 +125,9 @@ public final class Bootstrap {
   }
 
   private void checkSettings() throws BootstrapException {
-    var own = source.current().id();
-    if (!roles.isBootstrap(own)) {
-      throw new BootstrapException(Kind.WRONG_ROLE, "SPIFFE ID " + own + " does not have the bootstrap role");
+    var ownId = svidSource.current().id();
+    if (!roles.isBootstrap(ownId)) {
+      throw new BootstrapException(Kind.WRONG_ROLE, "SPIFFE ID " + ownId + " does not have the bootstrap role");
     }
     if (settings.keepers.size() != settings.shares) {
       throw new BootstrapException(Kind.CONFIGURATION, "found " + settings.keepers.size() + " Keepers for "
@@ -144,7 +144,7 @@ public final class Bootstrap {
 
   private KeeperClient keepers() throws BootstrapException {
     try {
-      return new KeeperClient(source, roles, settings.keepers, CALL_TIMEOUT);
+      return new KeeperClient(svidSource, roles, settings.keepers, CALL_TIMEOUT);
     } catch (IllegalArgumentException e) {
       throw new BootstrapException(Kind.CONFIGURATION, String.valueOf(e.getMessage()));
     }
@@ -168,7 +168,7 @@ public final class Bootstrap {
   }
 
   private void contributeAll(KeeperClient keepers, SecretBytes key) throws BootstrapException, InterruptedException {
-    try (var shareSet = Shamir.shareSet(key, settings.threshold, settings.shares, random)) {
+    try (var shareSet = Shamir.newShareSet(key, settings.threshold, settings.shares, random)) {
       var shards = shareSet.shards(key);
       try {
         for (var shard : shards) {
@@ -182,7 +182,7 @@ public final class Bootstrap {
   }
 
   private void contribute(KeeperClient keepers, Shard shard) throws BootstrapException, InterruptedException {
-    long deadline = System.nanoTime() + retryPolicy.perKeeper.toNanos();
+    long deadline = System.nanoTime() + retryPolicy.timeoutPerKeeper.toNanos();
     for (int attempt = 0;; attempt++) {
       try {
         keepers.contribute(shard.index(), shard.value(), settings.force);
@@ -203,21 +203,21 @@ public final class Bootstrap {
           : ": another bootstrap has run or is in progress; if you are sure that it failed, use --force "
               + "to replace its shards"));
     }
-    String left = index == 1
+    String advice = index == 1
         ? "; nothing was changed"
         : "; the preceding Keepers already hold shards from this run, so retry with --force";
-    return new BootstrapException(Kind.UNREACHABLE, failure.getMessage() + left);
+    return new BootstrapException(Kind.UNREACHABLE, failure.getMessage() + advice);
   }
 
   private void verify(NexusProbe nexus, SecretBytes key) throws BootstrapException, InterruptedException {
-    byte[] text = HexFormat.of().formatHex(Crypto.random(TEXT_BYTES)).getBytes(StandardCharsets.US_ASCII);
-    String expected = HexFormat.of().formatHex(Crypto.sha256(text));
-    byte[] encrypted = Crypto.encrypt(key, new byte[0], text);
-    byte[] nonce = Arrays.copyOf(encrypted, Crypto.NONCE);
-    byte[] ciphertext = Arrays.copyOfRange(encrypted, Crypto.NONCE, encrypted.length);
+    byte[] challenge = HexFormat.of().formatHex(Crypto.random(CHALLENGE_BYTES)).getBytes(StandardCharsets.US_ASCII);
+    String expected = HexFormat.of().formatHex(Crypto.sha256(challenge));
+    byte[] encrypted = Crypto.encrypt(key, new byte[0], challenge);
+    byte[] nonce = Arrays.copyOf(encrypted, Crypto.NONCE_BYTES);
+    byte[] ciphertext = Arrays.copyOfRange(encrypted, Crypto.NONCE_BYTES, encrypted.length);
     long deadline = System.nanoTime() + settings.timeout.toNanos();
-    int failed = 0;
-    String last = "";
+    int failedVerifications = 0;
+    String lastProblem = "";
     for (int attempt = 0;; attempt++) {
       switch (nexus.verify(attempt, nonce, ciphertext)) {
         case VerifyResult.Hash(var hash) when hash.equals(expected) -> {
@@ -226,12 +226,12 @@ public final class Bootstrap {
         case VerifyResult.Hash _ -> throw new BootstrapException(Kind.WRONG_HASH,
             "Nexus returned the wrong verification hash: it does not have this root key");
         case VerifyResult.Failed _ -> {
-          last = "Nexus could not decrypt the verification message with its root key";
-          failed = nexus.health() == Health.INITIALIZED ? failed + 1 : 0;
+          lastProblem = "Nexus could not decrypt the verification message with its root key";
+          failedVerifications = nexus.health() == Health.INITIALIZED ? failedVerifications + 1 : 0;
         }
-        case VerifyResult.Retry(var reason) -> last = reason;
+        case VerifyResult.Retry(var reason) -> lastProblem = reason;
       }
-      if (failed == MAX_FAILED_VERIFICATIONS) {
+      if (failedVerifications == MAX_FAILED_VERIFICATIONS) {
         throw new BootstrapException(Kind.CONFLICT,
             "another bootstrap initialized the cluster with a different root key; the key from this run is not used");
       }
@@ -240,7 +240,7 @@ public final class Bootstrap {
       }
       if (!backOff(deadline, attempt)) {
         throw new BootstrapException(Kind.UNREACHABLE,
-            "no Nexus node confirmed the root key within " + settings.timeout.toSeconds() + " s (" + last
+            "no Nexus node confirmed the root key within " + settings.timeout.toSeconds() + " s (" + lastProblem
                 + "); the Keepers already hold its shards, so retry with --force");
       }
     }
@@ -248,7 +248,7 @@ public final class Bootstrap {
 
   /** Backs off before the next attempt; false if the deadline leaves no time for it. */
   private boolean backOff(long deadline, int attempt) throws InterruptedException {
-    var pause = retryPolicy.pause(attempt);
+    var pause = retryPolicy.delayAfter(attempt);
     if (System.nanoTime() + pause.toNanos() > deadline) {
       return false;
     }

@@ -8,27 +8,27 @@ final class Combinations {
 
   private final int n;
   private final int[] chosen;
-  private boolean valid;
+  private boolean hasCurrent;
 
   Combinations(int n, int k) {
     this.n = n;
     this.chosen = new int[k];
-    this.valid = k >= 1 && k <= n;
+    this.hasCurrent = k >= 1 && k <= n;
     for (int i = 0; i < k; i++) {
       chosen[i] = i;
     }
   }
 
-  boolean valid() {
-    return valid;
+  boolean hasCurrent() {
+    return hasCurrent;
   }
 
-  <T> List<T> of(List<T> all) {
-    var some = new ArrayList<T>();
+  <T> List<T> select(List<T> all) {
+    var selected = new ArrayList<T>();
     for (int i : chosen) {
-      some.add(all.get(i));
+      selected.add(all.get(i));
     }
-    return some;
+    return selected;
   }
 
   void advance() {
@@ -37,7 +37,7 @@ final class Combinations {
       i--;
     }
     if (i < 0) {
-      valid = false;
+      hasCurrent = false;
       return;
     }
     chosen[i]++;

@@ -27,101 +27,101 @@ final class EncryptedShards implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedShards.class);
   private static final int MAX_OUTPUT_BYTES = 4096;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path program;
   private final Path file;
   private final HeldShards shards;
-  private final Duration limit;
+  private final Duration timeout;
   private final ExecutorService worker = Executors
       .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("keeper-encrypt").factory());
-  private final AtomicBoolean waiting = new AtomicBoolean();
+  private final AtomicBoolean saveQueued = new AtomicBoolean();
   /** The file's plaintext; null if unknown. Used only by the worker after construction. */
-  private @Nullable SecretBytes saved;
+  private @Nullable SecretBytes savedPlaintext;
 
   /**
    * Restores saved shards, if there are any. If decryption fails, the Keeper starts empty, as it would without
    * persistence.
    */
   EncryptedShards(Path program, Path file, HeldShards shards) {
-    this(program, file, shards, LIMIT);
+    this(program, file, shards, DEFAULT_TIMEOUT);
   }
 
-  /** @param limit time limit for one run of the program, after which it is killed */
-  EncryptedShards(Path program, Path file, HeldShards shards, Duration limit) {
+  /** @param timeout time limit for one run of the program, after which it is killed */
+  EncryptedShards(Path program, Path file, HeldShards shards, Duration timeout) {
     this.program = program;
     this.file = file;
     this.shards = shards;
-    this.limit = limit;
+    this.timeout = timeout;
     if (!Files.exists(file)) {
       return;
     }
-    byte[] opened = new byte[0];
+    byte[] decrypted = new byte[0];
     try {
-      opened = run("open", file, new byte[0]);
-      shards.restore(opened);
-      saved = SecretBytes.copyOf(opened);
+      decrypted = runProgram("open", file, new byte[0]);
+      shards.restore(decrypted);
+      savedPlaintext = SecretBytes.copyOf(decrypted);
       LOG.info("loaded the encrypted shards from {}", file);
     } catch (IOException | IllegalArgumentException e) {
       LOG.warn("cannot decrypt the shards in {}: {}; waiting for Nexus to send them", file, e.getMessage());
     } finally {
-      Arrays.fill(opened, (byte) 0);
+      Arrays.fill(decrypted, (byte) 0);
     }
   }
 
   /** Saves the current shards asynchronously, unless the file already holds them. */
   void save() {
-    if (!waiting.getAndSet(true)) {
+    if (!saveQueued.getAndSet(true)) {
       worker.execute(this::encrypt);
     }
   }
 
   private void encrypt() {
-    waiting.set(false);
-    byte[] all = shards.all();
+    saveQueued.set(false);
+    byte[] plaintext = shards.encodeAll();
     try {
-      if (saved != null && saved.matches(all)) {
+      if (savedPlaintext != null && savedPlaintext.matches(plaintext)) {
         return;
       }
-      Path fresh = file.resolveSibling(file.getFileName() + ".new");
-      Files.deleteIfExists(fresh);
-      run("seal", fresh, all);
-      FileTrees.force(fresh);
-      forgetSaved();
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      Path temporaryFile = file.resolveSibling(file.getFileName() + ".new");
+      Files.deleteIfExists(temporaryFile);
+      runProgram("seal", temporaryFile, plaintext);
+      FileTrees.force(temporaryFile);
+      wipeSavedPlaintext();
+      Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE);
       FileTrees.force(Objects.requireNonNull(file.getParent(), "the shard file has no parent directory"));
-      saved = SecretBytes.copyOf(all);
+      savedPlaintext = SecretBytes.copyOf(plaintext);
     } catch (IOException e) {
       LOG.error(
           "cannot save the encrypted shards to {}: {}; they would not survive a power loss. Will retry "
               + "the next time Nexus sends them",
           file, e.getMessage());
     } finally {
-      Arrays.fill(all, (byte) 0);
+      Arrays.fill(plaintext, (byte) 0);
     }
   }
 
-  private void forgetSaved() {
-    if (saved != null) {
-      saved.close();
-      saved = null;
+  private void wipeSavedPlaintext() {
+    if (savedPlaintext != null) {
+      savedPlaintext.close();
+      savedPlaintext = null;
     }
   }
 
-  private byte[] run(String what, Path where, byte[] in) throws IOException {
-    Process process = new ProcessBuilder(program.toString(), what, where.toString())
+  private byte[] runProgram(String action, Path shardFile, byte[] input) throws IOException {
+    Process process = new ProcessBuilder(program.toString(), action, shardFile.toString())
         .redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try (OutputStream to = process.getOutputStream(); InputStream from = process.getInputStream()) {
-      to.write(in);
-      to.close();
-      if (!process.waitFor(limit)) {
-        throw new IOException(program + " " + what + " timed out after " + limit.toSeconds() + " s");
+    try (OutputStream stdin = process.getOutputStream(); InputStream stdout = process.getInputStream()) {
+      stdin.write(input);
+      stdin.close();
+      if (!process.waitFor(timeout)) {
+        throw new IOException(program + " " + action + " timed out after " + timeout.toSeconds() + " s");
       }
       if (process.exitValue() != 0) {
-        throw new IOException(program + " " + what + " failed with exit status " + process.exitValue());
+        throw new IOException(program + " " + action + " failed with exit status " + process.exitValue());
       }
       // All its output is already in the pipe, which a leftover child process may hold open.
-      return from.readNBytes(Math.min(from.available(), MAX_OUTPUT_BYTES));
+      return stdout.readNBytes(Math.min(stdout.available(), MAX_OUTPUT_BYTES));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
@@ -135,6 +135,6 @@ final class EncryptedShards implements AutoCloseable {
   @Override
   public void close() {
     worker.close();
-    forgetSaved();
+    wipeSavedPlaintext();
   }
 }

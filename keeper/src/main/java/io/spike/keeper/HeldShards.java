@@ -25,7 +25,7 @@ final class HeldShards implements AutoCloseable {
   static final int SLOTS = 2;
   /** Placeholder epoch for shards whose contributor named none. */
   static final int NO_EPOCH = 0;
-  private static final int BYTES = 32;
+  private static final int SHARD_BYTES = 32;
 
   /** Who contributes. */
   enum Contributor {
@@ -38,9 +38,9 @@ final class HeldShards implements AutoCloseable {
   }
 
   private final TreeMap<Integer, SecretBytes> byEpoch = new TreeMap<>(Integer::compareUnsigned);
-  private boolean fromNexus;
+  private boolean nexusContributed;
   /** The newest root epoch that Nexus has requested. */
-  private int requested = NO_EPOCH;
+  private int newestRequestedEpoch = NO_EPOCH;
   /** Whether the shards were loaded from disk and may be outdated: none has been requested or contributed since. */
   private boolean unconfirmed;
 
@@ -49,26 +49,26 @@ final class HeldShards implements AutoCloseable {
    * all epochs except these two.
    *
    * @param epoch epoch of the offered shard, or {@link #NO_EPOCH}
-   * @param kept the other epoch whose shard is kept, {@link #NO_EPOCH} for none
+   * @param keptEpoch the other epoch whose shard is kept, {@link #NO_EPOCH} for none
    */
-  synchronized Outcome contribute(byte[] offered, Contributor contributor, boolean forced, int epoch, int kept) {
+  synchronized Outcome contribute(byte[] offered, Contributor contributor, boolean forced, int epoch, int keptEpoch) {
     boolean empty = byEpoch.isEmpty();
     if (contributor == Contributor.NEXUS) {
-      fromNexus = true;
+      nexusContributed = true;
     } else if (byEpoch.values().stream().anyMatch(shard -> shard.matches(offered))) {
       return Outcome.UNCHANGED;
-    } else if (!empty && (!forced || fromNexus)) {
+    } else if (!empty && (!forced || nexusContributed)) {
       return Outcome.REFUSED;
     }
-    if (contributor == Contributor.NEXUS && epoch != NO_EPOCH && isStaleEpoch(epoch, kept)) {
+    if (contributor == Contributor.NEXUS && epoch != NO_EPOCH && isStaleEpoch(epoch, keptEpoch)) {
       return Outcome.REFUSED;
     }
-    SecretBytes before = copyOf(epoch);
-    boolean same = before != null && before.matches(offered);
-    boolean replaces = !empty && !same && (before != null || kept == NO_EPOCH);
+    SecretBytes existing = findShard(epoch);
+    boolean same = existing != null && existing.matches(offered);
+    boolean replaces = !empty && !same && (existing != null || keptEpoch == NO_EPOCH);
     SecretBytes added = SecretBytes.copyOf(offered);
     byEpoch.entrySet().removeIf(held -> {
-      boolean stays = kept != NO_EPOCH && held.getKey() == kept && kept != epoch;
+      boolean stays = keptEpoch != NO_EPOCH && held.getKey() == keptEpoch && keptEpoch != epoch;
       if (!stays) {
         held.getValue().close();
       }
@@ -83,29 +83,29 @@ final class HeldShards implements AutoCloseable {
    * Whether accepting this would lose the shard of a later root epoch. Only a deposed leader that has missed a root key
    * rotation sends such a request. To restore an older cluster, restart the Keepers.
    */
-  private boolean isStaleEpoch(int epoch, int kept) {
+  private boolean isStaleEpoch(int epoch, int keptEpoch) {
     int newest = byEpoch.isEmpty() ? NO_EPOCH : byEpoch.lastKey();
-    return Integer.compareUnsigned(epoch, newest) < 0 && kept != newest;
+    return Integer.compareUnsigned(epoch, newest) < 0 && keptEpoch != newest;
   }
 
   /** The shard of an epoch, or else the one whose contributor named no epoch. */
-  private @Nullable SecretBytes copyOf(int epoch) {
-    SecretBytes named = byEpoch.get(epoch);
-    return named == null ? byEpoch.get(NO_EPOCH) : named;
+  private @Nullable SecretBytes findShard(int epoch) {
+    SecretBytes shardOfEpoch = byEpoch.get(epoch);
+    return shardOfEpoch == null ? byEpoch.get(NO_EPOCH) : shardOfEpoch;
   }
 
   /** A heap copy that the caller wipes; null if there is none. Epoch {@link #NO_EPOCH} means the newest. */
   synchronized byte @Nullable [] copy(int epoch) {
     Map.Entry<Integer, SecretBytes> newest = byEpoch.lastEntry();
-    SecretBytes held = epoch != NO_EPOCH ? copyOf(epoch) : newest == null ? null : newest.getValue();
+    SecretBytes held = epoch != NO_EPOCH ? findShard(epoch) : newest == null ? null : newest.getValue();
     return held == null ? null : held.copy();
   }
 
   /** Records that Nexus requested the shard of this epoch, which tells the Keeper which epoch is current. */
   synchronized void recordRequest(int epoch) {
     unconfirmed = false;
-    if (Integer.compareUnsigned(epoch, requested) > 0) {
-      requested = epoch;
+    if (Integer.compareUnsigned(epoch, newestRequestedEpoch) > 0) {
+      newestRequestedEpoch = epoch;
     }
   }
 
@@ -114,34 +114,34 @@ final class HeldShards implements AutoCloseable {
     if (byEpoch.isEmpty() || unconfirmed) {
       return false;
     }
-    return copyOf(requested) != null || Integer.compareUnsigned(byEpoch.lastKey(), requested) > 0;
+    return findShard(newestRequestedEpoch) != null || Integer.compareUnsigned(byEpoch.lastKey(), newestRequestedEpoch) > 0;
   }
 
   /** All shards for the caller to wipe: u32 root epoch and 32 bytes each. */
-  synchronized byte[] all() {
-    ByteBuffer all = ByteBuffer.allocate(byEpoch.size() * (Integer.BYTES + BYTES));
+  synchronized byte[] encodeAll() {
+    ByteBuffer encoded = ByteBuffer.allocate(byEpoch.size() * (Integer.BYTES + SHARD_BYTES));
     byEpoch.forEach((epoch, shard) -> {
       byte[] copy = shard.copy();
-      all.putInt(epoch).put(copy);
+      encoded.putInt(epoch).put(copy);
       Arrays.fill(copy, (byte) 0);
     });
-    return all.array();
+    return encoded.array();
   }
 
   /**
-   * Restores the result of {@link #all} into an empty Keeper; throws for malformed input. Shards with a named root
+   * Restores the result of {@link #encodeAll} into an empty Keeper; throws for malformed input. Shards with a named root
    * epoch count as contributed by Nexus. Others may be left from a failed bootstrap, so a forced one can replace them.
    */
-  synchronized void restore(byte[] all) {
-    if (all.length == 0 || all.length > SLOTS * (Integer.BYTES + BYTES) || all.length % (Integer.BYTES + BYTES) != 0) {
+  synchronized void restore(byte[] encoded) {
+    if (encoded.length == 0 || encoded.length > SLOTS * (Integer.BYTES + SHARD_BYTES) || encoded.length % (Integer.BYTES + SHARD_BYTES) != 0) {
       throw new IllegalArgumentException("malformed shard data");
     }
-    for (ByteBuffer in = ByteBuffer.wrap(all); in.hasRemaining();) {
+    for (ByteBuffer in = ByteBuffer.wrap(encoded); in.hasRemaining();) {
       int epoch = in.getInt();
-      byte[] shard = new byte[BYTES];
+      byte[] shard = new byte[SHARD_BYTES];
       in.get(shard);
-      byEpoch.put(epoch, SecretBytes.take(shard));
-      fromNexus |= epoch != NO_EPOCH;
+      byEpoch.put(epoch, SecretBytes.copyAndWipe(shard));
+      nexusContributed |= epoch != NO_EPOCH;
     }
     unconfirmed = true;
   }

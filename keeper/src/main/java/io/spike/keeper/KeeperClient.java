@@ -57,7 +57,7 @@ public final class KeeperClient implements AutoCloseable {
    * @param timeout per call
    */
   public KeeperClient(SvidSource source, Roles roles, List<URI> keepers, Duration timeout) {
-    check(keepers);
+    validateAddresses(keepers);
     this.keepers = List.copyOf(keepers);
     this.http = new PeerHttp(source, roles::isKeeper, timeout);
   }
@@ -90,12 +90,12 @@ public final class KeeperClient implements AutoCloseable {
    * Sends Keeper {@code index} its shard of a root epoch; the caller keeps ownership of {@code shard}. Nexus only.
    *
    * @param rootEpoch the shard's epoch, from 1
-   * @param kept another root epoch whose shard our Keeper keeps, 0 for none
+   * @param keptEpoch another root epoch whose shard our Keeper keeps, 0 for none
    */
-  public void contribute(int index, SecretBytes shard, int rootEpoch, int kept)
+  public void contribute(int index, SecretBytes shard, int rootEpoch, int keptEpoch)
       throws KeeperException, InterruptedException {
     contribute(index, shard, Map.of(EPOCH_HEADER, Integer.toUnsignedString(rootEpoch), KEPT_EPOCH_HEADER,
-        Integer.toUnsignedString(kept)));
+        Integer.toUnsignedString(keptEpoch)));
   }
 
   private void contribute(int index, SecretBytes shard, Map<String, String> headers)
@@ -108,8 +108,8 @@ public final class KeeperClient implements AutoCloseable {
       switch (status) {
         case 200 -> {
         }
-        case 409 -> throw new KeeperException(Kind.HOLDS_ANOTHER, name(index) + " already holds a different shard");
-        default -> throw refused(index, status, "to store its shard");
+        case 409 -> throw new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
+        default -> throw refusalError(index, status, "to store its shard");
       }
     } finally {
       Arrays.fill(body, (byte) 0);
@@ -117,15 +117,15 @@ public final class KeeperClient implements AutoCloseable {
   }
 
   /** Fetches the newest shard of Keeper {@code index}, which the caller closes; empty if it has none. Nexus only. */
-  public Optional<SecretBytes> shard(int index) throws KeeperException, InterruptedException {
-    return shard(index, HeldShards.NO_EPOCH);
+  public Optional<SecretBytes> fetchShard(int index) throws KeeperException, InterruptedException {
+    return fetchShard(index, HeldShards.NO_EPOCH);
   }
 
   /**
    * Fetches the shard of a root epoch, 0 for the newest. A Keeper that was given no epochs returns the shard that it
    * has.
    */
-  public Optional<SecretBytes> shard(int index, int rootEpoch) throws KeeperException, InterruptedException {
+  public Optional<SecretBytes> fetchShard(int index, int rootEpoch) throws KeeperException, InterruptedException {
     var request = request(index, Routes.KEEPER_SHARD, EmptyCodecs.request());
     if (rootEpoch != HeldShards.NO_EPOCH) {
       request.header(EPOCH_HEADER, Integer.toUnsignedString(rootEpoch));
@@ -139,7 +139,7 @@ public final class KeeperClient implements AutoCloseable {
         case 200 -> decode(index, body);
         // SPIKE's Keeper returns 400, although its documentation says 404.
         case 400, 404 -> Optional.empty();
-        default -> throw refused(index, response.statusCode(), "to return its shard");
+        default -> throw refusalError(index, response.statusCode(), "to return its shard");
       };
     } finally {
       Arrays.fill(body, (byte) 0);
@@ -147,8 +147,8 @@ public final class KeeperClient implements AutoCloseable {
   }
 
   /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */
-  public List<KeeperState> states() throws InterruptedException {
-    return ShardReads.ofAll(this, index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
+  public List<KeeperState> fetchStates() throws InterruptedException {
+    return ShardReads.runConcurrently(this, index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
       case ReadResult.Holds(var shard) -> {
         shard.close();
         yield KeeperState.HOLDS_SHARD;
@@ -163,7 +163,7 @@ public final class KeeperClient implements AutoCloseable {
     Boolean known = twoSlots.get(index);
     if (known == null) {
       try {
-        shard(index).ifPresent(SecretBytes::close);
+        fetchShard(index).ifPresent(SecretBytes::close);
       } catch (KeeperException _) {
         return false;
       }
@@ -174,9 +174,9 @@ public final class KeeperClient implements AutoCloseable {
   private Optional<SecretBytes> decode(int index, byte[] body) throws KeeperException {
     try {
       byte[] shard = KeeperCodecs.SHARD_ANSWER.decode(body).shard();
-      return shard == null || HeldShards.isBlank(shard) ? Optional.empty() : Optional.of(SecretBytes.take(shard));
+      return shard == null || HeldShards.isBlank(shard) ? Optional.empty() : Optional.of(SecretBytes.copyAndWipe(shard));
     } catch (BadMessageException e) {
-      throw new KeeperException(Kind.REFUSED, name(index) + " returned a malformed shard: " + e.getMessage(), e);
+      throw new KeeperException(Kind.REFUSED, describeKeeper(index) + " returned a malformed shard: " + e.getMessage(), e);
     }
   }
 
@@ -193,19 +193,19 @@ public final class KeeperClient implements AutoCloseable {
       return http.send(request.build());
     } catch (IOException e) {
       String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-      throw new KeeperException(Kind.UNREACHABLE, name(index) + " is unreachable: " + reason, e);
+      throw new KeeperException(Kind.UNREACHABLE, describeKeeper(index) + " is unreachable: " + reason, e);
     }
   }
 
-  private KeeperException refused(int index, int status, String what) {
-    return new KeeperException(Kind.REFUSED, name(index) + " refused " + what + " with status " + status);
+  private KeeperException refusalError(int index, int status, String action) {
+    return new KeeperException(Kind.REFUSED, describeKeeper(index) + " refused " + action + " with status " + status);
   }
 
-  private String name(int index) {
+  private String describeKeeper(int index) {
     return "Keeper " + index + " at " + address(index);
   }
 
-  private static void check(List<URI> keepers) {
+  private static void validateAddresses(List<URI> keepers) {
     if (keepers.isEmpty() || keepers.size() > Shard.MAX_INDEX) {
       throw new IllegalArgumentException(
           "found " + keepers.size() + " configured Keepers, but the number must be from 1 to "

@@ -43,12 +43,12 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
   private final Roles roles;
   private final HeldShards shards;
-  private final Runnable save;
+  private final Runnable saveShards;
   private final AuditStream auditStream;
 
-  /** @param save runs after each accepted contribution, even of an unchanged shard; must not block */
-  KeeperHandler(Roles roles, HeldShards shards, Runnable save, AuditStream auditStream) {
-    this.save = save;
+  /** @param saveShards runs after each accepted contribution, even of an unchanged shard; must not block */
+  KeeperHandler(Roles roles, HeldShards shards, Runnable saveShards, AuditStream auditStream) {
+    this.saveShards = saveShards;
     this.roles = roles;
     this.shards = shards;
     this.auditStream = auditStream;
@@ -56,35 +56,35 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    var begun = Instant.now();
-    var from = System.nanoTime();
+    var startTime = Instant.now();
+    var startNanos = System.nanoTime();
     var route = routeOf(request);
     MtlsRequest.body(request).whenComplete((body, failure) -> {
       Reply reply;
       try {
-        reply = body == null ? unreadable(route, failure) : dispatch(route, request, body);
+        reply = body == null ? unreadableBodyReply(route, failure) : dispatch(route, request, body);
       } catch (RuntimeException e) {
         LOG.error("request for {} failed", Request.getPathInContext(request), e);
         reply = refuse(route, ErrorCode.API_INTERNAL_ERROR, "internal error");
       } finally {
         wipe(body);
       }
-      auditStream.tell(line(request, route, reply, begun, Duration.ofNanos(System.nanoTime() - from)));
+      auditStream.tell(auditLine(request, route, reply, startTime, Duration.ofNanos(System.nanoTime() - startNanos)));
       send(reply, response, callback);
     });
     return true;
   }
 
-  private static AuditLine line(Request request, @Nullable Route route, Reply reply, Instant begun, Duration took) {
-    var sent = request.getHeaders().get(Headers.REQUEST_ID);
-    var trail = sent != null && Validation.requestId(sent) == null ? sent : "";
+  private static AuditLine auditLine(Request request, @Nullable Route route, Reply reply, Instant startTime, Duration elapsed) {
+    var headerValue = request.getHeaders().get(Headers.REQUEST_ID);
+    var auditRequestId = headerValue != null && Validation.requestId(headerValue) == null ? headerValue : "";
     var user = "";
     try {
       user = MtlsRequest.peer(request).toString();
     } catch (PeerRefusedException e) {
       LOG.debug("client certificate rejected: {}", e.getMessage());
     }
-    return new AuditLine("keeper", trail, begun, took, user, Request.getRemoteAddr(request),
+    return new AuditLine("keeper", auditRequestId, startTime, elapsed, user, Request.getRemoteAddr(request),
         route == null ? "fallback" : route.action, route == null ? "" : route.path, "", "", reply.status, "",
         reply.error, "");
   }
@@ -94,17 +94,17 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       return refuse(null, ErrorCode.API_BAD_REQUEST, "unknown route " + request.getMethod() + " "
           + request.getHttpURI().getPathQuery());
     }
-    byte[] offered = null;
+    byte[] offeredShard = null;
     try {
       if (route == Route.CONTRIBUTE) {
-        offered = KeeperCodecs.CONTRIBUTE_REQUEST.decode(body).shard();
+        offeredShard = KeeperCodecs.CONTRIBUTE_REQUEST.decode(body).shard();
       } else {
         EmptyCodecs.checkRequest(body);
       }
       var peer = MtlsRequest.peer(request);
       return route == Route.CONTRIBUTE
-          ? contribute(peer, offered, request)
-          : readShard(peer, epoch(request, KeeperClient.EPOCH_HEADER));
+          ? contribute(peer, offeredShard, request)
+          : readShard(peer, parseEpochHeader(request, KeeperClient.EPOCH_HEADER));
     } catch (BadMessageException e) {
       LOG.info("malformed request for {}: {}", route.path, e.getMessage());
       return refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(e.getMessage()));
@@ -112,21 +112,21 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       LOG.warn("rejected a request for {}: {}", route.path, e.getMessage());
       return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected");
     } finally {
-      wipe(offered);
+      wipe(offeredShard);
     }
   }
 
-  private Reply contribute(SpiffeId peer, byte @Nullable [] offered, Request request) throws BadMessageException {
+  private Reply contribute(SpiffeId peer, byte @Nullable [] offeredShard, Request request) throws BadMessageException {
     if (!roles.isNexus(peer) && !roles.isBootstrap(peer)) {
       return deny(Route.CONTRIBUTE, peer);
     }
-    if (offered == null || HeldShards.isBlank(offered)) {
+    if (offeredShard == null || HeldShards.isBlank(offeredShard)) {
       return refuse(Route.CONTRIBUTE, ErrorCode.API_BAD_REQUEST, "shard must not be missing, null or zero");
     }
     var contributor = roles.isNexus(peer) ? Contributor.NEXUS : Contributor.BOOTSTRAP;
     boolean forced = "true".equals(request.getHeaders().get(KeeperClient.FORCE_HEADER));
-    var outcome = shards.contribute(offered, contributor, forced, epoch(request, KeeperClient.EPOCH_HEADER),
-        epoch(request, KeeperClient.KEPT_EPOCH_HEADER));
+    var outcome = shards.contribute(offeredShard, contributor, forced, parseEpochHeader(request, KeeperClient.EPOCH_HEADER),
+        parseEpochHeader(request, KeeperClient.KEPT_EPOCH_HEADER));
     switch (outcome) {
       case STORED -> LOG.info("stored a shard from {}", peer);
       case REPLACED -> LOG.warn("replaced the shard with a different one from {}", peer);
@@ -136,7 +136,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     if (outcome == HeldShards.Outcome.REFUSED) {
       return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper already holds a different shard");
     }
-    save.run();
+    saveShards.run();
     return new Reply(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
   }
 
@@ -158,19 +158,19 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   }
 
   /** The root epoch that a header names; 0 where there is none. */
-  private static int epoch(Request request, String header) throws BadMessageException {
-    var sent = request.getHeaders().get(header);
-    if (sent == null) {
+  private static int parseEpochHeader(Request request, String header) throws BadMessageException {
+    var headerValue = request.getHeaders().get(header);
+    if (headerValue == null) {
       return HeldShards.NO_EPOCH;
     }
     try {
-      return Integer.parseUnsignedInt(sent);
+      return Integer.parseUnsignedInt(headerValue);
     } catch (NumberFormatException _) {
       throw new BadMessageException(header + " is not a valid root epoch");
     }
   }
 
-  private static Reply unreadable(@Nullable Route route, @Nullable Throwable failure) {
+  private static Reply unreadableBodyReply(@Nullable Route route, @Nullable Throwable failure) {
     var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     if (cause instanceof BodyTooLargeException) {
       LOG.info("rejected a request: {}", cause.getMessage());

@@ -25,7 +25,7 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
   }
 
   @Override
-  protected KeeperSettings read(List<String> arguments, Map<String, String> environment) throws ConfigException {
+  protected KeeperSettings readSettings(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return KeeperSettings.parse(arguments, environment);
   }
 
@@ -35,23 +35,23 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
   }
 
   @Override
-  protected ServerSettings common(KeeperSettings settings) {
+  protected ServerSettings commonSettings(KeeperSettings settings) {
     return settings.common();
   }
 
   @Override
-  protected void describe(KeeperSettings settings, Logger log) {
+  protected void logSettings(KeeperSettings settings, Logger log) {
     for (Role role : new Role[]{Role.KEEPER, Role.NEXUS, Role.BOOTSTRAP}) {
       log.info(settings.common().roles().description(role));
     }
   }
 
   @Override
-  protected Running start(KeeperSettings settings, SvidSource identity, Logger log) throws IOException {
+  protected RunningService start(KeeperSettings settings, SvidSource identity, Logger log) throws IOException {
     AuditStream auditStream = AuditStream.toStandardOutput(true);
     KeeperServer server = KeeperServer.start(settings.listen(), settings.health(), identity,
         settings.common().roles(), auditStream, settings.encrypter());
-    return new Running(() -> {
+    return new RunningService(() -> {
       server.close();
       auditStream.close();
     }, identity.current().id() + " on port " + server.port());

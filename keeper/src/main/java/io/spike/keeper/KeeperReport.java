@@ -10,10 +10,10 @@ import java.net.URI;
  * @param address its https URL
  * @param state the state of its shard at the last check
  * @param detail one sentence if something is wrong, otherwise empty
- * @param wrongShards how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard is
+ * @param wrongShardCount how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard is
  *     replaced at once, so {@code state} seldom shows it
  */
-public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShards) {
+public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShardCount) {
 
   static KeeperReport unknown(KeeperClient keepers, int index) {
     return new KeeperReport(index, keepers.address(index), KeeperState.UNKNOWN, "", 0);
@@ -29,11 +29,11 @@ public record KeeperReport(int index, URI address, KeeperState state, String det
         String.valueOf(failure.getMessage()), 0);
   }
 
-  static KeeperReport wrong(KeeperClient keepers, int index, String reason) {
+  static KeeperReport wrongShard(KeeperClient keepers, int index, String reason) {
     return new KeeperReport(index, keepers.address(index), KeeperState.WRONG_SHARD, reason, 0);
   }
 
-  KeeperReport withWrongShards(int count) {
+  KeeperReport withWrongShardCount(int count) {
     return new KeeperReport(index, address, state, detail, count);
   }
 }

@@ -28,10 +28,10 @@ final class KeeperReports {
   }
 
   /** One clause for each Keeper that ever returned a wrong shard, even if it has been repaired since. */
-  List<String> wrongShards() {
-    return reports.stream().filter(report -> report.wrongShards() > 0)
+  List<String> describeWrongShards() {
+    return reports.stream().filter(report -> report.wrongShardCount() > 0)
         .map(report -> "Keeper " + report.index() + " at " + report.address() + " returned a wrong shard "
-            + (report.wrongShards() == 1 ? "once" : report.wrongShards() + " times"))
+            + (report.wrongShardCount() == 1 ? "once" : report.wrongShardCount() + " times"))
         .toList();
   }
 
@@ -40,10 +40,10 @@ final class KeeperReports {
   }
 
   /** Continues the counts of an earlier instance for the same Keepers. */
-  synchronized void inheritCounts(KeeperReports before) {
+  synchronized void carryOverCounts(KeeperReports before) {
     List<KeeperReport> counted = before.reports;
     reports = reports.stream()
-        .map(report -> report.withWrongShards(report.wrongShards() + counted.get(report.index() - 1).wrongShards()))
+        .map(report -> report.withWrongShardCount(report.wrongShardCount() + counted.get(report.index() - 1).wrongShardCount()))
         .toList();
   }
 
@@ -54,7 +54,7 @@ final class KeeperReports {
       KeeperReport before = reports.get(i);
       KeeperReport after = next.get(i);
       boolean wrong = after.state() == KeeperState.WRONG_SHARD;
-      counted.add(after.withWrongShards(before.wrongShards() + (wrong ? 1 : 0)));
+      counted.add(after.withWrongShardCount(before.wrongShardCount() + (wrong ? 1 : 0)));
       if (before.state() != after.state()) {
         logReport(after);
       }

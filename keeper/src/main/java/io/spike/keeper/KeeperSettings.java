@@ -24,7 +24,7 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
   private static final ServerSetting HEALTH = new ServerSetting("SPIKE_KEEPER_HEALTH_PORT", "--health", null);
 
   private static final ServerSetting SEALER = new ServerSetting("SPIKE_KEEPER_SEALER", "--sealer", null);
-  private static final ServerSetting SEALED = new ServerSetting("SPIKE_KEEPER_SEALED_FILE", "--sealed-file", null);
+  private static final ServerSetting SEALED_FILE = new ServerSetting("SPIKE_KEEPER_SEALED_FILE", "--sealed-file", null);
 
   /**
    * An external program that encrypts shards with a machine-bound key or a key service.
@@ -36,18 +36,18 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
 
   private static @Nullable Encrypter encrypter(Sources sources) throws ConfigException {
     String program = sources.get(SEALER);
-    String file = sources.get(SEALED);
+    String file = sources.get(SEALED_FILE);
     if (program == null && file == null) {
       return null;
     }
     if (program == null || file == null || !program.startsWith("/") || !file.startsWith("/")) {
       throw new ConfigException(
-          SEALER.variable() + " and " + SEALED.variable() + " must be set together, and both must be absolute paths");
+          SEALER.variable() + " and " + SEALED_FILE.variable() + " must be set together, and both must be absolute paths");
     }
     return new Encrypter(Path.of(program), Path.of(file));
   }
 
-  public static final Sources.Known KNOWN = new Sources.Known(ServerSetting.commonAnd(LISTEN, HEALTH, SEALER, SEALED),
+  public static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(LISTEN, HEALTH, SEALER, SEALED_FILE),
       "SPIKE_KEEPER_", List.of());
 
   /**

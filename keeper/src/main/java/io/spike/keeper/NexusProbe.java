@@ -51,18 +51,18 @@ final class NexusProbe implements AutoCloseable {
   Health health() throws InterruptedException {
     var health = Health.SILENT;
     for (var node : nodes) {
-      var one = health(node);
-      if (one == Health.INITIALIZED) {
-        return one;
+      var nodeHealth = health(node);
+      if (nodeHealth == Health.INITIALIZED) {
+        return nodeHealth;
       }
-      health = one == Health.UNINITIALIZED ? one : health;
+      health = nodeHealth == Health.UNINITIALIZED ? nodeHealth : health;
     }
     return health;
   }
 
   private Health health(URI node) throws InterruptedException {
     try {
-      var response = http.send(HttpRequest.newBuilder(at(node, Routes.HEALTH)).GET().build());
+      var response = http.send(HttpRequest.newBuilder(routeUri(node, Routes.HEALTH)).GET().build());
       return switch (response.statusCode()) {
         case 501 -> Health.UNINITIALIZED;
         // SPIKE's own Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
@@ -82,10 +82,10 @@ final class NexusProbe implements AutoCloseable {
     var node = nodes.get(Math.floorMod(attempt, nodes.size()));
     byte[] body = KeeperCodecs.VERIFY_REQUEST.encode(new VerifyRequest(nonce, ciphertext));
     try {
-      var response = http.send(HttpRequest.newBuilder(at(node, Routes.BOOTSTRAP_VERIFY))
+      var response = http.send(HttpRequest.newBuilder(routeUri(node, Routes.BOOTSTRAP_VERIFY))
           .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(body)).build());
       if (response.statusCode() == 200) {
-        return read(node, response.body());
+        return parseVerifyResponse(node, response.body());
       }
       return response.statusCode() == ErrorCode.API_INTERNAL_ERROR.status()
           ? new VerifyResult.Failed()
@@ -95,7 +95,7 @@ final class NexusProbe implements AutoCloseable {
     }
   }
 
-  private static VerifyResult read(URI node, byte[] body) {
+  private static VerifyResult parseVerifyResponse(URI node, byte[] body) {
     try {
       var response = KeeperCodecs.VERIFY_ANSWER.decode(body);
       @Nullable
@@ -108,7 +108,7 @@ final class NexusProbe implements AutoCloseable {
     }
   }
 
-  private static URI at(URI node, String route) {
+  private static URI routeUri(URI node, String route) {
     String base = node.toString();
     return URI.create((base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + route);
   }

@@ -33,26 +33,26 @@ final class PeerHttp implements AutoCloseable {
   private static final long MAX_RESPONSE_BYTES = 64 * 1024;
 
   private final SvidSource source;
-  private final Predicate<SpiffeId> peers;
+  private final Predicate<SpiffeId> isTrustedServer;
   private final PeerVerifier verifier;
   private final Duration timeout;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Consumer<Identity> rotation = _ -> renew();
+  private final Consumer<Identity> rotationListener = _ -> replaceClient();
   private volatile HttpClient client;
   private boolean closed;
 
   /**
    * @param source not closed with this
-   * @param peers the server IDs that are accepted
+   * @param isTrustedServer the server IDs that are accepted
    * @param timeout from the start of a request to the end of its response
    */
-  PeerHttp(SvidSource source, Predicate<SpiffeId> peers, Duration timeout) {
+  PeerHttp(SvidSource source, Predicate<SpiffeId> isTrustedServer, Duration timeout) {
     this.source = source;
-    this.peers = peers;
+    this.isTrustedServer = isTrustedServer;
     this.verifier = new PeerVerifier(source);
     this.timeout = timeout;
     this.client = newClient();
-    source.onChange(rotation);
+    source.onChange(rotationListener);
   }
 
   /** Returns the complete response; throws on timeout. Retries once if the connection closes during the request. */
@@ -77,7 +77,7 @@ final class PeerHttp implements AutoCloseable {
       throw new IOException("the client is closed", e);
     }
     try {
-      return verified(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+      return verifyPeer(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
       throw new HttpTimeoutException("no response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
@@ -91,20 +91,20 @@ final class PeerHttp implements AutoCloseable {
    * Verifies the peer again, since a connection may outlive the trust that it began with; on failure, later calls
    * reconnect.
    */
-  private HttpResponse<byte[]> verified(HttpResponse<byte[]> response) throws IOException {
+  private HttpResponse<byte[]> verifyPeer(HttpResponse<byte[]> response) throws IOException {
     try {
       SpiffeId peer = verifier.verifyServer(response.sslSession().orElseThrow());
-      if (!peers.test(peer)) {
+      if (!isTrustedServer.test(peer)) {
         throw new PeerRefusedException(peer + " is not an expected server identity");
       }
       return response;
     } catch (PeerRefusedException e) {
-      renew();
+      replaceClient();
       throw (IOException) new SSLHandshakeException(e.getMessage()).initCause(e);
     }
   }
 
-  private synchronized void renew() {
+  private synchronized void replaceClient() {
     if (!closed) {
       var old = client;
       client = newClient();
@@ -114,14 +114,14 @@ final class PeerHttp implements AutoCloseable {
 
   private HttpClient newClient() {
     return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).executor(threads)
-        .sslContext(Tls.briefClient(source, peers)).sslParameters(Tls.parameters())
+        .sslContext(Tls.briefClient(source, isTrustedServer)).sslParameters(Tls.parameters())
         .followRedirects(HttpClient.Redirect.NEVER).build();
   }
 
   /** Closes immediately, cancelling requests in progress. */
   @Override
   public void close() {
-    source.removeListener(rotation);
+    source.removeListener(rotationListener);
     synchronized (this) {
       closed = true;
       client.shutdownNow();

@@ -25,20 +25,20 @@ public final class Shamir {
   public static SecretBytes newKey(SecureRandom random) {
     byte[] key = new byte[P256Scalars.BYTES];
     drawScalar(random, key, 0);
-    return SecretBytes.take(key);
+    return SecretBytes.copyAndWipe(key);
   }
 
   /**
    * A new share set for {@code key}, checked once by combining its first shards. Throws {@link
    * IllegalArgumentException} if {@link #checkKey} rejects the key or {@link ShareSet} rejects the numbers.
    */
-  public static ShareSet shareSet(SecretBytes key, int threshold, int shares, SecureRandom random) {
+  public static ShareSet newShareSet(SecretBytes key, int threshold, int shares, SecureRandom random) {
     checkKey(key);
     byte[] coefficients = new byte[Math.max(0, threshold - 1) * P256Scalars.BYTES];
     for (int at = 0; at < coefficients.length; at += P256Scalars.BYTES) {
       drawScalar(random, coefficients, at);
     }
-    var shareSet = new ShareSet(threshold, shares, SecretBytes.take(coefficients));
+    var shareSet = new ShareSet(threshold, shares, SecretBytes.copyAndWipe(coefficients));
     var shards = shareSet.shards(key);
     try (var recombined = combine(shards.subList(0, threshold))) {
       if (!key.use(recombined::matches)) {
@@ -68,7 +68,7 @@ public final class Shamir {
     }
     long[] key = new long[P256Scalars.BYTES / Long.BYTES];
     for (var shard : shards) {
-      long[] term = term(shard, indexes);
+      long[] term = lagrangeTerm(shard, indexes);
       long[] sum = P256Scalars.add(key, term);
       Arrays.fill(key, 0);
       Arrays.fill(term, 0);
@@ -77,7 +77,7 @@ public final class Shamir {
     byte[] bytes = new byte[P256Scalars.BYTES];
     P256Scalars.encode(key, bytes, 0);
     Arrays.fill(key, 0);
-    return SecretBytes.take(bytes);
+    return SecretBytes.copyAndWipe(bytes);
   }
 
   /** Throws {@link IllegalArgumentException} unless {@code key} has 32 bytes, big-endian below the order of P-256. */
@@ -85,8 +85,8 @@ public final class Shamir {
     if (key.length() != P256Scalars.BYTES) {
       throw new IllegalArgumentException("a root key must be " + P256Scalars.BYTES + " bytes, not " + key.length());
     }
-    boolean fits = key.use(Shamir::isBelowOrder);
-    if (!fits) {
+    boolean belowOrder = key.use(Shamir::isBelowOrder);
+    if (!belowOrder) {
       throw new IllegalArgumentException("the root key must be less than the P-256 group order");
     }
   }
@@ -97,7 +97,7 @@ public final class Shamir {
   }
 
   /** The shard's value times its Lagrange coefficient at 0, which depends only on the indexes and is public. */
-  private static long[] term(Shard shard, List<Integer> indexes) {
+  private static long[] lagrangeTerm(Shard shard, List<Integer> indexes) {
     var numerator = BigInteger.ONE;
     var denominator = BigInteger.ONE;
     for (int other : indexes) {
@@ -132,8 +132,8 @@ public final class Shamir {
 
   private static boolean isBelowOrder(byte[] bytes) {
     long[] limbs = P256Scalars.decode(bytes, 0);
-    boolean fits = P256Scalars.isBelowOrder(limbs);
+    boolean belowOrder = P256Scalars.isBelowOrder(limbs);
     Arrays.fill(limbs, 0);
-    return fits;
+    return belowOrder;
   }
 }

@@ -44,10 +44,10 @@ public final class ShardCollector implements AutoCloseable {
   private final Supplier<List<ShareCommitments>> shareSets;
   private final KeeperReports reports;
   /** By root epoch, then by Keeper index; the epoch is 0 before any share set is recorded. */
-  private final Map<Integer, Map<Integer, SecretBytes>> held = new TreeMap<>();
+  private final Map<Integer, Map<Integer, SecretBytes>> collectedShards = new TreeMap<>();
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile int rounds;
-  private volatile @Nullable Instant next;
+  private volatile @Nullable Instant nextRoundAt;
 
   /**
    * @param keepers the caller keeps ownership
@@ -66,33 +66,33 @@ public final class ShardCollector implements AutoCloseable {
    * The progress of the collection.
    *
    * @param rounds how often all Keepers were queried
-   * @param next when they are queried next; present only while {@link #collect} backs off
+   * @param nextRoundAt when they are queried next; present only while {@link #collect} backs off
    * @param keepers one per Keeper, index 1 first
    */
-  public record Status(int rounds, Optional<Instant> next, List<KeeperReport> keepers) {}
+  public record Status(int rounds, Optional<Instant> nextRoundAt, List<KeeperReport> keepers) {}
 
   /** The newest state, never blocks. */
   public Status status() {
-    return new Status(rounds, Optional.ofNullable(next), reports.all());
+    return new Status(rounds, Optional.ofNullable(nextRoundAt), reports.all());
   }
 
   /**
-   * Retries until {@code check} accepts a key, with exponential backoff from 0.5 s to 10 s.
+   * Retries until {@code isRootKey} accepts a key, with exponential backoff from 0.5 s to 10 s.
    *
-   * @param check tests a candidate without keeping or closing it
+   * @param isRootKey tests a candidate without keeping or closing it
    * @return the accepted key, which the caller closes
    */
-  public SecretBytes collect(Predicate<SecretBytes> check) throws InterruptedException {
+  public SecretBytes collect(Predicate<SecretBytes> isRootKey) throws InterruptedException {
     long retries = 0;
     while (true) {
-      var key = attempt(check);
+      var key = collectOnce(isRootKey);
       if (key.isPresent()) {
         return key.get();
       }
       var pause = BACKOFF.delay(retries);
-      next = Instant.now().plus(pause);
+      nextRoundAt = Instant.now().plus(pause);
       boolean wokenEarly = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
-      next = null;
+      nextRoundAt = null;
       wakeUps.drainPermits();
       retries = wokenEarly ? 0 : retries + 1;
     }
@@ -104,39 +104,39 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   /** Runs one round of {@link #collect}; empty if it yields no key. */
-  public synchronized Optional<SecretBytes> attempt(Predicate<SecretBytes> check) throws InterruptedException {
+  public synchronized Optional<SecretBytes> collectOnce(Predicate<SecretBytes> isRootKey) throws InterruptedException {
     rounds++;
     List<ShareCommitments> known = shareSets.get();
     retainOnly(known);
-    List<KeeperReport> newest = List.of();
+    List<KeeperReport> mergedReports = List.of();
     for (ShareCommitments shareSet : known) {
-      var latest = read(shareSet.rootEpoch());
-      var shards = byCommitment(shareSet, latest);
-      newest = newest.isEmpty() ? latest : better(newest, latest);
-      var key = agreed(shards, shareSet.threshold(), check);
+      var roundReports = readAllKeepers(shareSet.rootEpoch());
+      var shards = indexByCommitment(shareSet, roundReports);
+      mergedReports = mergedReports.isEmpty() ? roundReports : mergeReports(mergedReports, roundReports);
+      var key = combineVerifiedShards(shards, shareSet.threshold(), isRootKey);
       if (key.isPresent()) {
-        return found(newest, key);
+        return finishRound(mergedReports, key);
       }
     }
     if (!known.isEmpty()) {
-      reports.replace(newest);
+      reports.replace(mergedReports);
       return Optional.empty();
     }
-    var latest = read(HeldShards.NO_EPOCH);
-    var shards = byKeeperIndex(latest);
-    return found(latest, candidate(shards, threshold, check));
+    var roundReports = readAllKeepers(HeldShards.NO_EPOCH);
+    var shards = indexByKeeper(roundReports);
+    return finishRound(roundReports, searchCombinations(shards, threshold, isRootKey));
   }
 
-  private Optional<SecretBytes> found(List<KeeperReport> latest, Optional<SecretBytes> key) {
-    reports.replace(latest);
+  private Optional<SecretBytes> finishRound(List<KeeperReport> roundReports, Optional<SecretBytes> key) {
+    reports.replace(roundReports);
     if (key.isPresent()) {
-      forget();
+      wipeShards();
     }
     return key;
   }
 
   /** A Keeper counts as holding a shard if it holds one of either share set. */
-  private static List<KeeperReport> better(List<KeeperReport> current, List<KeeperReport> other) {
+  private static List<KeeperReport> mergeReports(List<KeeperReport> current, List<KeeperReport> other) {
     var merged = new ArrayList<KeeperReport>();
     for (int i = 0; i < current.size(); i++) {
       merged.add(other.get(i).state() == KeeperState.HOLDS_SHARD ? other.get(i) : current.get(i));
@@ -144,16 +144,16 @@ public final class ShardCollector implements AutoCloseable {
     return merged;
   }
 
-  private List<KeeperReport> read(int epoch) throws InterruptedException {
-    var readings = ShardReads.<ReadResult>ofAll(keepers, index -> () -> ShardReads.read(keepers, index, epoch));
-    var latest = new ArrayList<KeeperReport>();
+  private List<KeeperReport> readAllKeepers(int epoch) throws InterruptedException {
+    var readings = ShardReads.<ReadResult>runConcurrently(keepers, index -> () -> ShardReads.read(keepers, index, epoch));
+    var roundReports = new ArrayList<KeeperReport>();
     for (int index = 1; index <= readings.size(); index++) {
-      latest.add(keep(epoch, index, readings.get(index - 1)));
+      roundReports.add(recordReadResult(epoch, index, readings.get(index - 1)));
     }
-    return latest;
+    return roundReports;
   }
 
-  private KeeperReport keep(int epoch, int index, ReadResult reading) {
+  private KeeperReport recordReadResult(int epoch, int index, ReadResult reading) {
     return switch (reading) {
       case ReadResult.Holds(var shard) -> {
         replace(epoch, index, shard);
@@ -168,26 +168,26 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   private void replace(int epoch, int index, @Nullable SecretBytes shard) {
-    var ofEpoch = heldOf(epoch);
+    var ofEpoch = shardsOfEpoch(epoch);
     var old = shard == null ? ofEpoch.remove(index) : ofEpoch.put(index, shard);
     if (old != null) {
       old.close();
     }
   }
 
-  private Map<Integer, SecretBytes> heldOf(int epoch) {
-    return held.computeIfAbsent(epoch, _ -> new TreeMap<>());
+  private Map<Integer, SecretBytes> shardsOfEpoch(int epoch) {
+    return collectedShards.computeIfAbsent(epoch, _ -> new TreeMap<>());
   }
 
-  private List<Shard> byCommitment(ShareCommitments known, List<KeeperReport> latest) {
+  private List<Shard> indexByCommitment(ShareCommitments known, List<KeeperReport> roundReports) {
     var shards = new TreeMap<Integer, Shard>();
-    heldOf(known.rootEpoch()).forEach((keeper, value) -> {
+    shardsOfEpoch(known.rootEpoch()).forEach((keeper, value) -> {
       var index = known.indexOf(value);
       if (index.isPresent()) {
         shards.putIfAbsent(index.getAsInt(), new Shard(index.getAsInt(), value));
-      } else if (latest.get(keeper - 1).state() == KeeperState.HOLDS_SHARD) {
-        latest.set(keeper - 1,
-            KeeperReport.wrong(keepers, keeper,
+      } else if (roundReports.get(keeper - 1).state() == KeeperState.HOLDS_SHARD) {
+        roundReports.set(keeper - 1,
+            KeeperReport.wrongShard(keepers, keeper,
                 "Keeper " + keeper + " at " + keepers.address(keeper)
                     + " holds a shard that does not belong to the share set of root epoch "
                     + Integer.toUnsignedString(known.rootEpoch())));
@@ -196,35 +196,35 @@ public final class ShardCollector implements AutoCloseable {
     return List.copyOf(shards.values());
   }
 
-  private List<Shard> byKeeperIndex(List<KeeperReport> latest) {
+  private List<Shard> indexByKeeper(List<KeeperReport> roundReports) {
     var shards = new ArrayList<Shard>();
-    heldOf(HeldShards.NO_EPOCH).forEach((index, value) -> {
+    shardsOfEpoch(HeldShards.NO_EPOCH).forEach((index, value) -> {
       if (Shamir.isScalar(value)) {
         shards.add(new Shard(index, value));
-      } else if (latest.get(index - 1).state() == KeeperState.HOLDS_SHARD) {
-        latest.set(index - 1, KeeperReport.wrong(keepers, index,
+      } else if (roundReports.get(index - 1).state() == KeeperState.HOLDS_SHARD) {
+        roundReports.set(index - 1, KeeperReport.wrongShard(keepers, index,
             "Keeper " + index + " at " + keepers.address(index) + " holds a malformed shard"));
       }
     });
     return shards;
   }
 
-  private static Optional<SecretBytes> agreed(List<Shard> shards, int needed, Predicate<SecretBytes> check) {
+  private static Optional<SecretBytes> combineVerifiedShards(List<Shard> shards, int needed, Predicate<SecretBytes> isRootKey) {
     if (shards.size() < needed) {
       return Optional.empty();
     }
-    var key = tried(shards.subList(0, needed), check);
+    var key = combineAndCheck(shards.subList(0, needed), isRootKey);
     if (key.isEmpty()) {
       LOG.error("{} shards match their commitments but do not reconstruct the root key", needed);
     }
     return key;
   }
 
-  private static Optional<SecretBytes> candidate(List<Shard> shards, int needed, Predicate<SecretBytes> check) {
+  private static Optional<SecretBytes> searchCombinations(List<Shard> shards, int needed, Predicate<SecretBytes> isRootKey) {
     int attempts = 0;
-    for (var choice = new Combinations(shards.size(), needed); choice.valid() && attempts < MAX_CANDIDATES; choice
+    for (var choice = new Combinations(shards.size(), needed); choice.hasCurrent() && attempts < MAX_CANDIDATES; choice
         .advance()) {
-      var key = tried(choice.of(shards), check);
+      var key = combineAndCheck(choice.select(shards), isRootKey);
       if (key.isPresent()) {
         return key;
       }
@@ -233,11 +233,11 @@ public final class ShardCollector implements AutoCloseable {
     return Optional.empty();
   }
 
-  private static Optional<SecretBytes> tried(List<Shard> shards, Predicate<SecretBytes> check) {
+  private static Optional<SecretBytes> combineAndCheck(List<Shard> shards, Predicate<SecretBytes> isRootKey) {
     var key = Shamir.combine(shards);
     boolean accepted = false;
     try {
-      accepted = check.test(key);
+      accepted = isRootKey.test(key);
       return accepted ? Optional.of(key) : Optional.empty();
     } finally {
       if (!accepted) {
@@ -248,25 +248,25 @@ public final class ShardCollector implements AutoCloseable {
 
   /** Discards shards of obsolete share sets, and those collected before any share set was known. */
   private void retainOnly(List<ShareCommitments> known) {
-    held.entrySet().removeIf(ofEpoch -> {
-      boolean gone = known.isEmpty()
+    collectedShards.entrySet().removeIf(ofEpoch -> {
+      boolean obsolete = known.isEmpty()
           ? ofEpoch.getKey() != HeldShards.NO_EPOCH
           : known.stream().noneMatch(shareSet -> shareSet.rootEpoch() == ofEpoch.getKey());
-      if (gone) {
+      if (obsolete) {
         ofEpoch.getValue().values().forEach(SecretBytes::close);
       }
-      return gone;
+      return obsolete;
     });
   }
 
-  private void forget() {
-    held.values().forEach(ofEpoch -> ofEpoch.values().forEach(SecretBytes::close));
-    held.clear();
+  private void wipeShards() {
+    collectedShards.values().forEach(ofEpoch -> ofEpoch.values().forEach(SecretBytes::close));
+    collectedShards.clear();
   }
 
   /** Zeroes the shards collected so far. */
   @Override
   public synchronized void close() {
-    forget();
+    wipeShards();
   }
 }

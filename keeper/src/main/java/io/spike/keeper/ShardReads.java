@@ -31,7 +31,7 @@ final class ShardReads {
   /** Reads one Keeper, index from 1; root epoch 0 for the newest shard that it has. */
   static ReadResult read(KeeperClient keepers, int index, int rootEpoch) throws InterruptedException {
     try {
-      var shard = keepers.shard(index, rootEpoch);
+      var shard = keepers.fetchShard(index, rootEpoch);
       return shard.isPresent() ? new ReadResult.Holds(shard.get()) : new ReadResult.Empty();
     } catch (KeeperException e) {
       return new ReadResult.Failed(e);
@@ -39,7 +39,7 @@ final class ShardReads {
   }
 
   /** Runs {@code task} for indexes 1..n sequentially; returns the results in that order. */
-  static <T> List<T> ofEach(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
+  static <T> List<T> runSequentially(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
     var results = new ArrayList<T>();
     for (int index = 1; index <= keepers.size(); index++) {
       try {
@@ -54,7 +54,7 @@ final class ShardReads {
   }
 
   /** Runs {@code task} for indexes 1..n concurrently; returns the results in that order. */
-  static <T> List<T> ofAll(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
+  static <T> List<T> runConcurrently(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
     var tasks = new ArrayList<Callable<T>>();
     for (int index = 1; index <= keepers.size(); index++) {
       tasks.add(task.apply(index));

@@ -30,16 +30,16 @@ public final class ShardReconciler implements AutoCloseable {
   /** How often Keepers are read back. */
   public static final Duration PERIOD = Duration.ofSeconds(10);
   /** How often while one is unreachable: it is probably restarting, and will come back without its shard. */
-  private static final Duration RETRY = Duration.ofSeconds(2);
+  private static final Duration RETRY_PERIOD = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(ShardReconciler.class);
 
   private final KeeperClient keepers;
   private final List<Distribution> shareSets;
-  private final int kept;
+  private final int keptEpoch;
   private final Duration redistributeInterval;
   private final KeeperReports reports;
-  private @Nullable Thread loop;
+  private @Nullable Thread monitorThread;
   private boolean closed;
 
   /**
@@ -53,11 +53,11 @@ public final class ShardReconciler implements AutoCloseable {
   /**
    * @param keepers the caller keeps ownership; throws {@link IllegalArgumentException} unless there is one per shard
    * @param shareSets oldest first: one, or two while the second is distributed alongside the first
-   * @param kept root epoch of another share set whose shards Keepers may keep in addition to that of {@code shareSets},
+   * @param keptEpoch root epoch of another share set whose shards Keepers may keep in addition to that of {@code shareSets},
    *     0 for none
    * @param redistributeInterval how often {@link #start} unconditionally resends every shard, as SPIKE does
    */
-  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int kept, Duration redistributeInterval) {
+  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int keptEpoch, Duration redistributeInterval) {
     for (Distribution distribution : shareSets) {
       if (keepers.size() != distribution.commitments.shards().size()) {
         throw new IllegalArgumentException("found " + keepers.size() + " configured Keepers, but the share set has "
@@ -66,7 +66,7 @@ public final class ShardReconciler implements AutoCloseable {
     }
     this.keepers = keepers;
     this.shareSets = List.copyOf(shareSets);
-    this.kept = kept;
+    this.keptEpoch = keptEpoch;
     this.redistributeInterval = redistributeInterval;
     this.reports = new KeeperReports(keepers, LOG);
   }
@@ -87,15 +87,15 @@ public final class ShardReconciler implements AutoCloseable {
     if (keepers.size() >= 2 * threshold - 1) {
       return Optional.empty();
     }
-    List<String> single = new ArrayList<>();
+    List<String> singleSlotKeepers = new ArrayList<>();
     for (int index = 1; index <= keepers.size(); index++) {
       if (!keepers.hasTwoSlots(index)) {
-        single.add(Integer.toString(index));
+        singleSlotKeepers.add(Integer.toString(index));
       }
     }
-    return single.isEmpty()
+    return singleSlotKeepers.isEmpty()
         ? Optional.empty()
-        : Optional.of("Keepers " + String.join(", ", single)
+        : Optional.of("Keepers " + String.join(", ", singleSlotKeepers)
             + " are unreachable or cannot hold two shards at once; with a threshold of " + threshold + " of "
             + keepers.size() + " shards, a rotation could lose the root key");
   }
@@ -104,8 +104,8 @@ public final class ShardReconciler implements AutoCloseable {
    * Continues the wrong-shard counts of an earlier reconciler for the same Keepers, so that they survive the steps of a
    * rotation.
    */
-  public void inheritCounts(ShardReconciler before) {
-    reports.inheritCounts(before.reports);
+  public void carryOverCounts(ShardReconciler before) {
+    reports.carryOverCounts(before.reports);
   }
 
   /** The latest report of each Keeper, index 1 first; never blocks. */
@@ -117,8 +117,8 @@ public final class ShardReconciler implements AutoCloseable {
    * One clause for each Keeper that returned a wrong shard to this reconciler or its predecessor, even if repaired
    * since; never blocks.
    */
-  public List<String> wrongShards() {
-    return reports.wrongShards();
+  public List<String> describeWrongShards() {
+    return reports.describeWrongShards();
   }
 
   /** Unconditionally sends every Keeper its shard and reads it back; true if all hold theirs. */
@@ -127,25 +127,25 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   /** Reads every Keeper's shard and resends those that are missing or wrong; true if all hold theirs. */
-  public synchronized boolean inspect() throws InterruptedException {
+  public synchronized boolean checkAndRepair() throws InterruptedException {
     forEachKeeper(this::check);
     boolean repair = reports.all().stream().anyMatch(ShardReconciler::needsShard);
     if (!repair) {
       return reports.allHoldShards();
     }
-    return sendShards((index, all) -> {
-      var seen = reports.all().get(index - 1);
-      return needsShard(seen) ? sendShard(index, all) : seen;
+    return sendShards((index, shardsBySet) -> {
+      var lastReport = reports.all().get(index - 1);
+      return needsShard(lastReport) ? sendShard(index, shardsBySet) : lastReport;
     });
   }
 
   private boolean sendShards(ShardSender sender) throws InterruptedException {
-    List<List<Shard>> all = new ArrayList<>();
+    List<List<Shard>> shardsBySet = new ArrayList<>();
     try {
-      shareSets.forEach(distribution -> all.add(distribution.shards.get()));
-      return forEachKeeper(index -> sender.send(index, all));
+      shareSets.forEach(distribution -> shardsBySet.add(distribution.shards.get()));
+      return forEachKeeper(index -> sender.send(index, shardsBySet));
     } finally {
-      all.forEach(shards -> shards.forEach(Shard::close));
+      shardsBySet.forEach(shards -> shards.forEach(Shard::close));
     }
   }
 
@@ -154,24 +154,24 @@ public final class ShardReconciler implements AutoCloseable {
    * second call does nothing.
    */
   public void start() {
-    start(PERIOD, RETRY);
+    start(PERIOD, RETRY_PERIOD);
   }
 
   void start(Duration period, Duration retry) {
     synchronized (reports) {
-      if (loop == null && !closed) {
-        loop = Thread.ofVirtual().name("keeper-care").start(() -> run(period, retry));
+      if (monitorThread == null && !closed) {
+        monitorThread = Thread.ofVirtual().name("keeper-care").start(() -> run(period, retry));
       }
     }
   }
 
   private void run(Duration period, Duration retry) {
-    long given = System.nanoTime();
+    long lastDistributionNanos = System.nanoTime();
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        boolean due = System.nanoTime() - given >= redistributeInterval.toNanos();
+        boolean due = System.nanoTime() - lastDistributionNanos >= redistributeInterval.toNanos();
         if (due) {
-          given = System.nanoTime();
+          lastDistributionNanos = System.nanoTime();
         }
         reconcileOnce(due);
         boolean unreachable = reports.all().stream().anyMatch(report -> report.state() == KeeperState.UNREACHABLE);
@@ -187,7 +187,7 @@ public final class ShardReconciler implements AutoCloseable {
       if (redistribute) {
         distribute();
       }
-      inspect();
+      checkAndRepair();
     } catch (RuntimeException e) {
       // The next round starts from scratch; leaving the Keepers unmonitored would be worse.
       LOG.error("Keeper shard reconciliation failed", e);
@@ -196,8 +196,8 @@ public final class ShardReconciler implements AutoCloseable {
 
   private boolean forEachKeeper(KeeperAction action) throws InterruptedException {
     reports.replace(shareSets.size() == 1
-        ? ShardReads.<KeeperReport>ofAll(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index))
-        : ShardReads.<KeeperReport>ofEach(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index)));
+        ? ShardReads.<KeeperReport>runConcurrently(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index))
+        : ShardReads.<KeeperReport>runSequentially(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index)));
     return reports.allHoldShards();
   }
 
@@ -230,13 +230,13 @@ public final class ShardReconciler implements AutoCloseable {
     };
   }
 
-  private KeeperReport sendShard(int index, List<List<Shard>> all) throws InterruptedException {
+  private KeeperReport sendShard(int index, List<List<Shard>> shardsBySet) throws InterruptedException {
     if (!canReplaceShard(index)) {
       return check(index);
     }
     try {
       for (Distribution distribution : expectedDistributions(index)) {
-        List<Shard> shards = all.get(shareSets.indexOf(distribution));
+        List<Shard> shards = shardsBySet.get(shareSets.indexOf(distribution));
         if (!shards.isEmpty()) {
           keepers.contribute(index, shards.get(index - 1).value(), distribution.commitments.rootEpoch(),
               epochToKeep(distribution));
@@ -268,21 +268,21 @@ public final class ShardReconciler implements AutoCloseable {
       }
     }
     for (int other = 1; other <= keepers.size(); other++) {
-      if (other != index && !holds(other, shareSets.getFirst()) && !holds(other, shareSets.getLast())) {
+      if (other != index && !holdsShardOf(other, shareSets.getFirst()) && !holdsShardOf(other, shareSets.getLast())) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean holds(int index, Distribution distribution) throws InterruptedException {
+  private boolean holdsShardOf(int index, Distribution distribution) throws InterruptedException {
     return check(index, distribution.commitments).state() == KeeperState.HOLDS_SHARD;
   }
 
   private int epochToKeep(Distribution distribution) {
     return shareSets.stream().filter(other -> other != distribution).map(other -> other.commitments.rootEpoch())
         .findFirst()
-        .orElse(kept);
+        .orElse(keptEpoch);
   }
 
   private KeeperReport evaluate(int index, ShareCommitments shareSet, SecretBytes shard) {
@@ -291,7 +291,7 @@ public final class ShardReconciler implements AutoCloseable {
       return KeeperReport.of(keepers, index, KeeperState.HOLDS_SHARD);
     }
     String name = "Keeper " + index + " at " + keepers.address(index);
-    return KeeperReport.wrong(keepers, index, match.isPresent()
+    return KeeperReport.wrongShard(keepers, index, match.isPresent()
         ? name + " holds shard " + match.getAsInt() + " instead of its own"
         : name + " holds a shard from a different share set");
   }
@@ -305,8 +305,8 @@ public final class ShardReconciler implements AutoCloseable {
   public void close() {
     synchronized (reports) {
       closed = true;
-      if (loop != null) {
-        loop.interrupt();
+      if (monitorThread != null) {
+        monitorThread.interrupt();
       }
     }
   }
@@ -318,6 +318,6 @@ public final class ShardReconciler implements AutoCloseable {
 
   @FunctionalInterface
   private interface ShardSender {
-    KeeperReport send(int index, List<List<Shard>> all) throws InterruptedException;
+    KeeperReport send(int index, List<List<Shard>> shardsBySet) throws InterruptedException;
   }
 }

@@ -20,11 +20,11 @@ public final class ShardText {
    * {@code text}. Throws {@link IllegalArgumentException} with one sentence that never quotes the text.
    */
   public static Shard parse(byte[] text) {
-    try (RestoreRequest given = RecoveryText.parse(text)) {
-      if (given.id() < 1 || given.id() > Shard.MAX_INDEX) {
+    try (RestoreRequest parsed = RecoveryText.parse(text)) {
+      if (parsed.id() < 1 || parsed.id() > Shard.MAX_INDEX) {
         throw new IllegalArgumentException("a shard's index must be a number from 1 to " + Shard.MAX_INDEX);
       }
-      return new Shard((int) given.id(), SecretBytes.copyOf(Objects.requireNonNull(given.shard())));
+      return new Shard((int) parsed.id(), SecretBytes.copyOf(Objects.requireNonNull(parsed.shard())));
     }
   }
 }

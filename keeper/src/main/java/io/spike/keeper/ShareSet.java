@@ -93,7 +93,7 @@ public final class ShareSet implements AutoCloseable {
       byte[] value = new byte[P256Scalars.BYTES];
       P256Scalars.encode(sum, value, 0);
       Arrays.fill(sum, 0);
-      return SecretBytes.take(value);
+      return SecretBytes.copyAndWipe(value);
     }));
   }
 

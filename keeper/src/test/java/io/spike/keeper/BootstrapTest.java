@@ -169,7 +169,7 @@ class BootstrapTest {
   }
 
   private byte[] shard(int index) throws Exception {
-    try (var shard = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).shard(index).orElseThrow()) {
+    try (var shard = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).fetchShard(index).orElseThrow()) {
       return shard.copy();
     }
   }

@@ -83,7 +83,7 @@ final class FakeNexus implements AutoCloseable {
       return failed(response, ErrorCode.API_INTERNAL_ERROR);
     }
     if (key.get() == null) {
-      collector.attempt(candidate -> decrypt(candidate, request).isPresent()).ifPresent(key::set);
+      collector.collectOnce(candidate -> decrypt(candidate, request).isPresent()).ifPresent(key::set);
     }
     var own = key.get();
     var text = own == null ? Optional.<byte[]>empty() : decrypt(own, request);

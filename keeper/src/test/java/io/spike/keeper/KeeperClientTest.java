@@ -32,10 +32,10 @@ class KeeperClientTest {
   void contributedShardCanBeReadBack() throws Exception {
     var client = fixture.client(fixture.nexus(), KeeperFixture.addresses(fixture.keepers(2)));
     try (var shard = KeeperFixture.filled(9)) {
-      assertThat(client.shard(2)).isEmpty();
+      assertThat(client.fetchShard(2)).isEmpty();
       client.contribute(2, shard, false);
-      assertThat(client.shard(1)).isEmpty();
-      try (var back = client.shard(2).orElseThrow()) {
+      assertThat(client.fetchShard(1)).isEmpty();
+      try (var back = client.fetchShard(2).orElseThrow()) {
         assertThat(shard.use(back::matches)).isTrue();
       }
     }
@@ -79,10 +79,10 @@ class KeeperClientTest {
     var bootstrap = fixture.client(fixture.bootstrap(), addresses);
     bootstrap.contribute(1, KeeperFixture.filled(1), false);
     assertFails(Kind.HOLDS_ANOTHER, () -> bootstrap.contribute(1, KeeperFixture.filled(2), false));
-    assertFails(Kind.REFUSED, () -> bootstrap.shard(1));
+    assertFails(Kind.REFUSED, () -> bootstrap.fetchShard(1));
     assertFails(Kind.UNREACHABLE, () -> bootstrap.contribute(2, KeeperFixture.filled(1), false));
     var pilot = fixture.client(fixture.identity("/spike/pilot/role/superuser"), addresses);
-    assertFails(Kind.UNREACHABLE, () -> pilot.shard(1));
+    assertFails(Kind.UNREACHABLE, () -> pilot.fetchShard(1));
   }
 
   @Test

@@ -57,7 +57,7 @@ class KeeperMainIT {
       assertThat(stderr()).contains("role NEXUS is spiffe://spike.ist/spike/nexus", "role BOOTSTRAP is ");
       var client = fixture.client(fixture.nexus(), List.of(URI.create("https://127.0.0.1:" + port)));
       client.contribute(1, KeeperFixture.filled(1), false);
-      assertThat(client.shard(1)).isPresent();
+      assertThat(client.fetchShard(1)).isPresent();
       keeper.destroy();
       assertThat(keeper.waitFor(30, TimeUnit.SECONDS)).isTrue();
       assertThat(stderr()).contains("stopped");

@@ -27,13 +27,13 @@ class ShamirTest {
   void combineNeedsThresholdShares(int shares) {
     for (int threshold = 1; threshold <= shares; threshold++) {
       byte[] bytes = scalar(new Random(31L * shares + threshold));
-      try (var key = SecretBytes.copyOf(bytes); var shareSet = Shamir.shareSet(key, threshold, shares, RANDOM)) {
+      try (var key = SecretBytes.copyOf(bytes); var shareSet = Shamir.newShareSet(key, threshold, shares, RANDOM)) {
         var all = shareSet.shards(key);
-        for (var subset : sample(SpikeVectorsTest.subsets(all, threshold))) {
+        for (var subset : sample(UpstreamShamirVectorsTest.subsets(all, threshold))) {
           assertThat(combined(subset)).isEqualTo(bytes);
         }
         if (threshold > 1) {
-          for (var subset : sample(SpikeVectorsTest.subsets(all, threshold - 1))) {
+          for (var subset : sample(UpstreamShamirVectorsTest.subsets(all, threshold - 1))) {
             assertThat(combined(subset)).isNotEqualTo(bytes);
           }
         }
@@ -46,7 +46,7 @@ class ShamirTest {
   @Test
   void sameCoefficientsReproduceShards() {
     try (var key = Shamir.newKey(RANDOM);
-        var shareSet = Shamir.shareSet(key, 3, 5, RANDOM);
+        var shareSet = Shamir.newShareSet(key, 3, 5, RANDOM);
         var again = new ShareSet(3, 5, shareSet.coefficients().duplicate())) {
       var first = shareSet.shards(key);
       var second = again.shards(key);
@@ -59,8 +59,8 @@ class ShamirTest {
   @Test
   void shareSetsOfSameKeyHaveDifferentShards() {
     try (var key = Shamir.newKey(RANDOM);
-        var one = Shamir.shareSet(key, 2, 3, RANDOM);
-        var other = Shamir.shareSet(key, 2, 3, RANDOM)) {
+        var one = Shamir.newShareSet(key, 2, 3, RANDOM);
+        var other = Shamir.newShareSet(key, 2, 3, RANDOM)) {
       for (int i = 0; i < 3; i++) {
         assertThat(one.shards(key).get(i).value().copy()).isNotEqualTo(other.shards(key).get(i).value().copy());
       }
@@ -74,7 +74,7 @@ class ShamirTest {
     var hash = new BigInteger(1, SpikeShareSet.sha256(rootKey));
     try (var key = SecretBytes.copyOf(rootKey);
         var spikes = SpikeShareSet.current(rootKey, 2, 3);
-        var ours = Shamir.shareSet(key, 2, 3, RANDOM)) {
+        var ours = Shamir.newShareSet(key, 2, 3, RANDOM)) {
       for (int i = 0; i < 3; i++) {
         var step = hash.multiply(BigInteger.valueOf(i + 1));
         var stolen = new BigInteger(1, spikes.shards(key).get(i).value().copy()).subtract(step);
@@ -109,15 +109,15 @@ class ShamirTest {
     try (var key = Shamir.newKey(RANDOM);
         var large = SecretBytes.copyOf(ORDER);
         var shortKey = SecretBytes.copyOf(new byte[31])) {
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 4, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.newShareSet(key, 4, 3, RANDOM))
           .withMessage("the threshold is 4, but must be from 1 to 3");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 0, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.newShareSet(key, 0, 3, RANDOM))
           .withMessage("the threshold is 0, but must be from 1 to 3");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(key, 1, 256, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.newShareSet(key, 1, 256, RANDOM))
           .withMessage("the number of shares is 256, but must be from 1 to 255");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(large, 2, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.newShareSet(large, 2, 3, RANDOM))
           .withMessage("the root key must be less than the P-256 group order");
-      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.shareSet(shortKey, 2, 3, RANDOM))
+      assertThatIllegalArgumentException().isThrownBy(() -> Shamir.newShareSet(shortKey, 2, 3, RANDOM))
           .withMessage("a root key must be 32 bytes, not 31");
       assertThatIllegalArgumentException().isThrownBy(() -> new ShareSet(2, 3, large))
           .withMessage("coefficient 1 must be less than the P-256 group order");
@@ -137,7 +137,7 @@ class ShamirTest {
 
   @Test
   void toStringOmitsSecrets() {
-    try (var key = Shamir.newKey(RANDOM); var shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
+    try (var key = Shamir.newKey(RANDOM); var shareSet = Shamir.newShareSet(key, 2, 3, RANDOM)) {
       assertThat(shareSet).hasToString("ShareSet[2 of 3]");
       assertThat(shareSet.shards(key).get(1)).hasToString("Shard[2]");
     }

@@ -31,7 +31,7 @@ class ShardCollectorTest {
     addresses.add(KeeperFixture.unusedAddress());
     client = fixture.client(fixture.nexus(), addresses);
     key = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
-    shards = Shamir.shareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
+    shards = Shamir.newShareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
     shareSet = commitments(shards);
   }
 
@@ -44,7 +44,7 @@ class ShardCollectorTest {
   void recoversKeyAndReportsKeeperStates() throws Exception {
     contribute(1, shards.get(0));
     contribute(3, shards.get(2));
-    try (var collector = collector(List.of(shareSet)); var found = collector.attempt(this::isKey).orElseThrow()) {
+    try (var collector = collector(List.of(shareSet)); var found = collector.collectOnce(this::isKey).orElseThrow()) {
       assertThat(isKey(found)).isTrue();
       assertThat(states(collector)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.EMPTY,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
@@ -54,17 +54,17 @@ class ShardCollectorTest {
 
   @Test
   void staleAndDuplicateShardsDoNotCount() throws Exception {
-    var stale = Shamir.shareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
+    var stale = Shamir.newShareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
     contribute(1, stale.get(0));
     contribute(2, shards.get(1));
     contribute(3, shards.get(1));
     try (var collector = collector(List.of(shareSet))) {
-      assertThat(collector.attempt(this::isKey)).isEmpty();
+      assertThat(collector.collectOnce(this::isKey)).isEmpty();
       assertThat(states(collector)).containsExactly(KeeperState.WRONG_SHARD, KeeperState.HOLDS_SHARD,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
       assertThat(collector.status().keepers().getFirst().detail()).contains("Keeper 1").contains("root epoch 1");
       contribute(1, shards.get(0));
-      assertThat(collector.attempt(this::isKey)).isPresent();
+      assertThat(collector.collectOnce(this::isKey)).isPresent();
     }
   }
 
@@ -73,7 +73,7 @@ class ShardCollectorTest {
     contribute(1, shards.get(2));
     contribute(2, shards.get(0));
     try (var collector = collector(List.of(shareSet))) {
-      assertThat(collector.attempt(this::isKey)).isPresent();
+      assertThat(collector.collectOnce(this::isKey)).isPresent();
     }
   }
 
@@ -83,8 +83,8 @@ class ShardCollectorTest {
     contribute(2, shards.get(1));
     contribute(3, shards.get(2));
     try (var collector = collector(List.of())) {
-      assertThat(collector.attempt(_ -> false)).isEmpty();
-      var found = collector.attempt(this::isKey);
+      assertThat(collector.collectOnce(_ -> false)).isEmpty();
+      var found = collector.collectOnce(this::isKey);
       assertThat(found).isPresent();
       found.get().close();
     }
@@ -95,7 +95,7 @@ class ShardCollectorTest {
     contribute(1, new Shard(1, KeeperFixture.filled(0xff)));
     contribute(2, shards.get(1));
     try (var collector = collector(List.of())) {
-      assertThat(collector.attempt(_ -> true)).isEmpty();
+      assertThat(collector.collectOnce(_ -> true)).isEmpty();
       assertThat(states(collector).getFirst()).isEqualTo(KeeperState.WRONG_SHARD);
     }
   }
@@ -107,10 +107,10 @@ class ShardCollectorTest {
     var pair = fixture.client(fixture.nexus(), two);
     pair.contribute(1, shards.get(0).value(), false);
     try (var collector = new ShardCollector(pair, 2, () -> List.of(shareSet))) {
-      assertThat(collector.attempt(this::isKey)).isEmpty();
+      assertThat(collector.collectOnce(this::isKey)).isEmpty();
       temporary.close();
       pair.contribute(2, shards.get(1).value(), false);
-      assertThat(collector.attempt(this::isKey)).isPresent();
+      assertThat(collector.collectOnce(this::isKey)).isPresent();
       assertThat(states(collector)).containsExactly(KeeperState.UNREACHABLE, KeeperState.HOLDS_SHARD);
     }
   }
@@ -118,19 +118,19 @@ class ShardCollectorTest {
   @Test
   void recoversOldOrNewRootKeyDuringRotation() throws Exception {
     var nextKey = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
-    var nextShareSet = fixture.manage(Shamir.shareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
+    var nextShareSet = fixture.manage(Shamir.newShareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
     var nextShards = nextShareSet.shards(nextKey);
     var next = ShareCommitments.of(new byte[16], 2, 2, nextShards.stream().map(Shard::value).toList());
     try (var collector = collector(List.of(next, shareSet))) {
       client.contribute(1, shards.get(0).value(), 1, 0);
       client.contribute(1, nextShards.get(0).value(), 2, 1);
       client.contribute(2, shards.get(1).value(), 1, 0);
-      assertThat(collector.attempt(this::isKey)).as("one new shard, two old ones").isPresent();
+      assertThat(collector.collectOnce(this::isKey)).as("one new shard, two old ones").isPresent();
       client.contribute(2, nextShards.get(1).value(), 2, 0);
-      assertThat(collector.attempt(candidate -> nextKey.use(candidate::matches))).as("two new ones").isPresent();
+      assertThat(collector.collectOnce(candidate -> nextKey.use(candidate::matches))).as("two new ones").isPresent();
       assertThat(states(collector)).startsWith(KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD, KeeperState.EMPTY);
       client.contribute(1, shards.get(0).value(), false);
-      assertThat(collector.attempt(_ -> true)).as("one of each").isEmpty();
+      assertThat(collector.collectOnce(_ -> true)).as("one of each").isEmpty();
     } finally {
       nextShards.forEach(Shard::close);
     }
@@ -141,13 +141,13 @@ class ShardCollectorTest {
     try (var collector = collector(List.of(shareSet)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var found = threads.submit(() -> collector.collect(this::isKey));
       Awaitility.await().atMost(KeeperFixture.TIMEOUT)
-          .until(() -> collector.status().rounds() >= 1 && collector.status().next().isPresent());
+          .until(() -> collector.status().rounds() >= 1 && collector.status().nextRoundAt().isPresent());
       assertThat(found).isNotDone();
       contribute(1, shards.get(0));
       contribute(2, shards.get(1));
       collector.retryNow();
       assertThat(isKey(found.get(30, TimeUnit.SECONDS))).isTrue();
-      assertThat(collector.status().next()).isEmpty();
+      assertThat(collector.status().nextRoundAt()).isEmpty();
     }
   }
 

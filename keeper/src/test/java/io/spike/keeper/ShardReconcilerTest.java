@@ -34,7 +34,7 @@ class ShardReconcilerTest {
     keepers = new ArrayList<>(fixture.keepers(3));
     client = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers));
     key = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
-    shareSet = fixture.manage(Shamir.shareSet(key, 2, 3, KeeperFixture.RANDOM));
+    shareSet = fixture.manage(Shamir.newShareSet(key, 2, 3, KeeperFixture.RANDOM));
     commitments = ShardCollectorTest.commitments(shareSet.shards(key));
   }
 
@@ -54,11 +54,11 @@ class ShardReconcilerTest {
     var next = fresh.commitments();
     restart(1);
     try (var both = new ShardReconciler(client, List.of(old, fresh), 0, NEVER)) {
-      assertThat(both.inspect()).as("includes a Keeper that restarted empty").isTrue();
+      assertThat(both.checkAndRepair()).as("includes a Keeper that restarted empty").isTrue();
       assertAllKeepersHold(1, commitments);
       assertAllKeepersHold(2, next);
       restart(2);
-      assertThat(both.inspect()).isTrue();
+      assertThat(both.checkAndRepair()).isTrue();
       assertAllKeepersHold(1, commitments);
       assertAllKeepersHold(2, next);
     }
@@ -70,11 +70,11 @@ class ShardReconcilerTest {
       assertThat(closed.distribute()).isTrue();
       assertAllKeepersHold(2, next);
       for (int index = 1; index <= 3; index++) {
-        assertThat(client.shard(index, 1)).as("keeper %d", index).isEmpty();
+        assertThat(client.fetchShard(index, 1)).as("keeper %d", index).isEmpty();
       }
     }
     try (var stale = newReconciler()) {
-      assertThat(stale.inspect()).as("a stale leader that missed the rotation").isFalse();
+      assertThat(stale.checkAndRepair()).as("a stale leader that missed the rotation").isFalse();
       assertAllKeepersHold(2, next);
     }
   }
@@ -91,11 +91,11 @@ class ShardReconcilerTest {
     }
     try (var both = new ShardReconciler(mixed, List.of(old, fresh), 0, NEVER)) {
       assertThat(both.distribute()).isTrue();
-      assertThat(both.inspect()).isTrue();
+      assertThat(both.checkAndRepair()).isTrue();
     }
     for (int index = 1; index <= 3; index++) {
       var expected = index == 1 ? fresh.commitments() : commitments;
-      try (var read = mixed.shard(index, 1).orElseThrow()) {
+      try (var read = mixed.fetchShard(index, 1).orElseThrow()) {
         assertThat(expected.indexOf(read)).as("keeper %d", index).hasValue(index);
       }
     }
@@ -115,7 +115,7 @@ class ShardReconcilerTest {
       slots.get(2).setUnavailable(true);
       assertThat(both.distribute()).isFalse();
       for (int index = 1; index <= 2; index++) {
-        try (var read = single.shard(index).orElseThrow()) {
+        try (var read = single.fetchShard(index).orElseThrow()) {
           assertThat(commitments.indexOf(read)).as("keeper %d", index).hasValue(index);
         }
       }
@@ -125,7 +125,7 @@ class ShardReconcilerTest {
       assertThat(both.distribute()).as("then the others get theirs").isTrue();
     }
     for (int index = 1; index <= 3; index++) {
-      try (var read = single.shard(index).orElseThrow()) {
+      try (var read = single.fetchShard(index).orElseThrow()) {
         assertThat(fresh.commitments().indexOf(read)).as("keeper %d", index).hasValue(index);
       }
     }
@@ -145,7 +145,7 @@ class ShardReconcilerTest {
 
   private ShardReconciler.Distribution secondShareSet() throws Exception {
     var nextKey = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
-    var nextShareSet = fixture.manage(Shamir.shareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
+    var nextShareSet = fixture.manage(Shamir.newShareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
     var shards = nextShareSet.shards(nextKey);
     var next = ShareCommitments.of(KeeperFixture.CLUSTER_ID, 2, 2, shards.stream().map(Shard::value).toList());
     shards.forEach(Shard::close);
@@ -154,7 +154,7 @@ class ShardReconcilerTest {
 
   private void assertAllKeepersHold(int epoch, ShareCommitments expected) throws Exception {
     for (int index = 1; index <= 3; index++) {
-      try (var read = client.shard(index, epoch).orElseThrow()) {
+      try (var read = client.fetchShard(index, epoch).orElseThrow()) {
         assertThat(expected.indexOf(read)).as("keeper %d", index).hasValue(index);
       }
     }
@@ -167,7 +167,7 @@ class ShardReconcilerTest {
       assertThat(reconciler.distribute()).isTrue();
       assertThat(states(reconciler)).containsOnly(KeeperState.HOLDS_SHARD);
       for (int index = 1; index <= 3; index++) {
-        try (var read = client.shard(index).orElseThrow()) {
+        try (var read = client.fetchShard(index).orElseThrow()) {
           assertThat(commitments.indexOf(read)).hasValue(index);
         }
       }
@@ -178,24 +178,24 @@ class ShardReconcilerTest {
   void inspectionRecomputesShardsOnlyWhenKeeperNeedsRepair() throws Exception {
     try (var reconciler = newReconciler()) {
       assertThat(reconciler.distribute()).isTrue();
-      assertThat(reconciler.inspect()).isTrue();
+      assertThat(reconciler.checkAndRepair()).isTrue();
       assertThat(evaluations).hasValue(1);
       restart(0);
       client.contribute(2, shareSet.shards(key).get(2).value(), false);
-      assertThat(reconciler.wrongShards()).isEmpty();
-      assertThat(reconciler.inspect()).isTrue();
+      assertThat(reconciler.describeWrongShards()).isEmpty();
+      assertThat(reconciler.checkAndRepair()).isTrue();
       assertThat(evaluations).hasValue(2);
-      assertThat(reconciler.wrongShards()).as("reported even after the repair").containsExactly(
+      assertThat(reconciler.describeWrongShards()).as("reported even after the repair").containsExactly(
           "Keeper 2 at " + client.address(2) + " returned a wrong shard once");
       try (var next = newReconciler()) {
-        next.inheritCounts(reconciler);
+        next.carryOverCounts(reconciler);
         client.contribute(2, shareSet.shards(key).get(2).value(), false);
-        assertThat(next.inspect()).isTrue();
-        assertThat(next.wrongShards()).as("counts carry over").containsExactly(
+        assertThat(next.checkAndRepair()).isTrue();
+        assertThat(next.describeWrongShards()).as("counts carry over").containsExactly(
             "Keeper 2 at " + client.address(2) + " returned a wrong shard 2 times");
-        assertThat(next.status()).extracting(KeeperReport::wrongShards).containsExactly(0, 2, 0);
+        assertThat(next.status()).extracting(KeeperReport::wrongShardCount).containsExactly(0, 2, 0);
       }
-      try (var read = client.shard(2).orElseThrow()) {
+      try (var read = client.fetchShard(2).orElseThrow()) {
         assertThat(commitments.indexOf(read)).hasValue(2);
       }
     }
@@ -215,7 +215,7 @@ class ShardReconcilerTest {
   @Test
   void withoutRootKeyEmptyKeepersAreReportedButNotRepaired() throws Exception {
     try (var reconciler = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
-      assertThat(reconciler.inspect()).isFalse();
+      assertThat(reconciler.checkAndRepair()).isFalse();
       assertThat(reconciler.distribute()).isFalse();
       assertThat(states(reconciler)).containsOnly(KeeperState.EMPTY);
     }

@@ -24,7 +24,7 @@ final class SpikeShareSet {
       }
       block = sha256(block);
     }
-    return new ShareSet(threshold, shares, SecretBytes.take(coefficients.toByteArray()));
+    return new ShareSet(threshold, shares, SecretBytes.copyAndWipe(coefficients.toByteArray()));
   }
 
   /** SPIKE up to 0.8.0: each block of the chain through hash_to_field (RFC 9380) with an empty tag. */
@@ -38,7 +38,7 @@ final class SpikeShareSet {
       coefficients.writeBytes(scalar);
       block = sha256(block);
     }
-    return new ShareSet(threshold, shares, SecretBytes.take(coefficients.toByteArray()));
+    return new ShareSet(threshold, shares, SecretBytes.copyAndWipe(coefficients.toByteArray()));
   }
 
   /** expand_message_xmd of RFC 9380 section 5.3.1: SHA-256, no tag, 48 bytes. */

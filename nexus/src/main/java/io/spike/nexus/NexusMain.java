@@ -29,7 +29,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
   }
 
   @Override
-  protected NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
+  protected NexusConfig readSettings(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return NexusConfig.read(arguments, environment);
   }
 
@@ -39,19 +39,19 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
   }
 
   @Override
-  protected ServerSettings common(NexusConfig config) {
+  protected ServerSettings commonSettings(NexusConfig config) {
     return config.common();
   }
 
   @Override
-  protected void describe(NexusConfig config, Logger log) {
+  protected void logSettings(NexusConfig config, Logger log) {
     for (Role role : Role.values()) {
       log.info(config.roles().description(role));
     }
-    if (config.lite()) {
+    if (config.isLite()) {
       log.info("serving only the cipher API (SPIKE_NEXUS_BACKEND_STORE=lite)");
     }
-    if (config.backendNotApplicable()) {
+    if (config.isBackendUnsupported()) {
       log.warn(
           "ignoring SPIKE_NEXUS_BACKEND_STORE='{}': this node always keeps secrets encrypted in its "
               + "replicated store",
@@ -60,7 +60,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
   }
 
   @Override
-  protected Running start(NexusConfig config, SvidSource identity, Logger log) throws IOException {
+  protected RunningService start(NexusConfig config, SvidSource identity, Logger log) throws IOException {
     Optional<String> tooSmall = MemoryBudget.PROCESS.refusal();
     if (tooSmall.isPresent()) {
       throw new IOException(tooSmall.get());
@@ -71,8 +71,8 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
     SLF4JBridgeHandler.install();
     AuditStream auditStream = AuditStream.toStandardOutput(config.auditResources());
     RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, auditStream));
-    HeapWatch.start(log::warn);
-    return new Running(() -> {
+    HeapUsageMonitor.start(log::warn);
+    return new RunningService(() -> {
       node.close();
       auditStream.close();
     }, config.node() + " as " + identity.current().id() + " at "

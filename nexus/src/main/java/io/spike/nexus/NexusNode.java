@@ -17,20 +17,20 @@ import io.spike.nexus.api.spike.SpikeApi;
 import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
-import io.spike.nexus.audit.Denials;
+import io.spike.nexus.audit.DenialRecorder;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
-import io.spike.nexus.cluster.ClusterReport;
-import io.spike.nexus.cluster.DiskTask;
+import io.spike.nexus.cluster.ClusterStatusCollector;
+import io.spike.nexus.cluster.DiskSpaceTask;
 import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
 import io.spike.nexus.cluster.ZoneTask;
-import io.spike.nexus.comparison.ComparisonTask;
-import io.spike.nexus.comparison.Comparisons;
+import io.spike.nexus.comparison.ReplicaComparisonTask;
+import io.spike.nexus.comparison.ReplicaComparisons;
 import io.spike.nexus.config.ClusterMember;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.erasure.ErasureTask;
@@ -47,27 +47,27 @@ import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
 import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
-import io.spike.nexus.inspect.Grants;
+import io.spike.nexus.inspect.AllowingPolicyFinder;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalDrain;
 import io.spike.nexus.journal.JournalMarkers;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
-import io.spike.nexus.journal.StartupCheck;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.journal.JournalLossCheck;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.seal.TenantKeyShards;
-import io.spike.nexus.seal.LeaderTask;
-import io.spike.nexus.seal.Restoration;
+import io.spike.nexus.seal.LeaderKeyTask;
+import io.spike.nexus.seal.RootKeyRestorer;
 import io.spike.nexus.seal.RootRotations;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
-import io.spike.nexus.seal.Verification;
-import io.spike.nexus.secret.Expirations;
+import io.spike.nexus.seal.BootstrapVerifier;
+import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -111,10 +111,10 @@ public final class NexusNode implements AutoCloseable {
   private final RaftNode raft;
   private final NodeState state;
   private final Journal journal;
-  private final SpikeApi spike;
+  private final SpikeApi spikeApi;
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
-  private final Optional<PlainServer> health;
+  private final Optional<PlainServer> healthServer;
 
   /**
    * Starts a node without waiting for a leader or the root key. Damaged files are repaired first, which blocks for as
@@ -149,56 +149,56 @@ public final class NexusNode implements AutoCloseable {
 
     // The store, repaired first if it is damaged.
     requireFreePorts(config);
-    RaftNode.refuseForeign(settings);
+    RaftNode.checkDirectoryOwner(settings);
     // Recovery can take long, and a liveness probe must not kill the node meanwhile.
     ProbeHandler probes = new ProbeHandler();
-    health = config.healthBind() == null
+    healthServer = config.healthBind() == null
         ? Optional.empty()
         : Optional.of(components.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
     BackupSpool.clear(directory(config, "backup"));
     store = components.add(new Recovery(settings, identity, config.roles()::isNexus)
         .open(new StoreFiles(directory(config, "store"))));
-    store.log().onDamage(damage -> RaftNode.storeDamaged(settings, damage));
+    store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(settings, damage));
     requireFreePorts(config);
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
-    AuditIndex index = components.add(store.auditIndex(directory(config, "audit"), Grants.owners(store)));
+    AuditIndex index = components.add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
 
     // Raft, and the readers and writers that use it.
-    Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
-        ThreadLocalRandom.current().nextLong(), () -> store.state().raft().index());
-    store.log().setComparisonListener(comparisons::reached);
+    ReplicaComparisons comparisons = new ReplicaComparisons(self.name(), () -> raft().members(),
+        ThreadLocalRandom.current().nextLong(), () -> store.state().raftPosition().index());
+    store.log().setComparisonListener(comparisons::onPointReached);
     TransferCandidates candidates = new TransferCandidates(
-        peer -> NodeStatus.decode(peer.status()).fitness(config.zones().leading()));
+        peer -> NodeStatus.decode(peer.status()).leaderPriority(config.zones().preferredLeaderZone()));
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
     state.useHistory(raft);
     state.usePeerAddresses(components.add(new PeerStatusCache(raft)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
-    Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
-    Writer writer = new Writer(store,
-        (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock, reader::confirm);
+    LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)), clock);
+    LogWriter writer = new LogWriter(store,
+        (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock, reader::catchUp);
 
     // Denial and access records.
     JournalMarkers markers = components.add(JournalMarkers.open(directory(config, "journal")));
-    Denials denials = components.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));
+    DenialRecorder denials = components.add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = components.add(Journal.open(directory(config, "journal"), clock,
-        tenant -> store.log().accesses(tenant, self.name()).start()));
-    RecordingMode.OfTenant modes = tenant -> RecordingMode.of(store.state(), tenant);
+        tenant -> store.log().accessRecordProgress(tenant, self.name()).processStart()));
+    RecordingMode.TenantModeLookup modes = tenant -> RecordingMode.of(store.state(), tenant);
     JournalTask journalTask = components.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
-        new StartupCheck(markers, store, reader::confirm, self.name())));
+        new JournalLossCheck(markers, store, reader::catchUp, self.name())));
     JournalDrain drain = new JournalDrain(store, raft, journalTask);
 
     // Keys: from Keepers, or from recovery shards.
     KeeperClient keepers = components.add(new KeeperClient(identity, config.roles(), config.keepers()));
-    ShardCollector collector = components.add(Verification.collector(store, keepers, config.threshold()));
+    ShardCollector collector = components.add(BootstrapVerifier.newShardCollector(store, keepers, config.threshold()));
     UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
-    TenantKeyShards holders = components.add(new TenantKeyShards(store, raft, reader, writer, id));
-    Restoration restoration = components.add(new Restoration(store, raft, reader, writer, holders));
+    TenantKeyShards tenantKeyShards = components.add(new TenantKeyShards(store, raft, reader, writer, id));
+    RootKeyRestorer restoration = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
     raft.setTaskHandler(
-        request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.handlePeerRequest(request));
+        request -> JournalDrain.isDrainRequest(request) ? drain.handleDrainRequest() : restoration.handlePeerRequest(request));
 
     // Periodic tasks.
     components.add(new CheckpointTask(store, raft, clock, id));
@@ -206,9 +206,9 @@ public final class NexusNode implements AutoCloseable {
         config.rootRotationInterval(), id);
     TenantRotations tenantRotations = new TenantRotations(store, writer, clock, config.tenantRotationInterval(),
         TenantRotations.MAX_ENTRIES, id);
-    LeaderTask task = components
-        .add(new LeaderTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
-    DiskTask disk = components.add(new DiskTask(raft, candidates, config.dataDirectory(), store.log()));
+    LeaderKeyTask leaderTask = components
+        .add(new LeaderKeyTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
+    DiskSpaceTask disk = components.add(new DiskSpaceTask(raft, candidates, config.dataDirectory(), store.log()));
     state.useDiskForecast(disk);
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
@@ -218,18 +218,18 @@ public final class NexusNode implements AutoCloseable {
     components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new IndexCompactionTask(index, config.erasureInterval()));
-    components.add(new ComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
+    components.add(new ReplicaComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 
     // Status and metrics.
-    state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::reason,
-        restoration::progress, erasure::obstacle,
-        () -> Stream.of(comparisons.dispute(), task.wrongShards(), zones.warning(), disk.warning())
+    state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
+        restoration::progress, erasure::mustNotServeReason,
+        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
-        () -> task.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
-        disk::free, raft::clockOffsets, () -> raft.members().size()));
+        () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
+        disk::freeBytes, raft::clockOffsets, () -> raft.members().size()));
 
-    BackupSpool backups = BackupSpool.in(directory(config, "backup"), store, settings.freeSpaceMin());
+    BackupSpool backups = BackupSpool.open(directory(config, "backup"), store, settings.freeSpaceMin());
     BackupTask backupTask = components.add(new BackupTask(store, raft, backups, config.backups()));
 
     // Services.
@@ -244,44 +244,44 @@ public final class NexusNode implements AutoCloseable {
     AuthFeature auth = new AuthFeature(node, identity);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
-    spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
+    spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
-            new ClusterReport(state, raft, keepers, comparisons::suspicion, backupTask::status, store.log()),
+            new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status, store.log()),
             new Membership(store, raft, candidates, reader, writer, state, drain)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
-    metrics.zones(zones::warning);
-    metrics.quorumRounds(reader::requestRounds);
-    ExpiryMetrics expiry = new ExpiryMetrics(new Expirations(store, node.newMetadataReader()),
-        RunCondition.ofLeaderWithKeys(store, raft));
-    metrics.expiry(expiry);
+    metrics.registerZones(zones::warning);
+    metrics.registerQuorumRounds(reader::quorumRounds);
+    ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, node.newMetadataReader()),
+        RunCondition.unsealedLeader(store, raft));
+    metrics.registerExpiry(expiry);
     RunningTask expiryScan = expiry.task().start();
     components.<AutoCloseable>add(expiryScan::stop);
     if (!config.backups().target().isEmpty()) {
-      metrics.backups(backupTask::lastVerified);
+      metrics.registerBackups(backupTask::lastVerifiedTime);
     }
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
-        auth.issuers(), auth.chain(), new MountResolver(store, reader), spike.roots());
+        auth.issuers(), auth.chain(), new MountResolver(store, reader), spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
-    Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), auth.chain(), authorizer, audit,
+    Router router = new Router(config.isLite() ? List.of(spikeApi) : List.of(vault, spikeApi), auth.chain(), authorizer, audit,
         line -> {
           auditStream.tell(line);
           metrics.recordRequest(line);
-        }, state, reader::confirm);
+        }, state, reader::catchUp);
 
     // Open the ports last, when everything is ready for requests.
     http = components.add(MtlsServer
         .start(MtlsServer.Settings.of("nexus", config.bind(), identity, _ -> true, Limits.MAX_BODY_BYTES),
             router));
-    vaultHttp = config.logins().vaultBind() == null || config.lite()
+    vaultHttp = config.logins().vaultBind() == null || config.isLite()
         ? Optional.empty()
         : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
             .withStrangers(),
-            ConsoleHandler.before(router.beside(List.of(vault, spike.forTokenListener())),
+            ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.
     components.add(secrets.watches());
@@ -290,7 +290,7 @@ public final class NexusNode implements AutoCloseable {
 
   /** In lite mode only roles decide, as in SPIKE, which has no policies in that mode. */
   private Authorizer.PolicyLookup policies(NexusConfig config) {
-    return config.lite() ? (_, _, _) -> Optional.empty() : store.policies()::allowing;
+    return config.isLite() ? (_, _, _) -> Optional.empty() : store.policies()::findAllowingPolicy;
   }
 
   /** Checked before Raft starts: a member that joins and then exits could cost the other nodes their leader. */
@@ -301,8 +301,8 @@ public final class NexusNode implements AutoCloseable {
     }
   }
 
-  private static ComparisonTask.Settings comparisonSettings(NexusConfig.Comparison comparison) {
-    return new ComparisonTask.Settings(comparison.interval(), comparison.scrubInterval(),
+  private static ReplicaComparisonTask.Settings comparisonSettings(NexusConfig.Comparison comparison) {
+    return new ReplicaComparisonTask.Settings(comparison.interval(), comparison.scrubInterval(),
         comparison.scrubBytesPerSecond());
   }
 
@@ -347,7 +347,7 @@ public final class NexusNode implements AutoCloseable {
 
   /** The plain HTTP port; empty if disabled. */
   public Optional<Integer> healthPort() {
-    return health.map(PlainServer::port);
+    return healthServer.map(PlainServer::port);
   }
 
   public NodeState state() {
@@ -355,13 +355,13 @@ public final class NexusNode implements AutoCloseable {
   }
 
   /** Completes, with the reason, if this node has no data and must be restarted to join the nodes that have. */
-  CompletableFuture<String> gaveWay() {
-    return raft.gaveWay();
+  CompletableFuture<String> restartRequired() {
+    return raft.rejoinRequired();
   }
 
   /** For tests of this module. */
-  SpikeApi spike() {
-    return spike;
+  SpikeApi spikeApi() {
+    return spikeApi;
   }
 
   /** For tests of this module. */
@@ -387,7 +387,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   private void transferLeadership() {
-    if (raft.status().role() == io.spike.raft.model.Role.LEADER && !gaveWay().isDone()) {
+    if (raft.status().role() == io.spike.raft.model.Role.LEADER && !restartRequired().isDone()) {
       try {
         raft.transferLeadership(null, TRANSFER_TIMEOUT).join();
       } catch (RuntimeException e) {

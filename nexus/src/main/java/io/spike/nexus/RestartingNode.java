@@ -23,7 +23,7 @@ final class RestartingNode implements AutoCloseable {
   private final Starter starter;
   private final Thread restarter;
   /** Held while the node closes, so that an interrupt cannot cut that short. */
-  private final Object closing = new Object();
+  private final Object closeLock = new Object();
   private volatile NexusNode node;
   private volatile boolean closed;
 
@@ -36,8 +36,8 @@ final class RestartingNode implements AutoCloseable {
   private void restartAsNeeded() {
     try {
       while (true) {
-        String reason = node.gaveWay().get();
-        synchronized (closing) {
+        String reason = node.restartRequired().get();
+        synchronized (closeLock) {
           if (closed) {
             return;
           }
@@ -49,14 +49,14 @@ final class RestartingNode implements AutoCloseable {
       }
     } catch (IOException | ExecutionException | InterruptedException | RuntimeException e) {
       if (!closed) {
-        Halt.PROCESS.end("cannot restart: " + e.getMessage(), e);
+        Halt.PROCESS.exit("cannot restart: " + e.getMessage(), e);
       }
     }
   }
 
   @Override
   public void close() {
-    synchronized (closing) {
+    synchronized (closeLock) {
       closed = true;
       restarter.interrupt();
     }

@@ -25,12 +25,12 @@ import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
-import io.spike.nexus.seal.Sealing;
-import io.spike.nexus.seal.TenantKeyHolding;
+import io.spike.nexus.seal.ClusterSealer;
+import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
@@ -90,8 +90,8 @@ class ArchitectureTest {
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
-      .doNotBelongToAnyOf(Writer.class, Sealing.class, RecoveryShards.class, KeyRotations.class,
-          TenantKeyHolding.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
+      .doNotBelongToAnyOf(LogWriter.class, ClusterSealer.class, RecoveryShards.class, KeyRotations.class,
+          TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
 
@@ -104,7 +104,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule APIS_DO_NOT_BYPASS_THE_SERVICES = noClasses().that().resideInAPackage(APIS)
       .and().resideOutsideOfPackage(PROBES)
-      .should().dependOnClassesThat().belongToAnyOf(EventStore.class, Reader.class, Writer.class)
+      .should().dependOnClassesThat().belongToAnyOf(EventStore.class, LogReader.class, LogWriter.class)
       .orShould().dependOnClassesThat().resideInAnyPackage(JETTY, "io.spike.raft..");
 
   @ArchTest

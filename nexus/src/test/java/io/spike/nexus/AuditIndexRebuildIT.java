@@ -16,7 +16,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.inspect.AuditTrail;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class AuditIndexRebuildIT {
 
   /** The index is private to this test, so nothing else feeds it. */
   private static void feed(AuditIndex index, EventStore store, long to) {
-    index.apply(store.log().withPayloads(index.position() + 1, to));
+    index.apply(store.log().readEntries(index.position() + 1, to));
   }
 
   private static AuditPage query(AuditTrail trail, TestCluster cluster) throws Exception {
@@ -67,7 +67,7 @@ class AuditIndexRebuildIT {
           .isEqualTo(200);
     }
     EventStore store = cluster.leaderStore();
-    Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
+    LogReader reader = new LogReader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     try (AuditIndex index = store.auditIndex(directory)) {
       AuditTrail trail = new AuditTrail(store, index, reader, List::of);
       for (int i = 0; i < 2; i++) {

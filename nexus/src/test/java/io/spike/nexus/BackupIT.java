@@ -81,7 +81,7 @@ class BackupIT {
       assertThat(asOf(fresh, backup.position().toString()).body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
       assertThat(asOf(fresh, "1." + (backup.position().sequence() + 1)).status()).isEqualTo(410);
       TestCluster.await("the threshold is that of the new cluster", () -> fresh.node(0).store().state()
-          .initialized().threshold() == 3);
+          .requireCluster().threshold() == 3);
       write(fresh, "backup/db", "after");
       TestCluster.await("both nodes have the same state", () -> {
         Set<String> roots = new HashSet<>();
@@ -131,7 +131,7 @@ class BackupIT {
           InputStream newest = Files.newInputStream(
               files.filter(file -> file.toString().endsWith(".backup")).max(Comparator.naturalOrder()).orElseThrow())) {
         assertThat(BackupFile.read(newest, (_, _) -> {}).position().sequence())
-            .isGreaterThan(cluster.node(0).store().state().initialized().root().since());
+            .isGreaterThan(cluster.node(0).store().state().requireCluster().root().startSequence());
       }
     }
   }
@@ -162,7 +162,7 @@ class BackupIT {
       cluster.stop(1);
       SurvivingLog log = SurvivorBackup.write(survivor, file);
       assertThat(log.term()).isPositive();
-      assertThat(log.index()).isGreaterThanOrEqualTo(log.found());
+      assertThat(log.index()).isGreaterThanOrEqualTo(log.unappliedEntries());
       List<byte[]> chunks = new ArrayList<>();
       Backup backup = BackupFile.read(new ByteArrayInputStream(file.toByteArray()), (_, chunk) -> chunks.add(chunk));
       assertThat(backup.signed()).isFalse();

@@ -95,7 +95,7 @@ class ClusterSealIT {
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("sealed");
       assertThat(refused.header("X-Spike-Message")).contains("cannot reconstruct the root key from the Keepers");
-      assertThat(cluster.node(0).state().seal()).isEqualTo(SealState.SEALED_BY_OPERATOR);
+      assertThat(cluster.node(0).state().sealState()).isEqualTo(SealState.SEALED_BY_OPERATOR);
     }
   }
 
@@ -114,7 +114,7 @@ class ClusterSealIT {
   private static void awaitWiped(TestCluster cluster) {
     TestCluster.await("all nodes are sealed", () -> {
       for (int i = 0; i < 3; i++) {
-        if (cluster.node(i).state().seal() != SealState.SEALED_BY_OPERATOR
+        if (cluster.node(i).state().sealState() != SealState.SEALED_BY_OPERATOR
             || cluster.node(i).store().unsealing().isUnsealed()) {
           return false;
         }
@@ -149,7 +149,7 @@ class ClusterSealIT {
   /** A control entry needs no key. */
   private static void assertStillReplicates(TestCluster cluster) throws Exception {
     NexusNode leader = cluster.node(cluster.leader());
-    byte[] proposal = leader.store().control().erasure("nexus-9", 1);
+    byte[] proposal = leader.store().controlProposals().recordNodeErasure("nexus-9", 1);
     Outcome outcome = Outcome.decode(leader.raft().submit(proposal, Instant.now().plus(TestCluster.TIMEOUT)).join());
     long sequence = switch (outcome) {
       case Outcome.Accepted accepted -> accepted.sequence();

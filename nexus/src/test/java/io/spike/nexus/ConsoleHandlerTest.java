@@ -40,7 +40,7 @@ class ConsoleHandlerTest {
         MtlsServer server = MtlsServer.start(
             MtlsServer.Settings.of("console", new InetSocketAddress("127.0.0.1", 0), nexus, _ -> true, 1024)
                 .withGracePeriod(Duration.ofMillis(100)).withStrangers(),
-            ConsoleHandler.before(api, ConsoleSite.withOidcLogin(URI.create("https://localhost"), "")))) {
+            ConsoleHandler.wrap(api, ConsoleSite.withOidcLogin(URI.create("https://localhost"), "")))) {
       RawHttps withSvid = new RawHttps(proxy, _ -> true, server.port());
       RawHttps withoutSvid = new RawHttps(
           () -> Tls.clientWithoutSvid(TrustBundle.of("spike.ist", authority.x509Bundle()), _ -> true), server.port(),

@@ -85,7 +85,7 @@ class CrossTenantMatrixIT {
     String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
     return new Query(route.operation(), target, (tenant, sequence, client) -> route.method().equals("GET")
         ? client.get(target)
-        : route.octets()
+        : route.requiresOctetStream()
             ? client.octets(target, new byte[64])
             : client.post(target,
                 REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
@@ -195,7 +195,7 @@ class CrossTenantMatrixIT {
     String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
-    List<Query> queries = Stream.concat(cluster.node(0).spike().routes().stream()
+    List<Query> queries = Stream.concat(cluster.node(0).spikeApi().routes().stream()
         .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
         .toList();
     Map<String, RawHttps> withTokens = new TreeMap<>();

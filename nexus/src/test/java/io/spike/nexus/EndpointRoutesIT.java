@@ -14,7 +14,7 @@ class EndpointRoutesIT {
 
   @Test
   void nodeServesEveryDeclaredEndpoint(TestCluster cluster) throws Exception {
-    List<Endpoint<?, ?>> served = cluster.node(0).spike().routes().stream().<Endpoint<?, ?>>map(SpikeRoute::endpoint)
+    List<Endpoint<?, ?>> served = cluster.node(0).spikeApi().routes().stream().<Endpoint<?, ?>>map(SpikeRoute::endpoint)
         .toList();
 
     assertThat(served).containsExactlyInAnyOrderElementsOf(

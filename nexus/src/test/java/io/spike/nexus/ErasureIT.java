@@ -42,7 +42,7 @@ class ErasureIT {
       byte[] destroyed = stored(store, "gone", 1);
       byte[] kept = stored(store, "gone", 2);
       long sequence = store.secrets().find(0, "gone").orElseThrow().version(1).orElseThrow().sequence();
-      byte[] entry = store.log().stored(sequence).orElseThrow();
+      byte[] entry = store.log().entryBytes(sequence).orElseThrow();
       assertThat(isIn(directory, destroyed)).isTrue();
       int stopped = cluster.follower();
       cluster.stop(stopped);
@@ -71,7 +71,7 @@ class ErasureIT {
       assertThat(isIn(directory, kept)).isTrue();
       cluster.awaitServing();
       for (int i = 0; i < 3; i++) {
-        assertThat(cluster.node(i).store().log().stored(sequence)).contains(entry);
+        assertThat(cluster.node(i).store().log().entryBytes(sequence)).contains(entry);
         assertThat(cluster.client(i, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"gone\"}").body())
             .contains("second");
       }
@@ -128,14 +128,14 @@ class ErasureIT {
   private static void awaitErased(TestCluster cluster, int nodes) {
     Awaitility.await().atMost(LIMIT).until(() -> {
       EventStore store = cluster.node(cluster.leader()).store();
-      long removed = store.state().cluster() == null ? 0 : store.state().cluster().removed();
-      return store.log().erasures().values().stream().filter(upTo -> upTo >= removed).count() == nodes;
+      long removed = store.state().cluster() == null ? 0 : store.state().cluster().lastRemovalSequence();
+      return store.log().purgedSequenceByNode().values().stream().filter(upTo -> upTo >= removed).count() == nodes;
     });
   }
 
   private static boolean hasErased(TestCluster cluster, String name) {
     EventStore store = cluster.node(cluster.leader()).store();
-    return store.log().erasures().getOrDefault(name, 0L) >= Objects.requireNonNull(store.state().cluster()).removed();
+    return store.log().purgedSequenceByNode().getOrDefault(name, 0L) >= Objects.requireNonNull(store.state().cluster()).lastRemovalSequence();
   }
 
   private static byte[] stored(EventStore store, String path, long version) {

@@ -13,7 +13,7 @@ class HeapWatchTest {
   void nearlyFullHeapIsReportedOnce() throws Exception {
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
     // The loaded classes alone exceed this fraction.
-    HeapWatch.start(0.000_01, warnings::add);
+    HeapUsageMonitor.start(0.000_01, warnings::add);
     System.gc();
     assertThat(warnings.poll(20, TimeUnit.SECONDS))
         .startsWith("the Java heap is nearly full: usage after garbage collection is ")

@@ -49,7 +49,7 @@ class InitializationIT {
 
   private static void contribute(TestCluster cluster, SecretBytes key, int... keepers) throws Exception {
     try (KeeperClient client = new KeeperClient(cluster.identity(TestCluster.BOOTSTRAP), cluster.roles,
-        cluster.keeperUrls()); ShareSet shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
+        cluster.keeperUrls()); ShareSet shareSet = Shamir.newShareSet(key, 2, 3, RANDOM)) {
       for (Shard shard : shareSet.shards(key)) {
         if (Arrays.stream(keepers).anyMatch(index -> index == shard.index())) {
           client.contribute(shard.index(), shard.value(), true);

@@ -49,7 +49,7 @@ class Invariant02SealedReplicaIT {
           "{\"path\":\"after/transfer\"}");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("sealed");
-      TestCluster.await("the log is signed", () -> sealed.log().head().size() > 0);
+      TestCluster.await("the log is signed", () -> sealed.log().checkpointState().treeSize() > 0);
       assertThat(SignedCheckpoint.parse(
           cluster.client(SEALED, TestCluster.OUTSIDER).get("/v1/audit/checkpoint").body())).isPresent();
 
@@ -94,8 +94,8 @@ class Invariant02SealedReplicaIT {
 
   private static boolean hasErased(TestCluster cluster, String name) {
     EventStore store = cluster.node(cluster.leader()).store();
-    long removed = Objects.requireNonNull(store.state().cluster()).removed();
-    return removed > 0 && store.log().erasures().getOrDefault(name, 0L) >= removed;
+    long removed = Objects.requireNonNull(store.state().cluster()).lastRemovalSequence();
+    return removed > 0 && store.log().purgedSequenceByNode().getOrDefault(name, 0L) >= removed;
   }
 
   private static boolean sameRoots(TestCluster cluster) {

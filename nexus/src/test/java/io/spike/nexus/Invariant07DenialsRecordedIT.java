@@ -9,7 +9,7 @@ import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.entry.Entry;
-import io.spike.store.projection.OpenedDescriptor;
+import io.spike.store.projection.DecryptedDescriptor;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,7 +38,7 @@ class Invariant07DenialsRecordedIT {
     return denials;
   }
 
-  private static List<OpenedDescriptor> descriptorsSince(EventStore store, long sequence, String actor) {
+  private static List<DecryptedDescriptor> descriptorsSince(EventStore store, long sequence, String actor) {
     return LongStream.rangeClosed(sequence + 1, store.state().sequence())
         .filter(at -> store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied)
         .mapToObj(at -> store.history().descriptor(at).orElseThrow())
@@ -72,7 +72,7 @@ class Invariant07DenialsRecordedIT {
   @Test
   void everyProtectedRouteDeniesAndAuditsUnauthorizedCaller(TestCluster cluster) throws Exception {
     EventStore store = cluster.leaderStore();
-    List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spike().routes().stream()
+    List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spikeApi().routes().stream()
         .filter(route -> !OPEN_TO_ALL.contains(route.operation())).toList();
     assertThat(routes).hasSizeGreaterThan(6);
     for (SpikeRoute<?> route : routes) {
@@ -81,7 +81,7 @@ class Invariant07DenialsRecordedIT {
       RawHttps outsider = cluster.client(cluster.leader(), id);
       long before = store.state().sequence();
       String target = Routes.withAction(route.path(), route.action());
-      Response response = route.octets()
+      Response response = route.requiresOctetStream()
           ? outsider.octets(target, new byte[]{1})
           : route.method().equals("GET") ? outsider.get(target) : outsider.post(target, "{}");
 
@@ -89,13 +89,13 @@ class Invariant07DenialsRecordedIT {
       assertThat(response.body()).as(target).contains("\"err\":\"access_unauthorized\"");
       assertThat(response.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
       assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/all/")).as(target).isNotEmpty();
-      List<OpenedDescriptor> descriptors = descriptorsSince(cluster.leaderStore(), before, id);
+      List<DecryptedDescriptor> descriptors = descriptorsSince(cluster.leaderStore(), before, id);
       assertThat(descriptors).as(target).hasSize(1);
-      assertThat(descriptors.getFirst().operation()).as(target).isEqualTo(route.operation().word());
+      assertThat(descriptors.getFirst().operation()).as(target).isEqualTo(route.operation().auditName());
       assertThat(descriptors.getFirst().policy()).as(target)
           .matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
     }
-    assertThat(routes).as("includes a route with a binary body").anyMatch(route -> route.octets());
+    assertThat(routes).as("includes a route with a binary body").anyMatch(route -> route.requiresOctetStream());
   }
 
   @Test

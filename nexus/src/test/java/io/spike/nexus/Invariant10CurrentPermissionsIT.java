@@ -12,8 +12,8 @@ import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
@@ -56,8 +56,8 @@ class Invariant10CurrentPermissionsIT {
     return cluster.node(leads ? cluster.leader() : cluster.follower());
   }
 
-  private Writer writer(NexusNode node) {
-    return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(clockAhead.get()));
+  private LogWriter writer(NexusNode node) {
+    return new LogWriter(node.store(), node.raft()::submit, () -> Instant.now().plus(clockAhead.get()));
   }
 
   private static Instant deadline() {
@@ -66,8 +66,8 @@ class Invariant10CurrentPermissionsIT {
 
   /** Creates a tenant and waits until {@code node} knows it. */
   private static int create(NexusNode node, String name) throws Exception {
-    Outcome.Accepted created = new Writer(node.store(), node.raft()::submit, Instant::now).write("create " + name,
-        List.of(new TenantMutation.CreateTenant(name)), deadline(), _ -> new Writer.Authorized(0, ALICE));
+    Outcome.Accepted created = new LogWriter(node.store(), node.raft()::submit, Instant::now).write("create " + name,
+        List.of(new TenantMutation.CreateTenant(name)), deadline(), _ -> new LogWriter.Authorized(0, ALICE));
     node.store().log().await(created.sequence()).join();
     return node.store().tenants().number(name).orElseThrow();
   }
@@ -80,10 +80,10 @@ class Invariant10CurrentPermissionsIT {
   /**
    * Allows the first attempt while the tenant is created concurrently, and delegates later attempts to {@code then}.
    */
-  private Writer.WriteAuthorizer racingWithTenantCreation(NexusNode node, String tenant, Writer.WriteAuthorizer then) {
+  private LogWriter.WriteAuthorizer racingWithTenantCreation(NexusNode node, String tenant, LogWriter.WriteAuthorizer then) {
     return view -> {
       authorizedOn.add(view);
-      return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.authorize(view);
+      return authorizedOn.size() == 1 ? new LogWriter.Authorized(create(node, tenant), ALICE) : then.authorize(view);
     };
   }
 
@@ -100,13 +100,13 @@ class Invariant10CurrentPermissionsIT {
     String name = "overtaken-" + leads;
     Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), deadline(),
         racingWithTenantCreation(node, name,
-            _ -> new Writer.Authorized(node.store().tenants().number(name).orElseThrow(), ALICE)));
+            _ -> new LogWriter.Authorized(node.store().tenants().number(name).orElseThrow(), ALICE)));
     int tenant = node.store().tenants().number(name).orElseThrow();
     assertThat(authorizedOn).hasSize(2);
-    assertThat(authorizedOn.get(0).authorization(tenant)).isZero();
-    assertThat(authorizedOn.get(1).authorization(tenant)).isPositive();
+    assertThat(authorizedOn.get(0).authorizationSequence(tenant)).isZero();
+    assertThat(authorizedOn.get(1).authorizationSequence(tenant)).isPositive();
     Header header = header(node.store(), accepted);
-    assertThat(header.tenantAuthorization()).isEqualTo(authorizedOn.get(1).authorization(tenant));
+    assertThat(header.tenantAuthorization()).isEqualTo(authorizedOn.get(1).authorizationSequence(tenant));
     assertThat(header.validUntil()).as("the same request").isGreaterThan(header.logTime());
     assertThat(node.store().secrets().find(tenant, PATH).orElseThrow().highest()).isEqualTo(1);
   }
@@ -130,7 +130,7 @@ class Invariant10CurrentPermissionsIT {
     NexusNode node = node(cluster, leads);
     String name = "late-" + leads;
     assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(), view -> {
-      Writer.Authorized authorized = racingWithTenantCreation(node, name, FAIL_IF_CALLED).authorize(view);
+      LogWriter.Authorized authorized = racingWithTenantCreation(node, name, FAIL_IF_CALLED).authorize(view);
       clockAhead.set(Duration.ofHours(1));
       return authorized;
     })).isInstanceOf(TimeoutException.class).hasMessage("timed out while re-authorizing the write");
@@ -138,19 +138,19 @@ class Invariant10CurrentPermissionsIT {
     assertNothingWritten(cluster, name);
   }
 
-  private static final Writer.WriteAuthorizer FAIL_IF_CALLED = _ -> {
+  private static final LogWriter.WriteAuthorizer FAIL_IF_CALLED = _ -> {
     throw new AssertionError("authorized again after the deadline");
   };
 
   private static void assertNothingWritten(TestCluster cluster, String name) throws Exception {
     NexusNode leader = cluster.node(cluster.leader());
-    reader(leader).confirm(deadline());
+    reader(leader).catchUp(deadline());
     int tenant = leader.store().tenants().number(name).orElseThrow();
     assertThat(leader.store().secrets().find(tenant, PATH)).isEmpty();
   }
 
-  private static Reader reader(NexusNode node) {
-    return new Reader(node.store(), node.raft()::confirmRead, Instant::now);
+  private static LogReader reader(NexusNode node) {
+    return new LogReader(node.store(), node.raft()::confirmRead, Instant::now);
   }
 
   @ParameterizedTest
@@ -161,9 +161,9 @@ class Invariant10CurrentPermissionsIT {
     String name = "read-" + leads;
     LogState readOn = readWhileCreatingTenant(node, cluster, "tenants/" + name + "/" + PATH, name);
     int tenant = node.store().tenants().number(name).orElseThrow();
-    assertThat(authorizedOn.getFirst().authorization(tenant)).as("the result under the old permissions is discarded")
+    assertThat(authorizedOn.getFirst().authorizationSequence(tenant)).as("the result under the old permissions is discarded")
         .isZero();
-    assertThat(readOn.authorization(tenant)).isPositive();
+    assertThat(readOn.authorizationSequence(tenant)).isPositive();
   }
 
   @ParameterizedTest
@@ -235,9 +235,9 @@ class Invariant10CurrentPermissionsIT {
     }
     assertThat(statuses).hasSize(12).containsOnly(200);
     NexusNode node = node(cluster, true);
-    reader(node).confirm(deadline());
+    reader(node).catchUp(deadline());
     int tenant = node.store().tenants().number(name).orElseThrow();
-    long inForce = node.store().state().authorization(tenant);
+    long inForce = node.store().state().authorizationSequence(tenant);
     long newest = node.store().state().sequence();
     int found = 0;
     for (long sequence = inForce + 1; sequence <= newest; sequence++) {

@@ -12,8 +12,8 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Match;
-import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.RouteMatch;
+import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.SecretPaths;
@@ -50,23 +50,23 @@ final class KvApi implements Api {
     this.tokens = tokens;
     this.routes = new PathTable<>(Map.of(ROOT + "data/{path...}", Map.of(
         "GET",
-        new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::full,
+        new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::fullPath,
             (call, path) -> get(secrets, call, path)),
         "PUT", new Route<>(Operation.SECRET_PUT, KvApi::putRequest, PutRequest::full, (call, put) -> {
           Result<Long> version = secrets.put(call, put.path, put.json);
           return new HttpResponse(200, JSON, ("{\"version\":" + version.value() + "}").getBytes(UTF_8),
               version.position());
-        }).checked(put -> SecretPaths.fault(put.full())),
-        "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::tenantPath, TenantPath::full,
+        }).validatedBy(put -> SecretPaths.validationError(put.full())),
+        "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::tenantPath, TenantPath::fullPath,
             (call, path) -> new HttpResponse(204, "", new byte[0], secrets
-                .change(call, path, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of()))
+                .changeVersions(call, path, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of()))
                 .position())))));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record PutRequest(TenantPath path, byte[] json) {
     private String full() {
-      return path.full();
+      return path.fullPath();
     }
   }
 
@@ -86,19 +86,19 @@ final class KvApi implements Api {
   }
 
   @Override
-  public boolean takes(String path) {
+  public boolean handlesPath(String path) {
     return path.startsWith(ROOT);
   }
 
   @Override
-  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+  public RouteMatch<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
     PathTable.Found<Map<String, Route<?>>> found = routes.find(request.path())
         .orElseThrow(() -> Failure.notFound("no handler for this path"));
     Route<?> route = found.value().get(request.method());
     if (route == null) {
       throw UNSUPPORTED;
     }
-    return new Match<>(route, found.variables());
+    return new RouteMatch<>(route, found.variables());
   }
 
   @Override
@@ -119,7 +119,7 @@ final class KvApi implements Api {
   }
 
   @Override
-  public HttpResponse failed(Failure failure) {
+  public HttpResponse renderFailure(Failure failure) {
     int status = failure == UNSUPPORTED
         ? 405
         : failure.code() == ErrorCode.ACCESS_UNAUTHORIZED ? 403 : failure.code().status();
@@ -130,12 +130,12 @@ final class KvApi implements Api {
   }
 
   @Override
-  public String target(HttpRequest request) {
+  public String auditTarget(HttpRequest request) {
     return ROOT;
   }
 
   @Override
-  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
+  public void addHeaders(HttpResponse response, ResponseContext origin, BiConsumer<String, String> add) {
     add.accept("X-Kv-Index", origin.position().toString());
   }
 }

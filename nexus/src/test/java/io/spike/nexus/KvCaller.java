@@ -12,10 +12,10 @@ import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.Patch;
+import io.spike.nexus.secret.ValuesPatch;
 import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.VersionChange;
@@ -45,14 +45,14 @@ final class KvCaller {
    */
   KvCaller(TestCluster cluster, NexusNode node, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       Runnable afterLookup) {
-    Reader reader = new Reader(node.store(), node.raft()::confirmRead, Instant::now);
-    Writer writer = new Writer(node.store(), submission, Instant::now);
+    LogReader reader = new LogReader(node.store(), node.raft()::confirmRead, Instant::now);
+    LogWriter writer = new LogWriter(node.store(), submission, Instant::now);
     secrets = new SecretService(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer,
         new MetadataReader(node.store(), () -> {
           afterLookup.run();
           return Instant.now();
         }), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
-    authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number);
+    authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy, node.store().tenants()::number);
   }
 
   SecretService secrets() {
@@ -70,7 +70,7 @@ final class KvCaller {
   }
 
   void change(String path, Action action, List<Long> versions) throws Exception {
-    secrets.change(call(Operation.valueOf("SECRET_" + action), path), TenantPath.parse(path), VersionSelection.NEWEST,
+    secrets.changeVersions(call(Operation.valueOf("SECRET_" + action), path), TenantPath.parse(path), VersionSelection.NEWEST,
         VersionChange.of(action, versions));
   }
 
@@ -86,7 +86,7 @@ final class KvCaller {
   }
 
   /** Returns the number of the new version, or of the deleted version that could not be patched. */
-  long patch(String path, Patch patch, OptionalLong cas) throws Exception {
+  long patch(String path, ValuesPatch patch, OptionalLong cas) throws Exception {
     return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST, patch,
         new RequestDigest(), cas)
         .value().version()

@@ -123,7 +123,7 @@ class KvRacesIT {
               VersionSelection.NEWEST, byte[]::clone, new RequestDigest(), ANY)
           .value().version();
       assertThat(patchRacingWith.number()).as(path).isEqualTo(newest + 1);
-      assertThat(patchRacingWith.readable()).as("%s: the patch has taken effect", path).isTrue();
+      assertThat(patchRacingWith.isReadable()).as("%s: the patch has taken effect", path).isTrue();
       assertThat(patchRacingWith.stored().created()).isPositive();
     }
   }
@@ -209,7 +209,7 @@ class KvRacesIT {
     afterLookup.set(() -> change(path, old -> old.withCasRequired(true)));
     slow.change(path, Action.UNDELETE, List.of(1L));
     assertThat(metadata(path).expiries()).containsKey(1L);
-    assertThat(metadata(path).casRequired()).isTrue();
+    assertThat(metadata(path).isCasRequired()).isTrue();
   }
 
   @Test

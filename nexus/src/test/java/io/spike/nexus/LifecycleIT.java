@@ -64,7 +64,7 @@ class LifecycleIT {
         assertThat(get(cluster, i, "tenants/canary-tenant/" + CANARY_PATH).status()).isEqualTo(200);
       }
       // The restarted Keeper gets its shard back, so the cluster tolerates another loss.
-      TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().status().keepers()
+      TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().status().keeperStates()
           .stream().allMatch(state -> state == io.spike.api.KeeperState.HOLDS_SHARD));
     }
   }
@@ -135,7 +135,7 @@ class LifecycleIT {
 
       Instant far = Instant.now().plusSeconds(600);
       TestCluster.await("requests stop waiting for an election",
-          () -> cluster.node(survivor).raft().shortenWithoutQuorum(far).isBefore(far));
+          () -> cluster.node(survivor).raft().shortenDeadlineIfLeaderless(far).isBefore(far));
       Response refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT,
           "{\"path\":\"there\",\"values\":{}}");
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");

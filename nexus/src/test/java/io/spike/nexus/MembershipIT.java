@@ -123,7 +123,7 @@ class MembershipIT {
       put(cluster, other, "after");
       EventStore store = cluster.leaderStore();
       assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
-          .flatMap(entry -> store.accesses().recordsIn(entry).stream()).filter(record -> record.path().equals("read"))
+          .flatMap(entry -> store.accessRecords().recordsIn(entry).stream()).filter(record -> record.path().equals("read"))
           .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
     }
   }
@@ -134,7 +134,7 @@ class MembershipIT {
       int leader = cluster.leader();
       int stopped = cluster.follower();
       await("the newest feature level",
-          () -> cluster.leaderStore().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+          () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
       put(cluster, leader, "tenants/acme/db");
       cluster.stop(stopped);
 

@@ -240,7 +240,7 @@ class MountAliasIT {
   @Test
   void invalidAliasesAreRejectedAndChangeNothing() throws Exception {
     admin.ok(MOUNTS, alias("alias-rules", "team/kv", "kv"));
-    List<String> reserved = new ArrayList<>(cluster.node(0).spike().roots());
+    List<String> reserved = new ArrayList<>(cluster.node(0).spikeApi().topLevelPathSegments());
     reserved.addAll(List.of("secret", "sys/x", "auth", "team/secret", "x/sys/y"));
     for (String path : reserved) {
       assertRejected(alias("alias-rules", path, "x"), "is reserved");

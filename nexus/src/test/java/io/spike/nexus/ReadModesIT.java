@@ -12,7 +12,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -84,8 +84,8 @@ class ReadModesIT {
   @Test
   void plaintextOfDiscardedReadAttemptIsZeroed(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
-    Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
-    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store().policies()::allowing,
+    LogReader reader = new LogReader(node.store(), node.raft()::confirmRead, InstantSource.system());
+    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);
     Permissions permissions = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, "any"),

@@ -13,8 +13,8 @@ import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.RawHttps.Lines;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionSelection;
@@ -324,7 +324,7 @@ class SecretContractIT {
     TenantPath path = TenantPath.parse(secret.path);
     assertThatThrownBy(() -> {
       if (destroy) {
-        slow.secrets().change(slow.call(Operation.SECRET_DESTROY, secret.path), path, VersionSelection.CURRENT,
+        slow.secrets().changeVersions(slow.call(Operation.SECRET_DESTROY, secret.path), path, VersionSelection.CURRENT,
             new VersionChange(VersionChange.Action.DESTROY, List.of(1L), false, OptionalLong.of(0)));
       } else {
         slow.secrets().write(slow.call(Operation.SECRET_PUT, secret.path), path, VersionSelection.CURRENT,
@@ -473,7 +473,7 @@ class SecretContractIT {
     second.putExpired();
     NexusNode node = cluster.node(cluster.leader());
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
-    try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+    try (Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1)) {
       Callable<Watch> start = () -> watches.watch(caller.call(id, Operation.WATCH, "/v1/watch"), "", Optional.empty(),
           Set.of(Watches.Include.EXPIRY), Optional.empty()).value();
@@ -499,7 +499,7 @@ class SecretContractIT {
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
     Instant expiry = Objects.requireNonNull(secret.details().versions().getFirst().expiryTime());
     AtomicReference<Instant> now = new AtomicReference<>(expiry.minusSeconds(1));
-    try (Watches watches = new Watches(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+    try (Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), now::get), 1);
         Watch watch = watches.watch(caller.call(id, Operation.WATCH, secret.path), secret.path, Optional.empty(),
             Set.of(Watches.Include.EXPIRY), Optional.empty()).value()) {
@@ -532,8 +532,8 @@ class SecretContractIT {
   private void writeMetadataRecord(Secret secret, byte[] content) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     int tenant = node.store().tenants().number(secret.tenant).orElseThrow();
-    String name = MetadataFields.name(secret.name);
-    new Writer(node.store(), node.raft()::submit, Instant::now).write(
+    String name = MetadataFields.recordName(secret.name);
+    new LogWriter(node.store(), node.raft()::submit, Instant::now).write(
         new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(Operation.SECRET_PUT, secret.path), tenant,
         Mutation.of(name, new MetadataCommand.WriteMetadata(node.store().metadata().sequence(tenant, name)), content));
   }

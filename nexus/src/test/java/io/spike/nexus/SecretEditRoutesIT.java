@@ -13,7 +13,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.store.log.LogPosition;
@@ -220,9 +220,9 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'canary/a','values':{}}");
     ok(WRITE, "{'path':'canary/b','values':{}}");
     NexusNode node = cluster.node(cluster.leader());
-    SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+    SecretNames names = new SecretNames(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
-    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing,
+    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.OUTSIDER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);
@@ -250,9 +250,9 @@ class SecretEditRoutesIT {
     for (String name : List.of("a", "c", "d", "f")) {
       ok(WRITE, "{'path':'earlier/" + name + "','values':{}}");
     }
-    SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
+    SecretNames names = new SecretNames(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
-    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing,
+    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);

@@ -15,7 +15,7 @@ final class SharedCluster extends SharedFixture<TestCluster> {
   protected TestCluster start(Path directory) throws Exception {
     TestCluster cluster = TestCluster.ready(directory, 3);
     TestCluster.await("the newest feature level",
-        () -> cluster.leaderStore().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+        () -> cluster.leaderStore().state().requireCluster().featureLevel() == FeatureLevel.NEWEST);
     cluster.reuseConnections();
     return cluster;
   }

@@ -64,7 +64,7 @@ class TenantErasureIT {
       for (PayloadInfo info : header.payloads()) {
         byte[] stored = store.log().payload(sequence, info.type()).orElse(new byte[0]);
         if (info.type() == PayloadType.KEYS && stored.length > 0) {
-          for (WrappedKey key : WrappedKey.decode(Payload.openClear(PayloadType.KEYS, info.commitment(), stored))) {
+          for (WrappedKey key : WrappedKey.decode(Payload.readUnencrypted(PayloadType.KEYS, info.commitment(), stored))) {
             if (key.tenant() == tenant) {
               traces.add(key.encrypted());
             }
@@ -105,7 +105,7 @@ class TenantErasureIT {
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/gone/a\"}").status()).isEqualTo(410);
       assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/gone/a\",\"values\":{}}").body()).contains("tenant_erased");
       TestCluster.await("the erasure is certified",
-          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.lifecycle().certified() != 0));
+          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.lifecycle().certificateSequence() != 0));
 
       assertThat(countInFiles(gone)).isZero();
       assertThat(countInFiles(kept)).isEqualTo(kept.size());
@@ -116,8 +116,8 @@ class TenantErasureIT {
         assertThat(proof.status()).as("entry %s", sequence).isEqualTo(200);
         AuditBundle bundle = AuditCodecs.BUNDLE.decode(proof.body().getBytes(UTF_8));
         SignedCheckpoint head = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();
-        assertThat(head.isSignedBy(store.state().initialized().logPublicKey())).isTrue();
-        assertThat(Proofs.includes(head.checkpoint().root(), head.checkpoint().size(), sequence - 1,
+        assertThat(head.isSignedBy(store.state().requireCluster().logPublicKey())).isTrue();
+        assertThat(Proofs.verifyInclusion(head.checkpoint().root(), head.checkpoint().size(), sequence - 1,
             TreeHash.leaf(bundle.entry()), bundle.inclusion())).isTrue();
         if (sequence == certificate) {
           assertThat(proof.body()).contains("TenantErasureCertified", "\"path\":\"gone\"",

@@ -31,7 +31,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedPolicy;
-import io.spike.store.move.Origin;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -170,7 +170,7 @@ class TenantMoveIT {
         .contains("\"allowed\":true");
 
     TestCluster.await("the scope's usage is counted",
-        () -> targetCluster.node(0).store().scopes().uncounted().isEmpty());
+        () -> targetCluster.node(0).store().scopes().uncountedScopes().isEmpty());
     assertThat(to.post(SECRETS, "{\"path\":\"tenants/moved/db/more\",\"values\":{}}").header("X-Spike-Message"))
         .isEqualTo("scope db has reached its limit on secrets: the limit is 1 and current usage is 1");
 
@@ -218,8 +218,8 @@ class TenantMoveIT {
     EventStore store = targetCluster.node(0).store();
     int tenant = store.tenants().number("newer").orElseThrow();
     TestCluster.await("the metadata is applied",
-        () -> store.metadata().sequence(tenant, MetadataFields.name("db")) != 0);
-    byte[] moved = store.metadata().find(tenant, MetadataFields.name("db")).orElseThrow().text();
+        () -> store.metadata().sequence(tenant, MetadataFields.recordName("db")) != 0);
+    byte[] moved = store.metadata().find(tenant, MetadataFields.recordName("db")).orElseThrow().readContent();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
   }
@@ -284,8 +284,8 @@ class TenantMoveIT {
           .encode(new TenantKeyRequest("retained", 1, new TreeMap<>(Map.of(1, key.copy())))), UTF_8));
     }
     TestCluster.await("the tenant is open under its own key",
-        () -> target.state().tenants().values().stream().anyMatch(Tenant::isHeld)
-            && target.tenantHolders().missingKeys().isEmpty());
+        () -> target.state().tenants().values().stream().anyMatch(Tenant::hasTenantHeldKey)
+            && target.tenantHeldKeys().tenantsMissingKeys().isEmpty());
     post(to, "/v1/secrets/mounts", "{\"tenant\":\"retained\",\"path\":\"kv\",\"folder\":\"kv\"}");
     String back = line(from, "/v1/tenants/import-key");
     TenantExportAnswer last = exportChunk(to, "retained", back, "");
@@ -344,7 +344,7 @@ class TenantMoveIT {
     TenantChunks from = source.node(0).store().tenantChunks();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
     try (TenantChunk chunk = new TenantChunk(
-        from.origin("misparted", source.node(0).store().state().sequence(), new byte[Origin.FILE]), 0, true,
+        from.buildExportSource("misparted", source.node(0).store().state().sequence(), new byte[ExportSource.FILE_ID_BYTES]), 0, true,
         TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
         new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
       List<byte[]> file = List.of(from.encrypt(chunk, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
@@ -508,7 +508,7 @@ class TenantMoveIT {
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
     PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"));
-    byte[] withPolicy = crafted(source, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
+    byte[] withPolicy = crafted(source, "back-door", List.of(new MovedPolicy("planted", everything.toPolicyText("back-door"))),
         TenantSettings.NONE);
     byte[] withGrant = crafted(source, "side-door", List.of(), new TenantSettings(
         Map.of(TenantSetting.CLOSED_TO_OPERATOR, 1L, TenantSetting.GRANTED_UNTIL, Long.MAX_VALUE)));
@@ -524,7 +524,7 @@ class TenantMoveIT {
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies,
       TenantSettings settings) {
     TenantChunks chunks = source.leaderStore().tenantChunks();
-    try (TenantChunk chunk = new TenantChunk(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
+    try (TenantChunk chunk = new TenantChunk(chunks.buildExportSource(tenant, 1, new byte[ExportSource.FILE_ID_BYTES]), 1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
       return chunks.encrypt(chunk, targetCluster.leaderStore().tenantChunks().importKey());
     }

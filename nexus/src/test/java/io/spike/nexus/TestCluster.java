@@ -90,10 +90,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     this.data = data;
     this.size = size;
     this.founders = size;
-    this.httpPorts = held.next(size);
-    this.raftPorts = held.next(size);
-    this.keeperPorts = held.next(KEEPERS);
-    this.deadKeeperPorts = held.next(KEEPERS);
+    this.httpPorts = heldPorts.next(size);
+    this.raftPorts = heldPorts.next(size);
+    this.keeperPorts = heldPorts.next(KEEPERS);
+    this.deadKeeperPorts = heldPorts.next(KEEPERS);
     for (int i = 0; i < KEEPERS; i++) {
       keepers.add(startKeeper(i));
     }
@@ -396,7 +396,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   @Override
   protected boolean isLeader(NexusNode node) {
-    return node.raft().status().role() == Role.LEADER && node.raft().status().ready();
+    return node.raft().status().role() == Role.LEADER && node.raft().status().readyLeader();
   }
 
   @Override

@@ -21,7 +21,7 @@ import io.spike.api.wire.WatchCodecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.metrics.ExpiryMetrics;
-import io.spike.nexus.secret.Expirations;
+import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
 import java.io.IOException;
@@ -145,7 +145,7 @@ class TypedSecretsIT {
       assertThat(response.status()).isIn(401, 403);
       assertThat(response.body()).doesNotContain("s3cret");
     });
-    assertThat(attempts.getFirst().header(MESSAGE)).contains(WorkloadBinding.DENIAL);
+    assertThat(attempts.getFirst().header(MESSAGE)).contains(WorkloadBinding.DENIAL_REASON);
     assertThat(call(other, SecretEndpoints.SECRET_DETAILS, "{'path':'" + path + "'}").versions().getFirst().keys())
         .isEmpty();
     assertThat(ok(post(other, SecretEndpoints.WRITE_SECRET, "{'path':'" + path + "','values':{'k':'v'}}")).body())
@@ -204,10 +204,10 @@ class TypedSecretsIT {
     post(other, SecretEndpoints.GET_SECRET, "{'path':'" + path + "'}", "X-Spike-Request-Id: " + tenant);
 
     String explain = "{'spiffeid':'" + workload("other") + "','path':'" + path + "','action':'read'}";
-    assertThat(call(admin, PolicyEndpoints.EXPLAIN, explain).reason()).isEqualTo(WorkloadBinding.DENIAL);
+    assertThat(call(admin, PolicyEndpoints.EXPLAIN, explain).reason()).isEqualTo(WorkloadBinding.DENIAL_REASON);
     assertThat(call(admin, PolicyEndpoints.EXPLAIN, explain, "X-Spike-As-Of: " + beforeBinding).allowed()).isTrue();
     WhyAnswer why = call(admin, AuditEndpoints.AUDIT_WHY, "{'reference':'" + tenant + "'}");
-    assertThat(why.rule()).isEqualTo(WorkloadBinding.DENIAL);
+    assertThat(why.rule()).isEqualTo(WorkloadBinding.DENIAL_REASON);
     assertThat(why.allowedNow()).isFalse();
     WhoCanAnswer client = call(admin, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + path + "'}");
     assertThat(client.identities()).extracting(WhoCanAnswer.Able::actor).doesNotContain(workload("other"));
@@ -367,7 +367,7 @@ class TypedSecretsIT {
     assertThat(post(admin, SecretEndpoints.SEARCH_SECRETS, "{'selector':'a=b=c'}").status()).isEqualTo(400);
 
     EventStore store = cluster.node(cluster.leader()).store();
-    ExpiryMetrics metrics = new ExpiryMetrics(new Expirations(store, new MetadataReader(store, Instant::now)),
+    ExpiryMetrics metrics = new ExpiryMetrics(new ExpirationScanner(store, new MetadataReader(store, Instant::now)),
         () -> true);
     metrics.refresh();
     assertThat(metrics.collect().stream().flatMap(metric -> metric.getDataPoints().stream()

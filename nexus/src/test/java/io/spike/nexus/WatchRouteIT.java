@@ -237,8 +237,8 @@ class WatchRouteIT {
     }
     TestCluster.await("all nodes have the key", () -> IntStream.range(0, 3).allMatch(i -> {
       EventStore store = cluster.node(i).store();
-      return store.state().tenants().values().stream().anyMatch(Tenant::isHeld)
-          && store.tenantHolders().missingKeys().isEmpty();
+      return store.state().tenants().values().stream().anyMatch(Tenant::hasTenantHeldKey)
+          && store.tenantHeldKeys().tenantsMissingKeys().isEmpty();
     }));
   }
 

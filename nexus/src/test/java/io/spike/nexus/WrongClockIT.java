@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -45,10 +45,10 @@ class WrongClockIT {
       throws Exception {
     Mutation mutation = Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         "{}".getBytes(StandardCharsets.US_ASCII));
-    return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path, List.of(mutation),
+    return new LogWriter(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path, List.of(mutation),
         Instant.now().plusSeconds(30), _ -> {
           attempts.incrementAndGet();
-          return new Writer.Authorized(0, ALICE);
+          return new LogWriter.Authorized(0, ALICE);
         });
   }
 }

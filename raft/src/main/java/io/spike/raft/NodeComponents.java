@@ -3,34 +3,34 @@ package io.spike.raft;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.raft.clock.ClockGuard;
-import io.spike.raft.clock.ClockRounds;
+import io.spike.raft.clock.ClockPoller;
 import io.spike.raft.clock.ClockSkewTransfer;
 import io.spike.raft.history.HistoryFile;
 import io.spike.raft.history.LocalHistory;
-import io.spike.raft.marker.Inheritance;
-import io.spike.raft.marker.Marker;
-import io.spike.raft.membership.Changes;
+import io.spike.raft.marker.ReceivedFilesTracker;
+import io.spike.raft.marker.MarkerFile;
+import io.spike.raft.membership.MembershipChanges;
 import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.HistoryExchange;
-import io.spike.raft.membership.Joining;
-import io.spike.raft.membership.LeaderWatch;
+import io.spike.raft.membership.JoinAnnouncer;
+import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.LeadershipTransfer;
 import io.spike.raft.membership.MemberReports;
 import io.spike.raft.membership.Members;
 import io.spike.raft.membership.MembershipRequests;
-import io.spike.raft.membership.Newcomers;
-import io.spike.raft.membership.Replacements;
+import io.spike.raft.membership.NodeAnnouncements;
+import io.spike.raft.membership.NodeReplacements;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.Role;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.raft.model.UnavailableException.Reason;
-import io.spike.raft.node.GroupParticipation;
-import io.spike.raft.node.MachineEvents;
+import io.spike.raft.node.GroupAdapter;
+import io.spike.raft.node.StateMachineEvents;
 import io.spike.raft.node.PeerRpcHandler;
 import io.spike.raft.node.SelfCheck;
-import io.spike.raft.node.SnapshotInstall;
+import io.spike.raft.node.SnapshotInstaller;
 import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.peer.Grpc;
@@ -54,8 +54,8 @@ import io.spike.raft.snapshot.SnapshotFetcher;
 import io.spike.raft.snapshot.SnapshotService;
 import io.spike.raft.snapshot.SnapshotTaker;
 import io.spike.raft.write.Batcher;
-import io.spike.raft.write.Proposals;
-import io.spike.raft.write.Submitter;
+import io.spike.raft.write.ProposalRouter;
+import io.spike.raft.write.RequestRetrier;
 import io.spike.store.log.Replica;
 import java.io.IOException;
 import java.time.Duration;
@@ -86,30 +86,30 @@ final class NodeComponents {
 
   /** Logs under the name of {@link RaftNode}, which operators know. */
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-  private static final Duration TRANSFER_ON_CLOSE = Duration.ofSeconds(3);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   final RaftSettings settings;
   final Replica replica;
   final Members members;
-  final ClockGuard clocks;
-  final ClockRounds clockRounds;
+  final ClockGuard clockGuard;
+  final ClockPoller clockPoller;
   final Batcher batcher;
-  final ReplicaStateMachine machine;
+  final ReplicaStateMachine stateMachine;
   final Reads reads;
-  final Submitter submitter;
-  final Proposals proposals;
+  final RequestRetrier retrier;
+  final ProposalRouter proposals;
   final ApplicationRpc applicationRpc;
-  final SnapshotInstall install;
+  final SnapshotInstaller snapshotInstaller;
   final RaftFiles files;
   final RaftServer server;
   final RatisGroup group;
-  final HistoryExchange histories;
+  final HistoryExchange historyExchange;
   final MemberReports reports;
   final MembershipRequests membershipRequests;
   final LeadershipTransfer transfer;
-  final LeaderWatch leaderWatch;
+  final DeadLeaderDetector deadLeaderDetector;
 
-  private final Supplier<byte[]> status;
+  private final Supplier<byte[]> statusSupplier;
   private final NodeDirectory directory;
   private final PeerName self;
   private final LocalHistory history;
@@ -124,69 +124,69 @@ final class NodeComponents {
   private volatile boolean closing;
 
   /** Creates the components; none of them listens until {@link #start}. */
-  NodeComponents(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> status, TransferCandidates candidates, NodeDirectory directory,
+  NodeComponents(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> isPeer,
+      Supplier<byte[]> statusSupplier, TransferCandidates candidates, NodeDirectory directory,
       SnapshotDirectory snapshotDirectory)
       throws IOException {
     this.settings = settings;
     this.replica = replica;
-    this.status = status;
+    this.statusSupplier = statusSupplier;
     this.directory = directory;
     this.self = directory.self();
     history = new LocalHistory(settings.self(), new HistoryFile(directory.group()),
         StoredHistory.of(directory, replica));
-    Inheritance inheritance = new Inheritance(settings);
+    ReceivedFilesTracker receivedFiles = new ReceivedFilesTracker(settings);
     timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofPlatform().daemon().name("raft-timer-" + settings.self()).factory());
     timer.setRemoveOnCancelPolicy(true);
     // Once this node is closed, all waiters have already been failed.
     timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    SslContext tls = Transport.client(identity, peers);
+    SslContext tls = Transport.clientSslContext(identity, isPeer);
     addresses = new AddressBook(this::address);
-    Function<Member, PeerClient> connection = member -> new PeerClient(member.id(), connect(member, tls),
+    Function<Member, PeerClient> clientFactory = member -> new PeerClient(member.id(), connect(member, tls),
         settings.connectionMaxAge(), timer);
-    KnownMembers known = new KnownMembers(settings);
-    members = new Members(settings.self(), known.all(), connection);
-    EmptyStartCheck emptyStart = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection,
+    KnownMembers knownMembers = new KnownMembers(settings);
+    members = new Members(settings.self(), knownMembers.all(), clientFactory);
+    EmptyStartCheck emptyStartCheck = new EmptyStartCheck(settings, self, knownMembers, () -> group().voters(), clientFactory,
         this::fence,
         executor);
     applicationRpc = new ApplicationRpc(settings.self(), members.clients(), executor);
     waiters = new AppliedWaiters(replica, executor);
-    install = new SnapshotInstall(new SnapshotFetcher(snapshotDirectory, directory.temporary(),
-        settings.snapshotBytesPerSecond(), inheritance, peer -> connect(member(peer), tls)), replica, waiters);
-    clocks = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
-    clockRounds = new ClockRounds(clocks, members.clients(), executor);
-    batcher = new Batcher(entry -> group().append(entry), () -> !closing && group().leads(),
-        () -> clockRounds.stamp(group().term()),
+    snapshotInstaller = new SnapshotInstaller(new SnapshotFetcher(snapshotDirectory, directory.temporary(),
+        settings.snapshotBytesPerSecond(), receivedFiles, peer -> connect(member(peer), tls)), replica, waiters);
+    clockGuard = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
+    clockPoller = new ClockPoller(clockGuard, members.clients(), executor);
+    batcher = new Batcher(entry -> group().append(entry), () -> !closing && group().isReadyLeader(),
+        () -> clockPoller.nextTimestamp(group().term()),
         (task, time) -> timer.schedule(() -> executor.execute(task), time.toNanos(), TimeUnit.NANOSECONDS), executor);
-    submitter = new Submitter(executor, timer);
-    proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
+    retrier = new RequestRetrier(executor, timer);
+    proposals = new ProposalRouter(settings.self(), members.clients(), batcher, retrier, () -> group().leader(),
         () -> closing);
-    machine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
-        new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, emptyStart,
+    stateMachine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
+        new StateMachineEvents(settings.directory(), this::group, members, waiters, batcher, snapshotInstaller, emptyStartCheck,
             this::selfCheck,
             () -> closing, executor));
-    GroupParticipation participation = new GroupParticipation(this::group, machine, members, clockRounds, batcher,
-        install,
+    GroupAdapter groupAdapter = new GroupAdapter(this::group, stateMachine, members, clockPoller, batcher,
+        snapshotInstaller,
         () -> closing);
-    reads = new Reads(self, participation, () -> Math.max(group().committed(), replica.applied().index()),
+    reads = new Reads(self, groupAdapter, () -> Math.max(group().commitIndex(), replica.appliedPosition().index()),
         members.clients(),
-        waiters, submitter, executor, timer);
-    snapshots = new SnapshotTaker(settings, replica, snapshotDirectory, waiters, participation,
-        machine::bytesSinceSnapshot,
+        waiters, retrier, executor, timer);
+    snapshots = new SnapshotTaker(settings, replica, snapshotDirectory, waiters, groupAdapter,
+        stateMachine::bytesSinceSnapshot,
         executor);
-    files = new RaftFiles(settings, directory.log(), install, snapshots, inheritance);
-    SnapshotService snapshotService = new SnapshotService(snapshotDirectory, snapshots::coverMoreThan);
+    files = new RaftFiles(settings, directory.log(), snapshotInstaller, snapshots, receivedFiles);
+    SnapshotService snapshotService = new SnapshotService(snapshotDirectory, snapshots::takeSnapshotAfter);
     RaftGroupId groupId = RaftGroupId.valueOf(settings.groupId());
     try {
       server = RaftServer.newBuilder().setServerId(self.id())
-          .setGroup(RaftGroup.valueOf(groupId, firstVoters()))
-          .setStateMachine(machine).setProperties(RatisSettings.of(settings))
+          .setGroup(RaftGroup.valueOf(groupId, initialVoters()))
+          .setStateMachine(stateMachine).setProperties(RatisSettings.of(settings))
           .setParameters(
-              Transport.parameters(settings, self, identity, peers, addresses, emptyStart::isStillAlone, history,
+              Transport.parameters(settings, self, identity, isPeer, addresses, emptyStartCheck::isStillAlone, history,
                   () -> group().term(),
                   List.of(new PeerService(history, (kind, request) -> rpcHandler().handle(kind, request)).definition(),
-                      ServerInterceptors.intercept(snapshotService.definition(), Grpc.onlyFrom(history)))))
+                      ServerInterceptors.intercept(snapshotService.definition(), Grpc.requireSameHistory(history)))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
     } catch (IOException | RuntimeException e) {
       stopOwnThreads();
@@ -200,31 +200,31 @@ final class NodeComponents {
       stopOwnThreads();
       throw RatisServers.startFailure(settings, directory, e);
     }
-    Newcomers newcomers = new Newcomers();
-    Changes changes = new Changes(members.all(), self, group, this::peers, batcher::nudge, executor);
-    Replacements replacements = new Replacements(changes, () -> !history.current().hasData());
-    histories = new HistoryExchange(settings, history, members, known, group,
-        name -> replacements.waiting(name).isPresent(), executor);
-    reports = new MemberReports(members, clockRounds, this::selfReport,
-        name -> replacements.waiting(name).or(() -> histories.describe(name)), executor);
-    transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::peers, candidates, executor);
-    membershipRequests = new MembershipRequests(settings.self(), changes, members, newcomers, connection,
-        candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), executor);
-    Joining joining = new Joining(settings, self, members, known, directory.log(), group);
-    leaderWatch = new LeaderWatch(self, members, group, () -> candidates.mayLead(reports.own(settings.self())),
+    NodeAnnouncements newcomers = new NodeAnnouncements();
+    MembershipChanges changes = new MembershipChanges(members.all(), self, group, this::collectReports, batcher::flush, executor);
+    NodeReplacements replacements = new NodeReplacements(changes, () -> !history.current().hasData());
+    historyExchange = new HistoryExchange(settings, history, members, knownMembers, group,
+        name -> replacements.findWaitReason(name).isPresent(), executor);
+    reports = new MemberReports(members, clockPoller, this::selfReport,
+        name -> replacements.findWaitReason(name).or(() -> historyExchange.describeMismatch(name)), executor);
+    transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::collectReports, candidates, executor);
+    membershipRequests = new MembershipRequests(settings.self(), changes, members, newcomers, clientFactory,
+        candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), executor);
+    JoinAnnouncer joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
+    deadLeaderDetector = new DeadLeaderDetector(self, members, group, () -> candidates.canLead(reports.ownReport(settings.self())),
         executor, timer);
     selfCheck = new SelfCheck(settings, directory.log(), group,
-        new ClockSkewTransfer(clocks, candidates, settings.self()),
-        () -> peers(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), snapshots,
-        install, joining, () -> closing);
+        new ClockSkewTransfer(clockGuard, candidates, settings.self()),
+        () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), snapshots,
+        snapshotInstaller, joinAnnouncer, () -> closing);
     rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group,
         members,
         newcomers,
-        membershipRequests, joining, emptyStart, histories, replacements, leaderWatch, () -> closing, executor);
+        membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector, () -> closing, executor);
   }
 
   /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
-  private List<RaftPeer> firstVoters() {
+  private List<RaftPeer> initialVoters() {
     return self.generation() > 0
         ? List.of()
         : settings.members().stream().map(
@@ -268,39 +268,39 @@ final class NodeComponents {
     }
     selfCheck.copyMetaFiles();
     members.onConfiguration(group.members());
-    leaderWatch.start();
+    deadLeaderDetector.start();
     timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
-    timer.scheduleWithFixedDelay(submitter::expire, 20, 20, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(retrier::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(selfCheck::run), 1, 1, TimeUnit.SECONDS);
-    timer.scheduleWithFixedDelay(() -> executor.execute(histories::run), 0, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(() -> executor.execute(historyExchange::exchangeReports), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
-        settings.me().port());
+        settings.localMember().port());
   }
 
-  private CompletableFuture<List<PeerReport>> peers(Duration timeout) {
+  private CompletableFuture<List<PeerReport>> collectReports(Duration timeout) {
     return reports.collect(timeout);
   }
 
   private SelfReport selfReport() {
-    long clock = ClockGuard.nanos(settings.clock().instant());
+    long clock = ClockGuard.toEpochNanos(settings.clock().instant());
     // Read the term last: it must be no older than the rest.
     Role role = group.role();
-    return new SelfReport(self.generation(), group.term(), role, replica.applied().index(), clock, status.get());
+    return new SelfReport(self.generation(), group.term(), role, replica.appliedPosition().index(), clock, statusSupplier.get());
   }
 
   void fence(String reason) {
     try {
-      Marker.fence(settings).set(reason);
+      MarkerFile.fence(settings).set(reason);
     } catch (IOException e) {
       // Whatever detected the fault will detect it again after the restart.
       LOG.error("cannot write the fence marker in {}", settings.directory(), e);
     }
-    settings.halt().end("node " + settings.self() + " is fenced: " + reason, new IllegalStateException(reason));
+    settings.halt().exit("node " + settings.self() + " is fenced: " + reason, new IllegalStateException(reason));
   }
 
   void close() {
-    if (!closed.get() && !histories.gaveWay().isDone() && group.leads() && !members.clients().isEmpty()) {
-      transfer.to(null, TRANSFER_ON_CLOSE).handle((_, error) -> {
+    if (!closed.get() && !historyExchange.rejoinRequired().isDone() && group.isReadyLeader() && !members.clients().isEmpty()) {
+      transfer.transferTo(null, TRANSFER_TIMEOUT).handle((_, error) -> {
         if (error != null) {
           LOG.info("shutting down without transferring leadership: {}", error.getMessage());
         }
@@ -315,17 +315,17 @@ final class NodeComponents {
       return;
     }
     closing = true;
-    leaderWatch.close();
+    deadLeaderDetector.close();
     batcher.refuseQueued(Reason.CLOSED, "this node is shutting down");
-    install.interrupt();
+    snapshotInstaller.cancelFetch();
     snapshots.close();
     RatisServers.closeQuietly(server);
     selfCheck.copyMetaFiles();
-    submitter.close();
+    retrier.close();
     waiters.close();
     stopOwnThreads();
     // If Ratis was shutting down already, closing it returned immediately and it may still be applying entries.
-    machine.close();
+    stateMachine.close();
     try {
       directory.close();
     } catch (IOException e) {

@@ -1,8 +1,8 @@
 package io.spike.raft;
 
-import io.spike.raft.marker.Inheritance;
+import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.model.RaftSettings;
-import io.spike.raft.node.SnapshotInstall;
+import io.spike.raft.node.SnapshotInstaller;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.Quarantine;
 import io.spike.raft.snapshot.SnapshotTaker;
@@ -14,36 +14,36 @@ import java.util.concurrent.CompletableFuture;
 public final class RaftFiles {
 
   private final RaftSettings settings;
-  private final Path log;
-  private final SnapshotInstall install;
+  private final Path logDirectory;
+  private final SnapshotInstaller snapshotInstaller;
   private final SnapshotTaker snapshots;
-  private final Inheritance inheritance;
+  private final ReceivedFilesTracker receivedFiles;
 
-  RaftFiles(RaftSettings settings, Path log, SnapshotInstall install, SnapshotTaker snapshots,
-      Inheritance inheritance) {
+  RaftFiles(RaftSettings settings, Path logDirectory, SnapshotInstaller snapshotInstaller, SnapshotTaker snapshots,
+      ReceivedFilesTracker receivedFiles) {
     this.settings = settings;
-    this.log = log;
-    this.install = install;
+    this.logDirectory = logDirectory;
+    this.snapshotInstaller = snapshotInstaller;
     this.snapshots = snapshots;
-    this.inheritance = inheritance;
+    this.receivedFiles = receivedFiles;
   }
 
   /** Takes a snapshot now, unless the newest one covers everything; returns the Raft index that it covers. */
   public CompletableFuture<Long> triggerSnapshot() {
-    return snapshots.take();
+    return snapshots.takeSnapshot();
   }
 
   /** The lowest Raft index that any Raft log file may hold; earlier entries are gone from this node's log. */
-  public long firstInLog() throws IOException {
-    return LogCheck.firstIndex(log);
+  public long firstLogIndex() throws IOException {
+    return LogCheck.firstIndex(logDirectory);
   }
 
   /**
    * Snapshots the applied state and deletes all older snapshots and abandoned downloads. Blocks. Returns false if
    * nothing was applied since the newest snapshot, a peer is reading an older one, or one is being fetched.
    */
-  public boolean renewSnapshots() throws IOException {
-    return install.deleteLeftovers() && snapshots.renew();
+  public boolean replaceSnapshots() throws IOException {
+    return snapshotInstaller.deleteLeftovers() && snapshots.replaceSnapshots();
   }
 
   public void deleteQuarantined() throws IOException {
@@ -53,17 +53,17 @@ public final class RaftFiles {
   /**
    * Identifies the latest transfer of files from another node, which may still hold data that this node had erased. 0
    * if there was none; the number changes whenever more files arrive. Persists across restarts until
-   * {@link #inheritanceErased}; never blocks.
+   * {@link #markReceivedFilesErased}; never blocks.
    */
-  public long lastInheritance() {
-    return inheritance.newest();
+  public long lastFileTransferId() {
+    return receivedFiles.lastTransferId();
   }
 
   /**
-   * Records that the files received up to the time {@link #lastInheritance} returned {@code seen} have been purged. Does
+   * Records that the files received up to the time {@link #lastFileTransferId} returned {@code transferId} have been purged. Does
    * nothing if more arrived since.
    */
-  public void inheritanceErased(long seen) throws IOException {
-    inheritance.erased(seen);
+  public void markReceivedFilesErased(long transferId) throws IOException {
+    receivedFiles.markErased(transferId);
   }
 }

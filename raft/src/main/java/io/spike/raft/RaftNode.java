@@ -2,8 +2,8 @@ package io.spike.raft;
 
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
-import io.spike.raft.marker.Marker;
-import io.spike.raft.membership.LeaderWatch;
+import io.spike.raft.marker.MarkerFile;
+import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.model.Halt;
 import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.MembershipRequest;
@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftNode implements AutoCloseable {
 
-  private static final Duration PADDING_CATCH_UP = Duration.ofSeconds(10);
+  private static final Duration PADDING_CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration WAIT_WITHOUT_QUORUM = Duration.ofSeconds(1);
 
   private final NodeComponents components;
@@ -72,24 +72,24 @@ public final class RaftNode implements AutoCloseable {
    *
    * @param replica driven from now on and closed with this node; left open if this method fails
    * @param identity for mTLS with peers in both directions; rotation is picked up
-   * @param peers which SPIFFE IDs are nodes of this cluster
+   * @param isPeer which SPIFFE IDs are nodes of this cluster
    * @param status supplies the status that this node reports to its peers; called often, so it must be small and must
    *     not block
    * @param candidates chooses the target of a leadership transfer
    * @throws IOException with one sentence that names the file, directory or address; no thread is left running
    */
-  public static RaftNode start(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
+  public static RaftNode start(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> isPeer,
       Supplier<byte[]> status, TransferCandidates candidates) throws IOException {
     NodeDirectory directory = NodeDirectory.open(settings);
     try {
-      Optional<String> fenced = Marker.fence(settings).reason();
-      if (fenced.isPresent()) {
-        throw new IOException("Raft directory " + settings.directory() + " is fenced: " + fenced.get());
+      Optional<String> fenceReason = MarkerFile.fence(settings).reason();
+      if (fenceReason.isPresent()) {
+        throw new IOException("Raft directory " + settings.directory() + " is fenced: " + fenceReason.get());
       }
       SnapshotDirectory snapshots = new SnapshotDirectory(directory.snapshots(), directory.temporary());
-      LogCheck.beforeStart(directory.log(), replica.applied(), snapshots.newest());
+      LogCheck.checkAndRepair(directory.log(), replica.appliedPosition(), snapshots.newest());
       RatisServers.checkPort(settings);
-      NodeComponents components = new NodeComponents(settings, replica, identity, peers, status, candidates, directory,
+      NodeComponents components = new NodeComponents(settings, replica, identity, isPeer, status, candidates, directory,
           snapshots);
       components.start();
       return new RaftNode(components);
@@ -105,8 +105,8 @@ public final class RaftNode implements AutoCloseable {
    *
    * @throws IOException with one sentence that names the directory and its owner
    */
-  public static void refuseForeign(RaftSettings settings) throws IOException {
-    NodeDirectory.refuseForeign(settings);
+  public static void checkDirectoryOwner(RaftSettings settings) throws IOException {
+    NodeDirectory.checkOwner(settings);
   }
 
   /**
@@ -141,8 +141,8 @@ public final class RaftNode implements AutoCloseable {
    * Shortens the deadline of a request while elections keep failing. Waiting out an election is useful; without a quorum the client
    * would time out before it learns the cause.
    */
-  public Instant shortenWithoutQuorum(Instant deadline) {
-    if (!components.machine.isLeaderless() || components.group.leader() != null) {
+  public Instant shortenDeadlineIfLeaderless(Instant deadline) {
+    if (!components.stateMachine.isLeaderless() || components.group.leader() != null) {
       return deadline;
     }
     Instant soon = Instant.now().plus(WAIT_WITHOUT_QUORUM);
@@ -153,14 +153,14 @@ public final class RaftNode implements AutoCloseable {
   public RaftStatus status() {
     RatisGroup group = components.group;
     Role role = group.role();
-    return new RaftStatus(components.settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.leads(),
-        group.term(), components.replica.applied().index(), group.committed(), components.install.isInProgress(),
-        components.machine.snapshotsInstalled());
+    return new RaftStatus(components.settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.isReadyLeader(),
+        group.term(), components.replica.appliedPosition().index(), group.commitIndex(), components.snapshotInstaller.isInProgress(),
+        components.stateMachine.snapshotsInstalled());
   }
 
   /** How this node's data relates to its peers'; makes no network call. */
-  public HistoryStatus history() {
-    return components.histories.status();
+  public HistoryStatus historyStatus() {
+    return components.historyExchange.status();
   }
 
   /**
@@ -168,14 +168,14 @@ public final class RaftNode implements AutoCloseable {
    * cluster (another history). It then refuses all peers, and its owner must close it and start it again through
    * {@link Recovery}. Callbacks may block.
    */
-  public CompletableFuture<String> gaveWay() {
-    return components.histories.gaveWay();
+  public CompletableFuture<String> rejoinRequired() {
+    return components.historyExchange.rejoinRequired();
   }
 
   /** How far each voter's clock is ahead of the median, by name, from recent measurements. Known only on the leader. */
   public Map<String, Duration> clockOffsets() {
-    return components.group.leads()
-        ? components.clocks.offsets().entrySet().stream().collect(
+    return components.group.isReadyLeader()
+        ? components.clockGuard.offsets().entrySet().stream().collect(
             Collectors.toMap(offset -> PeerName.parse(offset.getKey()).name(), Map.Entry::getValue))
         : Map.of();
   }
@@ -195,7 +195,7 @@ public final class RaftNode implements AutoCloseable {
    * Collects every member's self-report, including this node's; never fails. Configured members come first, in their
    * order, followed by the others.
    */
-  public CompletableFuture<List<PeerReport>> peers(Duration timeout) {
+  public CompletableFuture<List<PeerReport>> collectPeerReports(Duration timeout) {
     return components.reports.collect(timeout);
   }
 
@@ -211,12 +211,12 @@ public final class RaftNode implements AutoCloseable {
    *     UnavailableException}
    */
   public CompletableFuture<Optional<String>> changeMembership(MembershipRequest request, Instant deadline) {
-    return components.submitter
-        .run(Deadline.at(deadline), limit -> sendToLeader(request, limit), components.proposals::isRetryable)
-        .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
+    return components.retrier
+        .run(Deadline.at(deadline), attemptTimeout -> sendToLeader(request, attemptTimeout), components.proposals::isRetryable)
+        .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(refusal -> !refusal.isEmpty()));
   }
 
-  private CompletableFuture<byte[]> sendToLeader(MembershipRequest request, Duration limit) {
+  private CompletableFuture<byte[]> sendToLeader(MembershipRequest request, Duration attemptTimeout) {
     String leader = components.group.leader();
     PeerClient client = leader == null ? null : components.members.client(leader);
     if (components.settings.self().equals(leader)) {
@@ -224,7 +224,7 @@ public final class RaftNode implements AutoCloseable {
     }
     return client == null
         ? CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, "no leader is known"))
-        : client.send(PeerRpc.Kind.MEMBERSHIP, request.encode(), limit);
+        : client.send(PeerRpc.Kind.MEMBERSHIP, request.encode(), attemptTimeout);
   }
 
   /**
@@ -232,10 +232,10 @@ public final class RaftNode implements AutoCloseable {
    * UnavailableException} if this node is not the leader or the target does not take over in time; a membership change
    * in progress may use up that time.
    *
-   * @param to a member's name, or null for the best of the {@link TransferCandidates}
+   * @param target a member's name, or null for the best of the {@link TransferCandidates}
    */
-  public CompletableFuture<@Nullable Void> transferLeadership(@Nullable String to, Duration timeout) {
-    return components.transfer.to(to, timeout);
+  public CompletableFuture<@Nullable Void> transferLeadership(@Nullable String target, Duration timeout) {
+    return components.transfer.transferTo(target, timeout);
   }
 
   /**
@@ -290,7 +290,7 @@ public final class RaftNode implements AutoCloseable {
    *
    * @param damage one sentence that names the store
    */
-  public static void storeDamaged(RaftSettings settings, DamagedException damage) {
+  public static void haltOnStoreDamage(RaftSettings settings, DamagedException damage) {
     StoreDamage.halt(settings, damage);
   }
 
@@ -310,26 +310,26 @@ public final class RaftNode implements AutoCloseable {
    */
   public void padLog() throws UnavailableException, InterruptedException {
     RatisGroup group = components.group;
-    if (!group.leads()) {
+    if (!group.isReadyLeader()) {
       throw new UnavailableException(Reason.NOT_LEADER, "this node is not the leader");
     }
     try {
-      new LogPadding(components.settings, group::append, () -> components.clockRounds.stamp(group.term()).join())
-          .fill();
+      new LogPadding(components.settings, group::append, () -> components.clockPoller.nextTimestamp(group.term()).join())
+          .appendPadding();
     } catch (CompletionException e) {
       throw new UnavailableException(Reason.NOT_LEADER, "cannot pad the Raft log: " + e.getMessage());
     }
-    long padded = group.committed();
-    LogPadding.awaitFollowers(() -> group.responsiveFollowersHave(padded), PADDING_CATCH_UP);
+    long paddedIndex = group.commitIndex();
+    LogPadding.awaitFollowers(() -> group.haveResponsiveFollowersCommitted(paddedIndex), PADDING_CATCH_UP_TIMEOUT);
   }
 
   /** Makes the leader append an empty entry, so that a snapshot has something new to cover. */
-  public void advance() {
-    if (components.group.leads()) {
-      components.batcher.nudge();
+  public void appendEmptyEntry() {
+    if (components.group.isReadyLeader()) {
+      components.batcher.flush();
       return;
     }
-    components.reads.nudgeLeader();
+    components.reads.requestEmptyEntry();
   }
 
   /** Transfers leadership if possible, stops, and closes the replica; idempotent. */
@@ -355,8 +355,8 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** For tests: the dead-leader detector. */
-  public LeaderWatch leaderWatch() {
-    return components.leaderWatch;
+  public DeadLeaderDetector deadLeaderDetector() {
+    return components.deadLeaderDetector;
   }
 
   /** For tests that stop Ratis without this node's knowledge. */

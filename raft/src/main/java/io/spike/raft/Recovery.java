@@ -4,16 +4,16 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.raft.history.History;
 import io.spike.raft.history.HistoryFile;
-import io.spike.raft.marker.Inheritance;
-import io.spike.raft.marker.Marker;
+import io.spike.raft.marker.ReceivedFilesTracker;
+import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.PeerBroadcast;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerRpc;
-import io.spike.raft.recovery.Admission;
-import io.spike.raft.recovery.Admission.Approval;
+import io.spike.raft.recovery.AdmissionClient;
+import io.spike.raft.recovery.AdmissionClient.Approval;
 import io.spike.raft.recovery.KnownMembers;
 import io.spike.raft.recovery.LogCheck;
 import io.spike.raft.recovery.MetaFiles;
@@ -45,22 +45,22 @@ public final class Recovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
   /** A store that is corrupt again right after each rebuild will not recover without help. */
-  private static final int ATTEMPTS = 3;
+  private static final int MAX_OPEN_ATTEMPTS = 3;
 
   private final RaftSettings settings;
   private final SvidSource identity;
-  private final Predicate<SpiffeId> peers;
+  private final Predicate<SpiffeId> isPeer;
 
   /**
    * Touches no file until {@link #open} is called.
    *
    * @param identity for mTLS with the peers, which provide consent and snapshots
-   * @param peers which SPIFFE IDs are nodes of this cluster
+   * @param isPeer which SPIFFE IDs are nodes of this cluster
    */
-  public Recovery(RaftSettings settings, SvidSource identity, Predicate<SpiffeId> peers) {
+  public Recovery(RaftSettings settings, SvidSource identity, Predicate<SpiffeId> isPeer) {
     this.settings = settings;
     this.identity = identity;
-    this.peers = peers;
+    this.isPeer = isPeer;
   }
 
   /**
@@ -73,39 +73,39 @@ public final class Recovery {
   public <R extends AutoCloseable> R open(ReplicaFiles<R> files) throws IOException {
     for (int attempt = 1;; attempt++) {
       try (NodeDirectory directory = NodeDirectory.open(settings)) {
-        Optional<String> removed = Marker.removed(settings).reason();
-        if (removed.isPresent()) {
-          throw new IOException(removed.get());
+        Optional<String> removalReason = MarkerFile.removed(settings).reason();
+        if (removalReason.isPresent()) {
+          throw new IOException(removalReason.get());
         }
         if (isBlank(directory, files)) {
           joinExistingGroup(directory);
         }
-        Optional<String> damage = Marker.fence(settings).reason();
+        Optional<String> damage = MarkerFile.fence(settings).reason();
         if (damage.isEmpty()) {
-          damage = LogCheck.damage(directory.log());
+          damage = LogCheck.findDamage(directory.log());
         }
         if (damage.isPresent()) {
-          replace(directory, files, damage.get(), StoredHistory.ofDamaged(directory));
+          replaceNode(directory, files, damage.get(), StoredHistory.ofDamaged(directory));
         }
-        Optional<String> marked = Marker.rebuildStore(settings).reason();
-        if (marked.isPresent()) {
-          rebuild(directory, files, marked.get());
+        Optional<String> rebuildReason = MarkerFile.rebuildStore(settings).reason();
+        if (rebuildReason.isPresent()) {
+          rebuildStoreFromSnapshot(directory, files, rebuildReason.get());
         }
         R opened;
         try {
           opened = files.open();
         } catch (DamagedException e) {
-          if (attempt == ATTEMPTS) {
+          if (attempt == MAX_OPEN_ATTEMPTS) {
             throw e;
           }
-          rebuild(directory, files, String.valueOf(e.getMessage()));
+          rebuildStoreFromSnapshot(directory, files, String.valueOf(e.getMessage()));
           continue;
         }
         boolean discard;
         Optional<String> mismatch;
         try {
           discard = mustDiscard(directory, files.replica(opened));
-          mismatch = discard ? Optional.empty() : mismatch(directory, files.replica(opened));
+          mismatch = discard ? Optional.empty() : findLogMismatch(directory, files.replica(opened));
         } catch (IOException | RuntimeException e) {
           close(opened);
           throw e;
@@ -113,13 +113,13 @@ public final class Recovery {
         if (!discard && mismatch.isEmpty()) {
           return opened;
         }
-        Optional<String> origin = files.replica(opened).origin();
+        Optional<String> historyId = files.replica(opened).historyId();
         close(opened);
         if (discard) {
-          discard(directory, files);
+          discardFiles(directory, files);
         } else {
           History history = StoredHistory.ofDamaged(directory);
-          replace(directory, files, mismatch.orElseThrow(), origin.map(history::withOrigin).orElse(history));
+          replaceNode(directory, files, mismatch.orElseThrow(), historyId.map(history::withHistoryId).orElse(history));
         }
       }
     }
@@ -130,29 +130,29 @@ public final class Recovery {
     Path vote = directory.log().resolve("raft-meta");
     return directory.self().generation() == 0 && !Files.exists(files.directory())
         && LogCheck.firstIndex(directory.log()) == Long.MAX_VALUE
-        && (!Files.exists(vote) || MetaFiles.vote(vote).filter(given -> given.term() == 0).isPresent());
+        && (!Files.exists(vote) || MetaFiles.readVote(vote).filter(storedVote -> storedVote.term() == 0).isPresent());
   }
 
   /** Joins the peers' group if they have one; otherwise this node takes part in founding it. */
   private void joinExistingGroup(NodeDirectory directory) throws IOException {
-    PeerName current = directory.self();
+    PeerName currentName = directory.self();
     // If it outlived the vote and the log, it would let this node vote as if it still had them.
     new HistoryFile(directory.group()).delete();
     try (PeerBroadcast broadcast = connectToPeers(null)) {
-      if (broadcast.names().isEmpty()) {
-        Marker.alone(settings).set("the data directory was empty and no peers were configured");
+      if (broadcast.peerNames().isEmpty()) {
+        MarkerFile.startedAlone(settings).set("the data directory was empty and no peers were configured");
         return;
       }
-      Optional<Approval> approval = new Admission(broadcast,
-          new AdmissionRequest(current, "its data directory is empty"))
-          .forEmptyNode();
+      Optional<Approval> approval = new AdmissionClient(broadcast,
+          new AdmissionRequest(currentName, "its data directory is empty"))
+          .requestForEmptyNode();
       if (approval.isEmpty()) {
         return;
       }
       if (approval.get().generation() > 0) {
-        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", current.name());
-        new Inheritance(settings).begin("the node joined with data copied from other nodes");
-        directory.become(new PeerName(current.name(), approval.get().generation()));
+        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", currentName.name());
+        new ReceivedFilesTracker(settings).recordTransfer("the node joined with data copied from other nodes");
+        directory.saveIdentity(new PeerName(currentName.name(), approval.get().generation()));
       }
       adoptHistory(directory, approval.get());
     }
@@ -165,7 +165,7 @@ public final class Recovery {
 
   /** Whether this node decided in its last run to rejoin another group, and its files confirm that it has no data. */
   private boolean mustDiscard(NodeDirectory directory, Replica replica) throws IOException {
-    Marker discard = Marker.discard(settings);
+    MarkerFile discard = MarkerFile.discard(settings);
     if (discard.reason().isEmpty()) {
       return false;
     }
@@ -177,22 +177,22 @@ public final class Recovery {
   }
 
   /** Turns the directory of a node without data into an empty one. If the process dies midway, the next one continues. */
-  private void discard(NodeDirectory directory, ReplicaFiles<?> files) throws IOException {
+  private void discardFiles(NodeDirectory directory, ReplicaFiles<?> files) throws IOException {
     LOG.warn("node {} is deleting its Raft files, which hold no data, because {}", settings.self(),
-        Marker.discard(settings).reason().orElseThrow());
-    directory.become(new PeerName(settings.self(), 0));
+        MarkerFile.discard(settings).reason().orElseThrow());
+    directory.saveIdentity(new PeerName(settings.self(), 0));
     Quarantine quarantine = new Quarantine(settings);
-    quarantine.discard(directory.group());
-    quarantine.discard(files.directory());
-    Marker.alone(settings).clear();
-    Marker.admitted(settings).clear();
-    Marker.discard(settings).clear();
+    quarantine.deleteAtomically(directory.group());
+    quarantine.deleteAtomically(files.directory());
+    MarkerFile.startedAlone(settings).clear();
+    MarkerFile.admitted(settings).clear();
+    MarkerFile.discard(settings).clear();
   }
 
   /** Corruption that shows only in comparison with the store: entries that it holds but the Raft log lost. */
-  private static Optional<String> mismatch(NodeDirectory directory, Replica replica) throws IOException {
+  private static Optional<String> findLogMismatch(NodeDirectory directory, Replica replica) throws IOException {
     try {
-      LogCheck.beforeStart(directory.log(), replica.applied(),
+      LogCheck.checkAndRepair(directory.log(), replica.appliedPosition(),
           new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest());
       return Optional.empty();
     } catch (DamagedException e) {
@@ -210,49 +210,49 @@ public final class Recovery {
     }
   }
 
-  private void rebuild(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
+  private void rebuildStoreFromSnapshot(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
     // If this process dies midway, the next one continues the rebuild.
-    Marker.rebuildStore(settings).set(damage);
-    boolean inherited = isInherited();
+    MarkerFile.rebuildStore(settings).set(damage);
+    boolean hadReceivedFiles = hasReceivedFiles();
     try (PeerBroadcast broadcast = connectToPeers(StoredHistory.ofDamaged(directory))) {
       new StoreRebuild(settings, directory, files, broadcast).run(damage);
     }
-    if (inherited) {
+    if (hadReceivedFiles) {
       new Quarantine(settings).delete();
     }
-    Marker.rebuildStore(settings).clear();
+    MarkerFile.rebuildStore(settings).clear();
   }
 
-  private void replace(NodeDirectory directory, ReplicaFiles<?> files, String damage, History history)
+  private void replaceNode(NodeDirectory directory, ReplicaFiles<?> files, String damage, History history)
       throws IOException {
-    PeerName current = directory.self();
-    LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", current, damage);
+    PeerName currentName = directory.self();
+    LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", currentName, damage);
     // A node that started alone does not know which generation the others expect.
-    PeerRpc.Kind kind = Marker.alone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
+    PeerRpc.Kind kind = MarkerFile.startedAlone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
     Approval approval;
     try (PeerBroadcast broadcast = connectToPeers(history)) {
-      approval = new Admission(broadcast, new AdmissionRequest(current, damage)).await(kind);
+      approval = new AdmissionClient(broadcast, new AdmissionRequest(currentName, damage)).awaitApproval(kind);
     }
-    PeerName next = new PeerName(current.name(), Math.max(1, approval.generation()));
+    PeerName nextName = new PeerName(currentName.name(), Math.max(1, approval.generation()));
     // If this process dies from here on, the fence makes the next one ask again, under whichever identity it finds.
-    Marker.fence(settings).set(damage);
-    boolean inherited = isInherited();
+    MarkerFile.fence(settings).set(damage);
+    boolean hadReceivedFiles = hasReceivedFiles();
     Quarantine quarantine = new Quarantine(settings);
-    Path raft = quarantine.replaced(directory.group(), "raft");
-    Path store = quarantine.replaced(files.directory(), "store");
-    if (inherited) {
+    Path raft = quarantine.moveReplaced(directory.group(), "raft");
+    Path store = quarantine.moveReplaced(files.directory(), "store");
+    if (hadReceivedFiles) {
       quarantine.delete();
     }
     // All its data will come from other nodes.
-    new Inheritance(settings).begin("the node was replaced and copied its data from other nodes");
-    directory.become(next);
+    new ReceivedFilesTracker(settings).recordTransfer("the node was replaced and copied its data from other nodes");
+    directory.saveIdentity(nextName);
     adoptHistory(directory, approval);
-    Marker.rebuildStore(settings).clear();
-    Marker.alone(settings).clear();
-    Marker.fence(settings).clear();
-    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", current.name(), next.generation(),
+    MarkerFile.rebuildStore(settings).clear();
+    MarkerFile.startedAlone(settings).clear();
+    MarkerFile.fence(settings).clear();
+    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", currentName.name(), nextName.generation(),
         damage,
-        inherited
+        hadReceivedFiles
             ? "its previous data came from another node and was discarded"
             : "its previous data is kept in " + raft + " and " + store);
   }
@@ -261,13 +261,13 @@ public final class Recovery {
    * Files received from other nodes are not quarantined: they may hold data that this node had erased, and would not be
    * purged there.
    */
-  private boolean isInherited() throws IOException {
-    return Marker.inherited(settings).reason().isPresent();
+  private boolean hasReceivedFiles() throws IOException {
+    return MarkerFile.receivedFiles(settings).reason().isPresent();
   }
 
   /** Only peers of the same history respond to a node with data, so no other cluster can approve replacing that data. */
   private PeerBroadcast connectToPeers(@Nullable History history) throws IOException {
-    return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, peers,
+    return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, isPeer,
         history != null && history.hasData() ? history : null);
   }
 }

@@ -108,10 +108,10 @@ class DamagedRaftFilesIT {
     static Contents of(Path log, long last) throws IOException {
       Map<Long, String> entries = new TreeMap<>();
       for (long index = LogCheck.firstIndex(log); index <= last; index++) {
-        Optional<byte[]> entry = LogCheck.entry(log, index);
+        Optional<byte[]> entry = LogCheck.readEntry(log, index);
         entries.put(index, entry.map(HexFormat.of()::formatHex).orElse("none"));
       }
-      return new Contents(MetaFiles.vote(log.resolve("raft-meta")).orElseThrow(), entries);
+      return new Contents(MetaFiles.readVote(log.resolve("raft-meta")).orElseThrow(), entries);
     }
   }
 
@@ -127,17 +127,17 @@ class DamagedRaftFilesIT {
       if (purged) {
         fill(cluster, name, 0);
         cluster.node(name).files().triggerSnapshot().join();
-        Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(name).files().firstInLog() > REQUESTS / 2);
+        Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(name).files().firstLogIndex() > REQUESTS / 2);
       }
       fill(cluster, name, purged ? REQUESTS : 0);
-      RaftPosition applied = cluster.replica(name).applied();
+      RaftPosition applied = cluster.replica(name).appliedPosition();
       long last = applied.index();
       cluster.kill(name);
       Path intact = Optional.ofNullable(cluster.log(name).getParent()).orElseThrow();
       Contents before = Contents.of(intact.resolve("current"), last);
       assertThat(before.entries()).doesNotContainValue("none");
-      byte[] members = MetaFiles.read(intact.resolve("current")).orElseThrow();
-      assertThat(LogCheck.damage(intact.resolve("current"))).isEmpty();
+      byte[] members = MetaFiles.readConfiguration(intact.resolve("current")).orElseThrow();
+      assertThat(LogCheck.findDamage(intact.resolve("current"))).isEmpty();
 
       int found = 0;
       List<String> files = files(intact.resolve("current"));
@@ -160,7 +160,7 @@ class DamagedRaftFilesIT {
               assertThat(outcome.get()).as(description).contains(log.resolve(file).toString()).doesNotContain("\n");
             } else {
               Contents after = Contents.of(log, last);
-              assertThat(MetaFiles.sameMembers(MetaFiles.read(log).orElseThrow(), members)).as(description).isTrue();
+              assertThat(MetaFiles.haveSameMembers(MetaFiles.readConfiguration(log).orElseThrow(), members)).as(description).isTrue();
               assertThat(after.entries()).as(description).isEqualTo(before.entries());
               // A term later than the original is safe.
               assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote()))
@@ -177,12 +177,12 @@ class DamagedRaftFilesIT {
 
   /** The reason why the node would request replacement, or empty if it would start. */
   private static Optional<String> outcome(Path log, RaftPosition applied) throws IOException {
-    Optional<String> damage = LogCheck.damage(log);
+    Optional<String> damage = LogCheck.findDamage(log);
     if (damage.isPresent()) {
       return damage;
     }
     try {
-      LogCheck.beforeStart(log, applied, RaftPosition.NONE);
+      LogCheck.checkAndRepair(log, applied, RaftPosition.NONE);
       return Optional.empty();
     } catch (DamagedException e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -196,7 +196,7 @@ class DamagedRaftFilesIT {
       fill(cluster, name, 0);
       cluster.kill(name);
       Path meta = cluster.log(name).resolve("raft-meta");
-      MetaFiles.Vote vote = MetaFiles.vote(meta).orElseThrow();
+      MetaFiles.Vote vote = MetaFiles.readVote(meta).orElseThrow();
       // The file is still well-formed, but the node has lost a vote.
       Files.writeString(meta, "term=" + (vote.term() - 1) + "\nvotedFor=" + vote.votedFor() + "\n");
       cluster.startHealing(name);

@@ -141,12 +141,12 @@ public final class FileReplica implements Replica {
   }
 
   @Override
-  public boolean isBlank() {
+  public boolean isEmpty() {
     return size() == 0;
   }
 
   @Override
-  public RaftPosition applied() {
+  public RaftPosition appliedPosition() {
     lock.readLock().lock();
     try {
       return applied;
@@ -176,7 +176,7 @@ public final class FileReplica implements Replica {
       to.writeLong(at.index());
       to.writeInt(batch.length);
       to.write(batch);
-      reply = BatchFrame.reply(decide(batch));
+      reply = BatchFrame.encodeReply(decide(batch));
     } finally {
       lock.writeLock().unlock();
     }
@@ -202,7 +202,7 @@ public final class FileReplica implements Replica {
   }
 
   @Override
-  public void passed(RaftPosition at) {
+  public void advanceTo(RaftPosition at) {
     lock.writeLock().lock();
     try {
       applied = at;

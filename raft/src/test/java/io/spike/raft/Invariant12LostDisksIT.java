@@ -69,16 +69,16 @@ class Invariant12LostDisksIT {
 
   /** Restarts the node, as a server does when its node yields to another history. */
   private Future<RaftNode> restartAfterYielding(String name) throws Exception {
-    assertThat(cluster.node(name).gaveWay().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+    assertThat(cluster.node(name).rejoinRequired().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .contains("holds the cluster's data");
     cluster.kill(name);
     return background.submit(() -> cluster.startHealing(name));
   }
 
   private List<String> exported(String name) throws IOException {
-    try (Survivor survivor = Survivor.of(directory.resolve(name).resolve("raft"));
+    try (SurvivingNodeLog survivor = SurvivingNodeLog.open(directory.resolve(name).resolve("raft"));
         FileReplica copy = new FileReplica(directory.resolve("export"))) {
-      survivor.complete(copy);
+      survivor.replayInto(copy);
       return copy.requests();
     }
   }
@@ -98,7 +98,7 @@ class Invariant12LostDisksIT {
     List<Future<RaftNode>> waiting = List.of(restartAfterYielding("node-1"), restartAfterYielding("node-2"));
 
     await("the survivor reports the lost quorum",
-        () -> survivor.history().problem().contains("node-1, node-2 lost their data"));
+        () -> survivor.historyStatus().problem().contains("node-1, node-2 lost their data"));
     assertThat(survivor.status().leader()).isNull();
     assertThat(waiting).noneMatch(Future::isDone);
     cluster.kill("node-3");
@@ -160,16 +160,16 @@ class Invariant12LostDisksIT {
     cluster.write(cluster.leader(), "in the second group");
 
     RaftNode survivor = cluster.startHealing("node-3");
-    await("the survivor reports the conflict", () -> survivor.history().mustNotServe());
+    await("the survivor reports the conflict", () -> survivor.historyStatus().mustNotServe());
     String leader = cluster.leader();
-    await("the leader reports the conflict", () -> !cluster.node(leader).history().problem().isEmpty());
+    await("the leader reports the conflict", () -> !cluster.node(leader).historyStatus().problem().isEmpty());
 
-    HistoryStatus majority = cluster.node(leader).history();
+    HistoryStatus majority = cluster.node(leader).historyStatus();
     assertThat(majority.problem()).contains("another cluster history than that of node-3");
     assertThat(majority.mustNotServe()).isFalse();
     assertThat(cluster.write(leader, "continues")).isEqualTo(2);
-    assertThat(cluster.node(leader).peers(TIMEOUT).join()).filteredOn(peer -> !peer.reachable()).singleElement()
-        .satisfies(peer -> assertThat(peer.waiting()).contains("another cluster history"));
+    assertThat(cluster.node(leader).collectPeerReports(TIMEOUT).join()).filteredOn(peer -> !peer.reachable()).singleElement()
+        .satisfies(peer -> assertThat(peer.waitReason()).contains("another cluster history"));
     assertThat(survivor.status().leader()).isNull();
 
     // Nor may the other history's leader approve replacing the survivor's data.

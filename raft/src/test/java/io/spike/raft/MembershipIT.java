@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.identity.dev.DevSvidSource;
-import io.spike.raft.membership.Newcomers;
+import io.spike.raft.membership.NodeAnnouncements;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.PeerBroadcast;
@@ -140,11 +140,11 @@ class MembershipIT {
       cluster.startHealing(name);
       RaftSettings settings = cluster.settings(name);
       List<String> others = cluster.names().stream().filter(other -> !other.equals(name)).toList();
-      Optional<String> here = Optional.of(settings.me().raftAddress());
+      Optional<String> here = Optional.of(settings.localMember().raftAddress());
       Awaitility.await().atMost(TIMEOUT)
           .until(() -> others.stream().allMatch(other -> cluster.node(other).voters().current().contains(name + ".1")
               && cluster.node(other).addressOf(name).equals(here)));
-      byte[] old = new Newcomers.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
+      byte[] old = new NodeAnnouncements.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
       try (DevSvidSource identity = cluster.identify(name);
           PeerBroadcast broadcast = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode,
               null)) {
@@ -199,7 +199,7 @@ class MembershipIT {
       cluster.kill("node-1");
       FileTrees.delete(directory.resolve("node-1"));
       cluster.write("node-2", "meanwhile");
-      assertThat(cluster.startHealing("node-1").gaveWay()).succeedsWithin(TIMEOUT);
+      assertThat(cluster.startHealing("node-1").rejoinRequired()).succeedsWithin(TIMEOUT);
       cluster.kill("node-1");
       cluster.startHealing("node-1");
       awaitVoter(cluster, "node-1.2");
@@ -224,12 +224,12 @@ class MembershipIT {
       assertThat(cluster.write("node-1", "restored")).isEqualTo(1);
 
       cluster.startHealing("node-2");
-      Awaitility.await().atMost(TIMEOUT).until(() -> restored.history().problem().contains("node-2"));
-      assertThat(restored.history().mustNotServe()).isFalse();
+      Awaitility.await().atMost(TIMEOUT).until(() -> restored.historyStatus().problem().contains("node-2"));
+      assertThat(restored.historyStatus().mustNotServe()).isFalse();
       assertThat(cluster.write("node-1", "continues")).isEqualTo(2);
 
       cluster.startHealing("node-3");
-      Awaitility.await().atMost(TIMEOUT).until(() -> restored.history().mustNotServe());
+      Awaitility.await().atMost(TIMEOUT).until(() -> restored.historyStatus().mustNotServe());
       assertThat(cluster.replica("node-1").requests()).containsExactly("restored", "continues");
       assertThat(cluster.halts()).isEmpty();
     }
@@ -250,7 +250,7 @@ class MembershipIT {
 
       cluster.setFounders("node-1");
       RaftNode older = cluster.startHealing("node-1");
-      Awaitility.await().atMost(TIMEOUT).until(() -> older.history().problem().contains("node-2, node-3"));
+      Awaitility.await().atMost(TIMEOUT).until(() -> older.historyStatus().problem().contains("node-2, node-3"));
       assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);
       assertThat(cluster.read("node-1")).isEqualTo(1);
       assertThat(cluster.replica("node-1").requests()).containsExactly("kept");

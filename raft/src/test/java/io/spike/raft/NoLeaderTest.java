@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.spike.raft.history.History;
 import io.spike.raft.history.HistoryFile;
 import io.spike.raft.history.LocalHistory;
-import io.spike.raft.marker.InheritanceTest;
+import io.spike.raft.marker.ReceivedFilesMarkerTest;
 import io.spike.raft.model.Member;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.ratis.ReplicaStateMachine;
@@ -34,7 +34,7 @@ class NoLeaderTest {
   /** Ignores all events. */
   private static final class NoOpEvents implements ReplicaStateMachine.Events {
     @Override
-    public void applied() {}
+    public void onApplied() {}
 
     @Override
     public boolean isLeader() {
@@ -42,24 +42,24 @@ class NoLeaderTest {
     }
 
     @Override
-    public void notLeader() {}
+    public void onLeadershipLost() {}
 
     @Override
-    public void leads(PeerName leader) {}
+    public void onLeaderKnown(PeerName leader) {}
 
     @Override
-    public CompletableFuture<RaftPosition> install(long index) {
+    public CompletableFuture<RaftPosition> fetchSnapshot(long index) {
       return new CompletableFuture<>();
     }
 
     @Override
-    public void configured(Collection<Member> now) {}
+    public void onMembersChanged(Collection<Member> now) {}
 
     @Override
-    public void installEnded() {}
+    public void onSnapshotInstallEnded() {}
 
     @Override
-    public void shutDown(boolean wholeServer) {}
+    public void onShutdown(boolean wholeServer) {}
   }
 
   @Test
@@ -72,7 +72,7 @@ class NoLeaderTest {
       ReplicaStateMachine machine = new ReplicaStateMachine(new FileReplica(directory.resolve("live")),
           new LocalHistory("node-1", new HistoryFile(directory), new HistoryFile.Content(History.empty(), false)),
           new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp")),
-          InheritanceTest.settings(directory.resolve("raft")), new NoOpEvents());
+          ReceivedFilesMarkerTest.settings(directory.resolve("raft")), new NoOpEvents());
       for (int attempt = 0; attempt < 100; attempt++) {
         machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());
       }

@@ -81,7 +81,7 @@ final class Readers implements AutoCloseable {
     // The leader may have changed. Once this node has the write, its applied index is an upper bound for it.
     org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(30)).pollInterval(1, TimeUnit.MILLISECONDS)
         .until(() -> cluster.replica(node).size() >= size);
-    floor = new Acknowledged(Math.max(floor.size, size), cluster.node(node).status().applied());
+    floor = new Acknowledged(Math.max(floor.size, size), cluster.node(node).status().appliedIndex());
   }
 
   Acknowledged floor() {

@@ -186,14 +186,14 @@ class ReplicationIT {
       String leader = cluster.leader();
       String gone = cluster.follower();
       cluster.kill(gone);
-      List<PeerReport> reports = cluster.node(leader).peers(Duration.ofSeconds(2)).join();
+      List<PeerReport> reports = cluster.node(leader).collectPeerReports(Duration.ofSeconds(2)).join();
       assertThat(reports).extracting(PeerReport::id).containsExactlyElementsOf(cluster.names());
       for (PeerReport report : reports) {
         assertThat(report.reachable()).isEqualTo(!report.id().equals(gone));
         if (report.reachable()) {
           assertThat(new String(report.status(), StandardCharsets.UTF_8)).isEqualTo(report.id());
           assertThat(report.role()).isEqualTo(report.id().equals(leader) ? Role.LEADER : Role.FOLLOWER);
-          assertThat(Duration.between(Instant.ofEpochSecond(0, report.clock()), Instant.now()))
+          assertThat(Duration.between(Instant.ofEpochSecond(0, report.clockNanos()), Instant.now()))
               .isLessThan(Duration.ofMinutes(1));
         }
       }

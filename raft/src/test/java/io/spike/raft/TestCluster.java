@@ -47,12 +47,12 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     this.root = root;
     this.tune = tune;
     for (int i = 1; i <= 3; i++) {
-      ports.put("node-" + i, held.next());
+      ports.put("node-" + i, heldPorts.next());
     }
     for (String from : ports.keySet()) {
       for (String to : ports.keySet()) {
         if (!from.equals(to)) {
-          links.put(from + ">" + to, new Link(held.next(), ports.getOrDefault(to, 0)));
+          links.put(from + ">" + to, new Link(heldPorts.next(), ports.getOrDefault(to, 0)));
         }
       }
     }
@@ -129,7 +129,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
 
   /** Assigns the node a new port for its next start, without notifying its peers. Returns the old port. */
   public int move(String name) throws IOException {
-    return moveTo(name, held.next());
+    return moveTo(name, heldPorts.next());
   }
 
   /** Like {@link #move}, but to a port that the node used before. */
@@ -307,7 +307,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
 
   @Override
   protected boolean isLeader(RaftNode node) {
-    return node.status().ready();
+    return node.status().readyLeader();
   }
 
   @Override

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 public abstract class ServerProcess<C> {
 
-  private static final String LOGGING = "logback.configurationFile";
-  private static final int USAGE = 1;
-  private static final int FAILED = 2;
+  private static final String LOGBACK_CONFIG_PROPERTY = "logback.configurationFile";
+  private static final int EXIT_USAGE = 1;
+  private static final int EXIT_FAILED = 2;
 
   private final @Nullable Role role;
   private final String name;
@@ -49,23 +49,23 @@ public abstract class ServerProcess<C> {
   }
 
   /** A running server; {@code description} is its identity and address, for display. */
-  public record Running(Runnable stop, String description) {}
+  public record RunningService(Runnable stop, String description) {}
 
   /** Reads the settings; throws with one sentence that names the flag or variable at fault. */
-  protected abstract C read(List<String> arguments, Map<String, String> environment) throws ConfigException;
+  protected abstract C readSettings(List<String> arguments, Map<String, String> environment) throws ConfigException;
 
   /** The settings that {@code --help} lists. */
   protected List<? extends Option> options() {
-    return ServerSetting.commonAnd();
+    return ServerSetting.withCommonSettings();
   }
 
-  protected abstract ServerSettings common(C settings);
+  protected abstract ServerSettings commonSettings(C settings);
 
   /** Logs noteworthy settings before anything can fail. */
-  protected abstract void describe(C settings, Logger log);
+  protected abstract void logSettings(C settings, Logger log);
 
   /** Starts the server; this class closes {@code identity}. */
-  protected abstract Running start(C settings, SvidSource identity, Logger log) throws IOException;
+  protected abstract RunningService start(C settings, SvidSource identity, Logger log) throws IOException;
 
   /**
    * Serves until SIGTERM. If startup fails, prints one sentence to standard error and exits with 1 for a bad argument
@@ -77,29 +77,29 @@ public abstract class ServerProcess<C> {
       return;
     }
     DnsCache.limit();
-    int code = exitCode(List.of(arguments), System.getenv());
+    int code = serveUntilStopped(List.of(arguments), System.getenv());
     if (code != 0) {
       System.exit(code);
     }
   }
 
-  private int exitCode(List<String> arguments, Map<String, String> environment) {
+  private int serveUntilStopped(List<String> arguments, Map<String, String> environment) {
     try {
       ForeignAgents.refuse(environment);
-      C settings = read(arguments, environment);
-      startLogging(common(settings));
+      C settings = readSettings(arguments, environment);
+      startLogging(commonSettings(settings));
       Logger log = LoggerFactory.getLogger(getClass());
       ForeignVariables.warnings(environment).forEach(log::warn);
       serve(settings, log);
       return 0;
     } catch (ConfigException e) {
       System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
-      return USAGE;
+      return EXIT_USAGE;
     } catch (IOException | UncheckedIOException | IllegalArgumentException | IllegalStateException e) {
       System.err.println("spike " + name + ": " + Printable.line(String.valueOf(e.getMessage())));
-      return FAILED;
+      return EXIT_FAILED;
     } catch (InterruptedException _) {
-      return FAILED;
+      return EXIT_FAILED;
     }
   }
 
@@ -108,26 +108,26 @@ public abstract class ServerProcess<C> {
     StandardError.install();
     System.setProperty("SPIKE_SYSTEM_LOG_LEVEL", common.logLevel());
     System.setProperty("SPIKE_SYSTEM_LOG_FORMAT", common.logFormat());
-    if (System.getProperty(LOGGING) == null) {
-      System.setProperty(LOGGING, "io/spike/" + name + "/logback.xml");
+    if (System.getProperty(LOGBACK_CONFIG_PROPERTY) == null) {
+      System.setProperty(LOGBACK_CONFIG_PROPERTY, "io/spike/" + name + "/logback.xml");
     }
   }
 
   private void serve(C settings, Logger log) throws IOException, InterruptedException {
-    ServerSettings common = common(settings);
+    ServerSettings common = commonSettings(settings);
     ProcessHardening.forbidCoreFiles();
     if (role != null) {
       // If memory cannot be locked, fail now instead of at the first key.
       SecretBytes.copyOf(new byte[1]).close();
     }
-    describe(settings, log);
+    logSettings(settings, log);
     log.info("loading the SVID from {}", common.svid());
     SvidSource identity = common.svid().open(common.identityTimeout(),
         id -> role == null || common.roles().has(id, role));
     if (!common.development()) {
       ProcessHardening.forbidDumping();
     }
-    Running server;
+    RunningService server;
     try {
       server = start(settings, identity, log);
     } catch (IOException | RuntimeException e) {

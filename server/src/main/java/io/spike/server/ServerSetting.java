@@ -42,7 +42,7 @@ public record ServerSetting(String variable, String flag, @Nullable String fallb
     return new ServerSetting(variable, flag, "spike.ist");
   }
 
-  public static List<ServerSetting> commonAnd(ServerSetting... own) {
-    return Stream.concat(COMMON.stream(), Stream.of(own)).toList();
+  public static List<ServerSetting> withCommonSettings(ServerSetting... serverSpecific) {
+    return Stream.concat(COMMON.stream(), Stream.of(serverSpecific)).toList();
   }
 }

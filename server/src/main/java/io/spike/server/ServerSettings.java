@@ -58,10 +58,10 @@ public record ServerSettings(SvidConfig svid, Duration identityTimeout, Roles ro
     return sources.get(option) == null ? null : address(sources, option, InetAddress.getLoopbackAddress());
   }
 
-  private static InetSocketAddress address(Sources sources, Option option, InetAddress onlyPort)
+  private static InetSocketAddress address(Sources sources, Option option, InetAddress defaultHost)
       throws ConfigException {
     try {
-      return ListenAddress.parse(sources.nameOf(option), sources.required(option), onlyPort);
+      return ListenAddress.parse(sources.nameOf(option), sources.required(option), defaultHost);
     } catch (IllegalArgumentException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
     }

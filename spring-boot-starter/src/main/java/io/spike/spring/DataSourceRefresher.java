@@ -35,14 +35,14 @@ final class DataSourceRefresher {
   DataSourceRefresher(Environment environment, ObjectProvider<DataSource> dataSources) {
     this.environment = environment;
     this.dataSources = dataSources;
-    this.current = configured();
+    this.current = configuredAccount();
   }
 
   @EventListener
   @Order(Ordered.HIGHEST_PRECEDENCE)
   synchronized void refresh(SecretRefreshedEvent event) {
     Account previous = current;
-    current = configured();
+    current = configuredAccount();
     if (!previous.equals(current) && !(HAS_HIKARI && HikariPools.update(dataSources.stream(), previous, current))) {
       LOG.warn("Version {} of spike:{} changes the spring.datasource credentials, but no connection pool was updated: "
           + "no Hikari pool had the previous ones. Restart the application, or update the pool in a listener for "
@@ -50,7 +50,7 @@ final class DataSourceRefresher {
     }
   }
 
-  private Account configured() {
+  private Account configuredAccount() {
     return new Account(property("username"), property("password"));
   }
 

@@ -21,7 +21,7 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
       SecretPropertySource secret = SecretPropertySource.read(connection.client(), resource);
       return new ConfigData(List.of(secret.variables(), secret), DATA_ONLY);
     } catch (SpikeException e) {
-      throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".", action(resource, e),
+      throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".", suggestedAction(resource, e),
           e);
     } catch (UncheckedIOException e) {
       throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".",
@@ -29,7 +29,7 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
     }
   }
 
-  private static String action(SecretResource resource, SpikeException e) {
+  private static String suggestedAction(SecretResource resource, SpikeException e) {
     return switch (e.kind()) {
       case NOT_FOUND ->
         "Create the secret with 'spike secret put " + resource.secret.path() + "', or import optional:" + resource;

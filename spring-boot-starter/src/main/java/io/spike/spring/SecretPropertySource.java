@@ -53,7 +53,7 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
     }
   }
 
-  static List<SecretPropertySource> in(ConfigurableEnvironment environment) {
+  static List<SecretPropertySource> findAll(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream().filter(SecretPropertySource.class::isInstance)
         .map(SecretPropertySource.class::cast).toList();
   }
@@ -81,9 +81,9 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
   }
 
   void warnOfIgnoredKeys() {
-    if (!variables.ignored().isEmpty()) {
+    if (!variables.ignoredKeys().isEmpty()) {
       LOG.warn("{} has keys that are not applied, because a secret cannot set imports, profiles or SPIKE's settings: "
-          + "{}. Set them in the environment instead.", getName(), variables.ignored());
+          + "{}. Set them in the environment instead.", getName(), variables.ignoredKeys());
     }
   }
 
@@ -92,7 +92,7 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
   }
 
   /** The names of the properties that were added, changed or removed. */
-  Set<String> differences(SecretPropertySource other) {
+  Set<String> changedPropertyNames(SecretPropertySource other) {
     return Stream.concat(values.keySet().stream(), other.values.keySet().stream())
         .filter(name -> !Objects.equals(values.get(name), other.values.get(name)))
         .collect(Collectors.toUnmodifiableSet());

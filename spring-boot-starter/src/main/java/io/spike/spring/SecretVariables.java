@@ -17,21 +17,21 @@ final class SecretVariables extends SystemEnvironmentPropertySource {
   /** Spring Boot evaluates these before it imports a secret, or must not take them from one. */
   private static final Pattern BOOTSTRAP = Pattern.compile("SPRING_(CONFIG_.*|PROFILES(_.*)?|APPLICATION_JSON)");
 
-  private final List<String> ignored;
+  private final List<String> ignoredKeys;
 
   SecretVariables(SecretResource resource, Map<String, String> properties) {
     // Spring Boot recognizes an environment by this suffix.
     super("variables of " + resource + "-" + StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
         new LinkedHashMap<>(properties));
     source.keySet().removeIf(key -> !key.contains("_") || key.contains(".") || key.contains("["));
-    ignored = source.keySet().stream().filter(key -> SpikeSettings.isSetting(key.replace('_', '.'))
+    ignoredKeys = source.keySet().stream().filter(key -> SpikeSettings.isSetting(key.replace('_', '.'))
         || BOOTSTRAP.matcher(key.toUpperCase(Locale.ROOT)).matches()).toList();
-    ignored.forEach(source::remove);
+    ignoredKeys.forEach(source::remove);
   }
 
   /** The keys that are not bound, because a secret cannot set those properties. */
-  List<String> ignored() {
-    return ignored;
+  List<String> ignoredKeys() {
+    return ignoredKeys;
   }
 
   /** The inherited method includes the values if debug logging is on. */

@@ -56,12 +56,12 @@ final class SecretWatcher implements SmartLifecycle {
   @Override
   public void start() {
     running = true;
-    for (SecretPropertySource source : SecretPropertySource.in(environment)) {
-      threads.add(Thread.ofVirtual().name("spike-watch").start(() -> follow(source.getSource())));
+    for (SecretPropertySource source : SecretPropertySource.findAll(environment)) {
+      threads.add(Thread.ofVirtual().name("spike-watch").start(() -> watchWithRetries(source.getSource())));
     }
   }
 
-  private void follow(SecretResource resource) {
+  private void watchWithRetries(SecretResource resource) {
     long retries = 0;
     try {
       while (running) {
@@ -111,10 +111,10 @@ final class SecretWatcher implements SmartLifecycle {
         .requireNonNull(environment.getPropertySources().get(next.getName()));
     environment.getPropertySources().replace(next.getName(), next);
     environment.getPropertySources().replace(next.variables().getName(), next.variables());
-    if (!next.variables().ignored().equals(previous.variables().ignored())) {
+    if (!next.variables().ignoredKeys().equals(previous.variables().ignoredKeys())) {
       next.warnOfIgnoredKeys();
     }
-    Set<String> changed = next.differences(previous);
+    Set<String> changed = next.changedPropertyNames(previous);
     if (changed.isEmpty()) {
       return;
     }

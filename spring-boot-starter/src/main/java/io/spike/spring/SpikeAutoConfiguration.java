@@ -39,7 +39,7 @@ public final class SpikeAutoConfiguration {
   @Bean
   SpikeConnection spikeConnection(ConfigurableEnvironment environment) {
     SpikeSettings settings = SpikeSettings.bind(Binder.get(environment));
-    for (SecretPropertySource source : SecretPropertySource.in(environment)) {
+    for (SecretPropertySource source : SecretPropertySource.findAll(environment)) {
       if (!source.getSource().settings.equals(settings)) {
         throw new SpikeStartupException(
             source.getName() + " was read with spike.* settings that a later file overrides.",

@@ -33,7 +33,7 @@ final class SpikeHealthIndicator implements HealthIndicator {
 
   @Override
   public Health health() {
-    Health.Builder health = Health.up().withDetail("versions", SecretPropertySource.in(environment).stream()
+    Health.Builder health = Health.up().withDetail("versions", SecretPropertySource.findAll(environment).stream()
         .collect(Collectors.toMap(SecretPropertySource::getName, SecretPropertySource::version)));
     Map<String, String> outdated = problems.get();
     if (!outdated.isEmpty()) {

@@ -17,7 +17,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,16 +39,16 @@ public final class Backups {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  Backups(LogStore log, Supplier<Unsealed> unsealed) {
+  Backups(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
 
   /** Whether backups are possible yet: the log must be able to record the start of a new cluster epoch. */
   public boolean isSupported() {
-    return log.state().initialized().featureLevel() >= FeatureLevel.EPOCHS;
+    return log.state().requireCluster().featureLevel() >= FeatureLevel.CLUSTER_EPOCHS;
   }
 
   /**
@@ -58,13 +58,13 @@ public final class Backups {
    * @throws IllegalStateException if it took longer than the store could wait
    */
   public Backup write(OutputStream file) throws IOException, InterruptedException {
-    Unsealed open = unsealed.get();
-    byte[] publicKey = log.state().initialized().logPublicKey();
-    try (SecretBytes key = open.keys().logKey(); LogCopy copy = copy()) {
+    UnsealedState unsealedState = unsealed.get();
+    byte[] publicKey = log.state().requireCluster().logPublicKey();
+    try (SecretBytes key = unsealedState.keys().logKey(); LogCopy copy = copy()) {
       return BackupFile.write(copy, Optional.of(new BackupFile.Signer() {
         @Override
-        public SignedCheckpoint sign(Checkpoint head) {
-          return SignedCheckpoint.sign(head, publicKey, key);
+        public SignedCheckpoint sign(Checkpoint checkpoint) {
+          return SignedCheckpoint.sign(checkpoint, publicKey, key);
         }
 
         @Override
@@ -96,19 +96,19 @@ public final class Backups {
    * @throws DamagedException if a check fails; the message is one clause
    */
   public Backup testRestore(InputStream file, Path scratch) throws IOException {
-    try (EventStore trial = EventStore.open(scratch.resolve("store"))) {
-      Backup backup = restore(trial.replica(), file);
-      LogState state = trial.state();
+    try (EventStore scratchStore = EventStore.open(scratch.resolve("store"))) {
+      Backup backup = restore(scratchStore.replica(), file);
+      LogState state = scratchStore.state();
       if (!backup.signed() || state.cluster() == null) {
         throw new DamagedException("the backup is not signed, or cannot be restored into an empty log", null);
       }
-      LogState replayed = EventLogReplay.replay(trial.log(), state.sequence(), scratch.resolve("replay"));
+      LogState replayed = EventLogReplay.replay(scratchStore.log(), state.sequence(), scratch.resolve("replay"));
       if (!Arrays.equals(replayed.root(), state.root())) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
-      boolean unsealable = state.initialized().sealed()
-          || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
-      if (!unsealable || trial.unsealing().skippedEntries() > unsealed.get().skipped().count()) {
+      boolean unsealable = state.requireCluster().sealed()
+          || scratchStore.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
+      if (!unsealable || scratchStore.unsealing().skippedEntries() > unsealed.get().skippedEntries().count()) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;
@@ -116,11 +116,11 @@ public final class Backups {
   }
 
   /** Restores into an empty log as an empty cluster's Raft log would, but without replication. */
-  public static Backup restore(Replica empty, InputStream file) throws IOException {
-    long[] index = {empty.applied().index()};
+  public static Backup restore(Replica emptyReplica, InputStream file) throws IOException {
+    long[] index = {emptyReplica.appliedPosition().index()};
     return BackupFile.read(file, (chunk, proposal) -> {
-      byte[] reply = empty.apply(new RaftPosition(1, ++index[0]), BatchFrame.encode(0, List.of(proposal)));
-      if (Outcome.decode(BatchFrame.outcomes(reply).getFirst()) instanceof Outcome.Refused refused) {
+      byte[] reply = emptyReplica.apply(new RaftPosition(1, ++index[0]), BatchFrame.encode(0, List.of(proposal)));
+      if (Outcome.decode(BatchFrame.decodeOutcomes(reply).getFirst()) instanceof Outcome.Refused refused) {
         throw new DamagedException("chunk " + chunk.number() + " was rejected: " + refused.refusal(), null);
       }
     });

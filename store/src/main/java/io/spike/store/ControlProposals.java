@@ -17,13 +17,13 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.projection.HoldersKeys;
+import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.SkippedEntries;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -38,36 +38,36 @@ public final class ControlProposals {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  ControlProposals(LogStore log, Unsealing unsealing) {
+  ControlProposals(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
 
   /** Records that every Keeper holds its shard of the share set of {@code rootEpoch}. */
-  public byte[] distributed(Caller caller, int rootEpoch) {
-    return encrypted(caller, new ClusterEvent.ShardsDistributed(rootEpoch));
+  public byte[] recordShardsDistributed(Caller caller, int rootEpoch) {
+    return encrypt(caller, new ClusterEvent.ShardsDistributed(rootEpoch));
   }
 
   /** Raises the log's feature level by one; {@code caller} is this node, with the reason as policy. */
-  public byte[] featureLevel(Caller caller) {
-    return encrypted(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
+  public byte[] raiseFeatureLevel(Caller caller) {
+    return encrypt(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
   }
 
   /** Seals the cluster: all nodes wipe their keys until it is unsealed. */
   public byte[] seal(Caller caller) {
-    return encrypted(caller, new ClusterEvent.Sealed());
+    return encrypt(caller, new ClusterEvent.Sealed());
   }
 
   /** Records that recovery shards of the current share set were issued. */
-  public byte[] recoveryShardsGiven(Caller caller) {
-    return encrypted(caller, new ClusterEvent.RecoveryShardsGiven(unsealing.open().keys().root().epoch()));
+  public byte[] recordRecoveryShardsIssued(Caller caller) {
+    return encrypt(caller, new ClusterEvent.RecoveryShardsGiven(unsealing.requireUnsealed().keys().root().epoch()));
   }
 
   /** Records that an operator adds or removes a voting member. */
-  public byte[] memberChanged(Caller caller, boolean joins, String node) {
-    return encrypted(caller, new ClusterEvent.MemberChanged(joins, node));
+  public byte[] recordMemberChange(Caller caller, boolean joins, String node) {
+    return encrypt(caller, new ClusterEvent.MemberChanged(joins, node));
   }
 
   /**
@@ -78,16 +78,16 @@ public final class ControlProposals {
    * @throws IllegalStateException if the root key is wrong
    */
   public byte[] unseal(SecretBytes rootKey, Caller caller, KeySource source, String reason) {
-    LogState now = log.state();
-    RootKeys opened = unsealing.rootKeys(now.initialized(), rootKey)
+    LogState state = log.state();
+    RootKeys opened = unsealing.rootKeys(state.requireCluster(), rootKey)
         .orElseThrow(() -> new IllegalStateException("the key is not this cluster's root key"));
-    int epoch = Objects.requireNonNull(now.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
-    try (HoldersKeys none = new HoldersKeys(); KeyRing brief = new KeyRing(log, opened, none, new SkippedEntries())) {
-      log.keys((sequence, stored) -> {
-        brief.add(log.requireEntry(sequence), stored);
-        return brief.of(SYSTEM).filter(known -> known.epoch() == epoch).isEmpty();
+    int epoch = Objects.requireNonNull(state.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
+    try (TenantHeldKeys noTenantHeldKeys = new TenantHeldKeys(); KeyRing temporaryRing = new KeyRing(log, opened, noTenantHeldKeys, new SkippedEntries())) {
+      log.scanWrappedKeys((sequence, stored) -> {
+        temporaryRing.add(log.requireEntry(sequence), stored);
+        return temporaryRing.of(SYSTEM).filter(known -> known.epoch() == epoch).isEmpty();
       });
-      return new ControlEncrypter(brief.root(), Unsealing.keys(brief, SYSTEM), caller,
+      return new ControlProposalBuilder(temporaryRing.root(), SealManager.requireKeys(temporaryRing, SYSTEM), caller,
           new ClusterEvent.Unsealed(source))
           .reason(reason).encrypt();
     }
@@ -100,13 +100,13 @@ public final class ControlProposals {
    * @throws IllegalStateException if the cluster is not initialized or the log key cannot be decrypted
    */
   public byte[] checkpoint(Caller caller) {
-    Unsealed open = unsealing.open();
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     Cluster cluster = cluster();
     long size = log.state().sequence();
     Checkpoint checkpoint = new Checkpoint(Checkpoint.origin(cluster), size, log.tree().root(size));
-    try (SecretBytes key = open.keys().logKey()) {
+    try (SecretBytes key = unsealedState.keys().logKey()) {
       SignedCheckpoint signed = SignedCheckpoint.sign(checkpoint, cluster.logPublicKey(), key);
-      return encrypted(caller, new LogEvent.Checkpointed(signed.note()));
+      return encrypt(caller, new LogEvent.Checkpointed(signed.note()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
@@ -116,22 +116,22 @@ public final class ControlProposals {
    * Records that the files of {@code node} hold nothing that entries up to {@code upTo} removed; 0 withdraws the node's
    * earlier reports. Works while sealed.
    */
-  public byte[] erasure(String node, long upTo) {
-    return ControlEncrypter.keyless(cluster().rootEpoch(), NodeErasure.stream(node),
+  public byte[] recordNodeErasure(String node, long upTo) {
+    return ControlProposalBuilder.buildUnencrypted(cluster().rootEpoch(), NodeErasure.stream(node),
         new NodeEvent.NodeErased(node, upTo));
   }
 
   /** Makes all nodes compare their state, and the rows of {@code scrub} byte by byte. Works while sealed. */
-  public byte[] stateRoot(Optional<ScrubRange> scrub) {
-    return ControlEncrypter.keyless(cluster().rootEpoch(), StateRootHead.STREAM, new LogCommand.RecordStateRoot(scrub));
+  public byte[] requestStateComparison(Optional<ScrubRange> scrub) {
+    return ControlProposalBuilder.buildUnencrypted(cluster().rootEpoch(), StateRootHead.STREAM, new LogCommand.RecordStateRoot(scrub));
   }
 
-  private byte[] encrypted(Caller caller, Command command) {
-    KeyRing keys = unsealing.open().keys();
-    return new ControlEncrypter(keys.root(), Unsealing.keys(keys, SYSTEM), caller, command).encrypt();
+  private byte[] encrypt(Caller caller, Command command) {
+    KeyRing keys = unsealing.requireUnsealed().keys();
+    return new ControlProposalBuilder(keys.root(), SealManager.requireKeys(keys, SYSTEM), caller, command).encrypt();
   }
 
   private Cluster cluster() {
-    return log.state().initialized();
+    return log.state().requireCluster();
   }
 }

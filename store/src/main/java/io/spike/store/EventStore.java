@@ -6,7 +6,7 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;
 import io.spike.store.projection.Projections;
-import io.spike.store.rocks.DiskWatch;
+import io.spike.store.rocks.DiskFaultHook;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -20,55 +20,55 @@ import java.nio.file.Path;
 public final class EventStore implements AutoCloseable {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
   private final Projections projections;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
   private final StoredKeys keys;
   private final StoredTenants tenants;
   private final LogHistory history;
-  private final RequestProposals requests;
+  private final RequestProposals requestProposals;
   private final StoredMetadata metadata;
   private final StoredIssuers issuers;
   private final StoredScopes scopes;
   private final MetadataLimits metadataLimits;
-  private final ControlProposals control;
+  private final ControlProposals controlProposals;
   private final RootRotation rootRotation;
   private final TenantRotation tenantRotation;
   private final TenantErasure tenantErasure;
-  private final TenantHolders tenantHolders;
-  private final PrunableValues prunable;
-  private final ExpiredRecords expired;
-  private final Accesses accesses;
+  private final TenantHeldKeyManager tenantHeldKeys;
+  private final PrunableValues prunableValues;
+  private final ExpiredRecords expiredRecords;
+  private final AccessRecordCrypto accessRecords;
   private final Backups backups;
   private final TenantChunks tenantChunks;
 
   private EventStore(LogStore log) {
     this.log = log;
-    this.unsealing = new Unsealing(log);
+    this.unsealing = new SealManager(log);
     this.projections = new Projections(log);
     this.secrets = new StoredSecrets(log, unsealing);
     this.policies = new StoredPolicies(log, unsealing);
     this.keys = new StoredKeys(log, unsealing);
     this.tenants = new StoredTenants(log, unsealing);
     this.history = new LogHistory(log, unsealing, tenants, secrets, policies);
-    this.requests = new RequestProposals(log, unsealing);
+    this.requestProposals = new RequestProposals(log, unsealing);
     this.metadata = new StoredMetadata(log, unsealing);
     this.issuers = new StoredIssuers(log, unsealing, metadata);
-    this.scopes = new StoredScopes(log, unsealing::open);
-    this.metadataLimits = new MetadataLimits(log, unsealing::open);
-    this.control = new ControlProposals(log, unsealing);
-    this.rootRotation = new RootRotation(log, unsealing::open);
-    this.tenantRotation = new TenantRotation(log, unsealing::open);
-    this.tenantErasure = new TenantErasure(log, unsealing::open);
-    this.tenantHolders = new TenantHolders(log, unsealing);
-    this.prunable = new PrunableValues(log, unsealing::open);
-    this.expired = new ExpiredRecords(log, unsealing::open);
-    this.accesses = new Accesses(log, unsealing::open);
-    this.backups = new Backups(log, unsealing::open);
-    this.tenantChunks = new TenantChunks(log, unsealing::open);
-    log.addFollower(unsealing);
-    log.addFollower(projections);
+    this.scopes = new StoredScopes(log, unsealing::requireUnsealed);
+    this.metadataLimits = new MetadataLimits(log, unsealing::requireUnsealed);
+    this.controlProposals = new ControlProposals(log, unsealing);
+    this.rootRotation = new RootRotation(log, unsealing::requireUnsealed);
+    this.tenantRotation = new TenantRotation(log, unsealing::requireUnsealed);
+    this.tenantErasure = new TenantErasure(log, unsealing::requireUnsealed);
+    this.tenantHeldKeys = new TenantHeldKeyManager(log, unsealing);
+    this.prunableValues = new PrunableValues(log, unsealing::requireUnsealed);
+    this.expiredRecords = new ExpiredRecords(log, unsealing::requireUnsealed);
+    this.accessRecords = new AccessRecordCrypto(log, unsealing::requireUnsealed);
+    this.backups = new Backups(log, unsealing::requireUnsealed);
+    this.tenantChunks = new TenantChunks(log, unsealing::requireUnsealed);
+    log.addApplyListener(unsealing);
+    log.addApplyListener(projections);
   }
 
   /**
@@ -76,11 +76,11 @@ public final class EventStore implements AutoCloseable {
    * directory.
    */
   public static EventStore open(Path directory) throws IOException {
-    return open(directory, DiskWatch.NONE);
+    return open(directory, DiskFaultHook.NONE);
   }
 
-  public static EventStore open(Path directory, DiskWatch watch) throws IOException {
-    return new EventStore(LogStore.open(directory, watch));
+  public static EventStore open(Path directory, DiskFaultHook faultHook) throws IOException {
+    return new EventStore(LogStore.open(directory, faultHook));
   }
 
   /** The interface that replication drives. */
@@ -98,7 +98,7 @@ public final class EventStore implements AutoCloseable {
     return projections;
   }
 
-  public Unsealing unsealing() {
+  public SealManager unsealing() {
     return unsealing;
   }
 
@@ -122,12 +122,12 @@ public final class EventStore implements AutoCloseable {
     return history;
   }
 
-  public RequestProposals requests() {
-    return requests;
+  public RequestProposals requestProposals() {
+    return requestProposals;
   }
 
-  public ControlProposals control() {
-    return control;
+  public ControlProposals controlProposals() {
+    return controlProposals;
   }
 
   public RootRotation rootRotation() {
@@ -143,18 +143,18 @@ public final class EventStore implements AutoCloseable {
     return tenantErasure;
   }
 
-  public TenantHolders tenantHolders() {
-    return tenantHolders;
+  public TenantHeldKeyManager tenantHeldKeys() {
+    return tenantHeldKeys;
   }
 
   /** Finds values that have been unreadable for the history period. */
-  public PrunableValues prunable() {
-    return prunable;
+  public PrunableValues prunableValues() {
+    return prunableValues;
   }
 
   /** Finds audit records past their tenant's retention period. */
-  public ExpiredRecords expired() {
-    return expired;
+  public ExpiredRecords expiredRecords() {
+    return expiredRecords;
   }
 
   public StoredMetadata metadata() {
@@ -175,8 +175,8 @@ public final class EventStore implements AutoCloseable {
     return scopes;
   }
 
-  public Accesses accesses() {
-    return accesses;
+  public AccessRecordCrypto accessRecords() {
+    return accessRecords;
   }
 
   public Backups backups() {
@@ -192,7 +192,7 @@ public final class EventStore implements AutoCloseable {
    * The caller owns it and closes it after this store.
    */
   public AuditIndex auditIndex(Path directory, AuditIndex.PolicyOwners owners) throws IOException {
-    return AuditIndex.open(directory, log, unsealing::open, owners);
+    return AuditIndex.open(directory, log, unsealing::requireUnsealed, owners);
   }
 
   /** The same with {@link AuditIndex.PolicyOwners#RECORDS_TENANT}. */

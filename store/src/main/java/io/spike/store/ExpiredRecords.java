@@ -1,14 +1,14 @@
 package io.spike.store;
 
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
-import io.spike.store.audit.RetentionHead.Records;
+import io.spike.store.audit.RetentionState;
+import io.spike.store.audit.RetentionState.RecordKind;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,24 +24,24 @@ import java.util.function.Supplier;
 public final class ExpiredRecords {
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  ExpiredRecords(LogStore log, Supplier<Unsealed> unsealed) {
+  ExpiredRecords(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
 
   /** One kind of record in one tenant. */
-  public record Category(int tenant, Records kind) {}
+  public record Category(int tenant, RecordKind kind) {}
 
   /** Retention in days for each tenant and kind of record. Omits unlimited retention and tenants without keys. */
   public Map<Category, Integer> retentionDays() {
     Map<Category, Integer> retentionDays = new LinkedHashMap<>();
     for (int tenant : new TreeMap<>(log.state().tenants()).keySet()) {
-      RetentionHead head = log.retention(tenant);
-      for (Records kind : Records.values()) {
-        if (head.days(kind) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
-          retentionDays.put(new Category(tenant, kind), head.days(kind));
+      RetentionState retention = log.retention(tenant);
+      for (RecordKind kind : RecordKind.values()) {
+        if (retention.days(kind) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
+          retentionDays.put(new Category(tenant, kind), retention.days(kind));
         }
       }
     }
@@ -49,7 +49,7 @@ public final class ExpiredRecords {
   }
 
   /** The newest entry that is at least {@code days} old in log time; 0 if none. */
-  public long end(LogState view, int days) {
+  public long newestExpiredSequence(LogState view, int days) {
     return log.sequenceAt(view.logTime() - Duration.ofDays(days).toNanos(), view.sequence());
   }
 
@@ -62,10 +62,10 @@ public final class ExpiredRecords {
     Map<Category, List<Long>> found = new LinkedHashMap<>();
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       Header header = log.requireEntry(sequence).header();
-      for (Records kind : Records.values()) {
+      for (RecordKind kind : RecordKind.values()) {
         Category category = new Category(header.tenant(), kind);
-        if (kind.areIn(header.kind()) && retentionDays.getOrDefault(category, 0) == days
-            && sequence > log.retention(header.tenant()).removed(kind)) {
+        if (kind.isStoredIn(header.kind()) && retentionDays.getOrDefault(category, 0) == days
+            && sequence > log.retention(header.tenant()).removedUpTo(kind)) {
           found.computeIfAbsent(category, _ -> new ArrayList<>()).add(sequence);
         }
       }
@@ -74,13 +74,13 @@ public final class ExpiredRecords {
   }
 
   /**
-   * Builds the control proposal that removes the records of these entries, at most {@link RetentionHead#MAX_REMOVED}.
+   * Builds the control proposal that removes the records of these entries, at most {@link RetentionState#MAX_ENTRIES_PER_REMOVAL}.
    *
    * @param caller this node, with the reason as policy
    */
-  public byte[] propose(Category category, List<Long> entries, Caller caller) {
-    Unsealed open = unsealed.get();
-    return new ControlEncrypter(open.keys().root(), Unsealing.keys(open, category.tenant), caller,
+  public byte[] buildRemovalProposal(Category category, List<Long> entries, Caller caller) {
+    UnsealedState unsealedState = unsealed.get();
+    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, category.tenant), caller,
         new AuditEvent.RecordsRemoved(category.kind, List.copyOf(entries))).encrypt();
   }
 }

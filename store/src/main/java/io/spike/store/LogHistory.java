@@ -8,8 +8,8 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.EntryDecryptor;
-import io.spike.store.projection.OpenedDescriptor;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.DecryptedDescriptor;
+import io.spike.store.projection.UnsealedState;
 import java.util.Optional;
 
 /**
@@ -19,12 +19,12 @@ import java.util.Optional;
 public final class LogHistory {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
   private final StoredTenants tenants;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
 
-  LogHistory(LogStore log, Unsealing unsealing, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies) {
+  LogHistory(LogStore log, SealManager unsealing, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies) {
     this.log = log;
     this.unsealing = unsealing;
     this.tenants = tenants;
@@ -39,14 +39,14 @@ public final class LogHistory {
    * @param sequence an entry in the current view
    * @throws IllegalArgumentException for any other sequence
    */
-  public Past asOf(long sequence) {
+  public PointInTimeView asOf(long sequence) {
     if (sequence < 1 || sequence > log.state().sequence()) {
       throw new IllegalArgumentException("sequence " + sequence + " is outside the applied range, 1 to "
           + log.state().sequence());
     }
     Header header = log.requireEntry(sequence).header();
-    boolean whole = header.ordinal() == header.count() - 1;
-    return new Past(log, tenants, secrets, policies, whole ? sequence : sequence - header.ordinal() - 1);
+    boolean endsProposal = header.ordinal() == header.commandCount() - 1;
+    return new PointInTimeView(log, tenants, secrets, policies, endsProposal ? sequence : sequence - header.ordinal() - 1);
   }
 
   /**
@@ -64,33 +64,33 @@ public final class LogHistory {
    *
    * @return empty if there is no such entry or its descriptor was removed
    */
-  public Optional<OpenedDescriptor> descriptor(long sequence) {
-    return opened(sequence, PayloadType.DESCRIPTOR,
-        (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
+  public Optional<DecryptedDescriptor> descriptor(long sequence) {
+    return decryptPayload(sequence, PayloadType.DESCRIPTOR,
+        (decryptor, header, stored) -> decryptor.descriptorWithSalt(header, stored));
   }
 
   /**
    * The policy text that the entry at {@code sequence} wrote, in committed form and with the data to verify the
    * commitment; empty for other entries.
    */
-  public Optional<Payload.Opened> policyText(long sequence) {
-    return opened(sequence, PayloadType.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
+  public Optional<Payload.SaltedContent> policyText(long sequence) {
+    return decryptPayload(sequence, PayloadType.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
   }
 
   /** Decrypts one payload of an entry. */
   @FunctionalInterface
-  private interface Opening<T> {
-    T open(EntryDecryptor decryptor, Header header, byte[] stored) throws DecryptionException;
+  private interface PayloadDecryption<T> {
+    T decrypt(EntryDecryptor decryptor, Header header, byte[] stored) throws DecryptionException;
   }
 
-  private <T> Optional<T> opened(long sequence, PayloadType type, Opening<T> opening) {
-    Unsealed open = unsealing.open();
+  private <T> Optional<T> decryptPayload(long sequence, PayloadType type, PayloadDecryption<T> decryption) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     return log.payload(sequence, type).map(stored -> {
       try {
-        return opening.open(open.decryptor(), log.requireEntry(sequence).header(), stored);
+        return decryption.decrypt(unsealedState.decryptor(), log.requireEntry(sequence).header(), stored);
       } catch (DecryptionException e) {
         // Missing tenant keys do not mean that the entry is corrupt.
-        Unsealing.keys(open, log.requireEntry(sequence).header().tenant());
+        SealManager.requireKeys(unsealedState, log.requireEntry(sequence).header().tenant());
         throw new IllegalStateException(type + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
       }
     });

@@ -11,7 +11,7 @@ import io.spike.store.log.UsageLimits;
 import io.spike.store.log.UsagePreview;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.projection.MetadataUsage;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
@@ -33,16 +33,16 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataLimits {
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  MetadataLimits(LogStore log, Supplier<Unsealed> unsealed) {
+  MetadataLimits(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
 
   /** A tenant's usage, metadata included. */
   public Usage usage(int tenant) {
-    return log.usage(tenant).plus(unsealed.get().metadata().below(tenant, ""));
+    return log.usage(tenant).plus(unsealed.get().metadata().usageUnder(tenant, ""));
   }
 
   public static boolean isMetadata(Mutation mutation) {
@@ -52,13 +52,13 @@ public final class MetadataLimits {
   private static Optional<String> path(Mutation mutation) {
     return switch (mutation.command().kind().subject()) {
       case SECRET -> Optional.of(mutation.path());
-      case NOTE -> MetadataFields.path(mutation.path());
+      case NOTE -> MetadataFields.secretPath(mutation.path());
       default -> Optional.empty();
     };
   }
 
   /** Whether metadata could make these requests exceed a limit. Quick for a tenant without limits. */
-  public boolean mayRefuse(int tenant, List<Mutation> mutations) {
+  public boolean canExceedLimit(int tenant, List<Mutation> mutations) {
     Tenant record = log.state().tenants().get(tenant);
     if (tenant == 0 || record == null || record.state() != Tenant.State.ACTIVE) {
       return false;
@@ -69,7 +69,7 @@ public final class MetadataLimits {
       Optional<String> path = path(mutation);
       if (path.isPresent() && mutation.content().length > 0
           && (limited || !unsealed.get().scopes().of(tenant, path.get()).isEmpty())
-          && (isMetadata(mutation) || !unsealed.get().metadata().below(tenant, "").equals(Usage.NONE))) {
+          && (isMetadata(mutation) || !unsealed.get().metadata().usageUnder(tenant, "").equals(Usage.NONE))) {
         return true;
       }
     }
@@ -77,21 +77,21 @@ public final class MetadataLimits {
   }
 
   /** The limit that {@code proposal} (the encrypted mutations) would exceed on this node's state; empty if none. */
-  public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
-    Optional<List<Usage>> byCommand = UsagePreview.of(log,
+  public Optional<Refusal> findExceededLimit(int tenant, List<Mutation> mutations, byte[] proposal) {
+    Optional<List<Usage>> changesByCommand = UsagePreview.of(log,
         ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());
-    if (byCommand.isEmpty()) {
+    if (changesByCommand.isEmpty()) {
       return Optional.empty();
     }
-    Unsealed open = unsealed.get();
-    Map<String, Usage> changes = changes(open, tenant, mutations, byCommand.get());
-    Refusal refusal = refusal(open, tenant, 0, "",
+    UnsealedState unsealedState = unsealed.get();
+    Map<String, Usage> changes = usageChangesByPath(unsealedState, tenant, mutations, changesByCommand.get());
+    Refusal refusal = findExceededLimit(unsealedState, tenant, 0, "",
         Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes);
     for (String path : changes.keySet()) {
       for (int slash = path.indexOf('/'); slash >= 0 && refusal == null; slash = path.indexOf('/', slash + 1)) {
-        Integer scope = open.scopes().of(tenant).get(path.substring(0, slash));
+        Integer scope = unsealedState.scopes().of(tenant).get(path.substring(0, slash));
         if (scope != null) {
-          refusal = refusal(open, tenant, scope, path.substring(0, slash + 1),
+          refusal = findExceededLimit(unsealedState, tenant, scope, path.substring(0, slash + 1),
               log.scope(tenant, scope).orElseThrow().limits(), changes);
         }
       }
@@ -99,40 +99,40 @@ public final class MetadataLimits {
     return Optional.ofNullable(refusal);
   }
 
-  private @Nullable Refusal refusal(Unsealed open, int tenant, int scope, String prefix, TenantSettings limits,
+  private @Nullable Refusal findExceededLimit(UnsealedState unsealedState, int tenant, int scope, String prefix, TenantSettings limits,
       Map<String, Usage> changes) {
     Usage change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
         .reduce(Usage.NONE, Usage::plus);
-    return UsageLimits.refusal(scope, limits, log.usage(tenant, scope).plus(open.metadata().below(tenant, prefix)),
+    return UsageLimits.findExceededLimit(scope, limits, log.usage(tenant, scope).plus(unsealedState.metadata().usageUnder(tenant, prefix)),
         change,
         0);
   }
 
   /** By path: the change in values plus the change in what its metadata adds. */
-  private Map<String, Usage> changes(Unsealed open, int tenant, List<Mutation> mutations, List<Usage> byCommand) {
+  private Map<String, Usage> usageChangesByPath(UnsealedState unsealedState, int tenant, List<Mutation> mutations, List<Usage> changesByCommand) {
     Map<String, Usage> changes = new HashMap<>();
     Map<String, Long> written = new HashMap<>();
     for (int i = 0; i < mutations.size(); i++) {
       Mutation mutation = mutations.get(i);
       Optional<String> path = path(mutation);
       if (path.isPresent()) {
-        changes.merge(path.get(), byCommand.get(i), Usage::plus);
+        changes.merge(path.get(), changesByCommand.get(i), Usage::plus);
         if (isMetadata(mutation)) {
-          written.put(path.get(), bytes(mutation));
+          written.put(path.get(), metadataBytes(mutation));
         }
       }
     }
     changes.replaceAll((path, values) -> {
-      Usage before = open.metadata().at(tenant, path);
+      Usage before = unsealedState.metadata().usageAt(tenant, path);
       boolean hasValue = values.secrets() == 0
-          ? log.hasValue(tenant, Unsealing.keys(open, tenant).stream(Subject.SECRET, path))
+          ? log.hasValue(tenant, SealManager.requireKeys(unsealedState, tenant).blindPath(Subject.SECRET, path))
           : values.secrets() > 0;
       return values.plus(MetadataUsage.usage(written.getOrDefault(path, before.bytes()), hasValue)).minus(before);
     });
     return changes;
   }
 
-  private static long bytes(Mutation metadata) {
+  private static long metadataBytes(Mutation metadata) {
     try {
       return MetadataUsage.bytes(MetadataFields.decode(metadata.content()));
     } catch (DecryptionException e) {

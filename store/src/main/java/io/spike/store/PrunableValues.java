@@ -2,14 +2,14 @@ package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
@@ -42,9 +42,9 @@ public final class PrunableValues {
   private static final Logger LOG = LoggerFactory.getLogger(PrunableValues.class);
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  PrunableValues(LogStore log, Supplier<Unsealed> unsealed) {
+  PrunableValues(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -55,54 +55,54 @@ public final class PrunableValues {
    * @param upTo the last entry scanned
    * @param mutations prune mutations by tenant number; at most one per secret
    */
-  public record Step(long upTo, Map<Integer, List<Mutation>> mutations) {}
+  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {}
 
   /** Identifies a secret. */
-  private record SecretId(int tenant, Blinded stream) {}
+  private record SecretId(int tenant, BlindedName stream) {}
 
   /** A secret's unreadable versions: hidden ones, and dropped ones with the entry that dropped them. */
-  private record Unreadable(TreeSet<Long> hidden, Map<Long, Long> dropped) {}
+  private record UnreadableVersions(TreeSet<Long> softDeleted, Map<Long, Long> dropped) {}
 
   /** The newest entry that is at least as old as the history period, in log time; 0 if none. */
-  public long end(LogState view) {
-    return log.sequenceAt(view.logTime() - PruneDecider.HISTORY, view.sequence());
+  public long newestPrunableSequence(LogState view) {
+    return log.sequenceAt(view.logTime() - PruneDecider.HISTORY_PERIOD_NANOS, view.sequence());
   }
 
   /**
    * Scans the entries after {@code from}, up to {@code end} at most.
    *
-   * @param end the result of {@link #end}, greater than {@code from}
+   * @param end the result of {@link #newestPrunableSequence}, greater than {@code from}
    * @param maxEntries maximum number of entries to scan
    * @throws SealedException while the store is sealed
    */
-  public Step step(long from, long end, int maxEntries) {
-    Unsealed open = unsealed.get();
-    Map<SecretId, Unreadable> found = new LinkedHashMap<>();
+  public ScanResult scan(long from, long end, int maxEntries) {
+    UnsealedState unsealedState = unsealed.get();
+    Map<SecretId, UnreadableVersions> found = new LinkedHashMap<>();
     long upTo = Math.min(end, from + maxEntries);
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
-      add(log.requireEntry(sequence), found);
+      collectUnreadable(log.requireEntry(sequence), found);
     }
     long cutoff = log.requireEntry(end).header().logTime();
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
     // A tenant that is not serving accepts no writes; a later leader scans from the start again.
     found.keySet().removeIf(secret -> Optional.ofNullable(log.state().tenants().get(secret.tenant))
         .filter(tenant -> tenant.state() == Tenant.State.ACTIVE).isEmpty());
-    found.forEach((secret, unreadable) -> mutation(open, secret, unreadable, cutoff)
+    found.forEach((secret, unreadable) -> buildPruneMutation(unsealedState, secret, unreadable, cutoff)
         .ifPresent(mutation -> mutations.computeIfAbsent(secret.tenant, _ -> new ArrayList<>()).add(mutation)));
-    return new Step(upTo, mutations);
+    return new ScanResult(upTo, mutations);
   }
 
-  private static void add(Entry entry, Map<SecretId, Unreadable> found) {
+  private static void collectUnreadable(Entry entry, Map<SecretId, UnreadableVersions> found) {
     List<Long> numbers = switch (entry.event()) {
       case SecretEvent.SecretDeleted e -> e.versions();
-      case SecretEvent.VersionArrived e -> e.dropped();
+      case SecretEvent.VersionAdded e -> e.dropped();
       default -> List.of();
     };
     if (!numbers.isEmpty()) {
-      Unreadable unreadable = found.computeIfAbsent(new SecretId(entry.header().tenant(), entry.header().stream()),
-          _ -> new Unreadable(new TreeSet<>(), new HashMap<>()));
+      UnreadableVersions unreadable = found.computeIfAbsent(new SecretId(entry.header().tenant(), entry.header().stream()),
+          _ -> new UnreadableVersions(new TreeSet<>(), new HashMap<>()));
       if (entry.event() instanceof SecretEvent.SecretDeleted) {
-        unreadable.hidden.addAll(numbers);
+        unreadable.softDeleted.addAll(numbers);
       } else {
         numbers.forEach(number -> unreadable.dropped.put(number, entry.header().sequence()));
       }
@@ -110,40 +110,40 @@ public final class PrunableValues {
   }
 
   /** Prunes the remaining values. A version that was restored, or hidden again after {@code cutoff}, is not due. */
-  private Optional<Mutation> mutation(Unsealed open, SecretId secret, Unreadable unreadable, long cutoff) {
+  private Optional<Mutation> buildPruneMutation(UnsealedState unsealedState, SecretId secret, UnreadableVersions unreadable, long cutoff) {
     Secret head = log.secret(secret.tenant, secret.stream).orElseThrow();
     TreeSet<Long> entries = new TreeSet<>();
-    TreeSet<Long> drops = new TreeSet<>();
-    head.versions(unreadable.hidden).stream().filter(version -> version.hidden() && version.deleted() <= cutoff)
+    TreeSet<Long> droppingEntries = new TreeSet<>();
+    head.versions(unreadable.softDeleted).stream().filter(version -> version.isSoftDeleted() && version.withSoftDeleted() <= cutoff)
         .map(Version::sequence).forEach(entries::add);
     long newestDrop = unreadable.dropped.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    Map<Long, Long> written = VersionEntries.before(newestDrop, unreadable.dropped.keySet(), log::requireEntry);
+    Map<Long, Long> written = VersionEntries.ofDroppedVersions(newestDrop, unreadable.dropped.keySet(), log::requireEntry);
     unreadable.dropped.forEach((number, drop) -> {
       Long entry = written.get(number);
       if (entry != null && log.hasPayload(entry, PayloadType.VALUE)) {
         entries.add(entry);
-        drops.add(drop);
+        droppingEntries.add(drop);
       }
     });
     return entries.isEmpty()
         ? Optional.empty()
-        : path(open, secret, head)
-            .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(drops))));
+        : path(unsealedState, secret, head)
+            .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(droppingEntries))));
   }
 
   /** Empty if the path cannot be determined: one faulty proposer must not block the pruning of all other values. */
-  private Optional<String> path(Unsealed open, SecretId secret, Secret head) {
-    Header named = log.requireEntry(head.named()).header();
+  private Optional<String> path(UnsealedState unsealedState, SecretId secret, Secret head) {
+    Header firstHeader = log.requireEntry(head.firstSequence()).header();
     try {
-      String path = open.decryptor().descriptor(named, log.payload(head.named(), PayloadType.DESCRIPTOR).orElseThrow())
+      String path = unsealedState.decryptor().descriptor(firstHeader, log.payload(head.firstSequence(), PayloadType.DESCRIPTOR).orElseThrow())
           .getPath();
-      if (open.keys().of(secret.tenant).filter(keys -> keys.stream(Subject.SECRET, path).equals(secret.stream))
+      if (unsealedState.keys().of(secret.tenant).filter(keys -> keys.blindPath(Subject.SECRET, path).equals(secret.stream))
           .isPresent()) {
         return Optional.of(path);
       }
-      LOG.error("entry {} contains the path of a different secret; not pruning its history", head.named());
+      LOG.error("entry {} contains the path of a different secret; not pruning its history", head.firstSequence());
     } catch (DecryptionException e) {
-      LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.named(), e.getMessage());
+      LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.firstSequence(), e.getMessage());
     }
     return Optional.empty();
   }

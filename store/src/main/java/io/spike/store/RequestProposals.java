@@ -4,14 +4,14 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Encrypter;
+import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.RecordedRequest;
 import io.spike.store.proposal.Revision;
@@ -26,9 +26,9 @@ import java.util.Optional;
 public final class RequestProposals {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  RequestProposals(LogStore log, Unsealing unsealing) {
+  RequestProposals(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
@@ -39,11 +39,11 @@ public final class RequestProposals {
    * @param tenant tenant number; 0 for a {@link TenantMutation}
    * @param requestId as the client sent it
    * @param validUntil nanoseconds since 1970
-   * @param authorizedBy the view that the mutations were authorized against
+   * @param authorizedState the view that the mutations were authorized against
    */
-  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedState,
       List<Mutation> mutations) {
-    return encrypt(tenant, caller, requestId, validUntil, authorizedBy, authorizedBy.largestTenant() + 1, mutations);
+    return encrypt(tenant, caller, requestId, validUntil, authorizedState, authorizedState.largestTenant() + 1, mutations);
   }
 
   /**
@@ -51,29 +51,29 @@ public final class RequestProposals {
    *
    * @param nextTenant the new tenant's number; the log accepts it only if it leaves no gap
    */
-  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedState,
       int nextTenant, List<Mutation> mutations) {
-    Unsealed open = unsealing.open();
-    TenantKeys keys = Unsealing.keys(open, tenant);
-    Encrypter.Bounds bounds = new Encrypter.Bounds(validUntil, authorizedBy.authorization(tenant),
-        authorizedBy.authorization(0));
-    return Encrypter.encrypt(open.keys().root(), open.keys(), keys,
-        new AtEncryption(log, keys, open.scopes(), authorizedBy, nextTenant), caller, requestId, bounds,
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    TenantKeys keys = SealManager.requireKeys(unsealedState, tenant);
+    ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(validUntil, authorizedState.authorizationSequence(tenant),
+        authorizedState.authorizationSequence(0));
+    return ProposalEncrypter.encrypt(unsealedState.keys().root(), unsealedState.keys(), keys,
+        new LiveEncryptionContext(log, keys, unsealedState.scopes(), authorizedState, nextTenant), caller, requestId, bounds,
         mutations);
   }
 
   /** A caller's earlier request with this ID; empty if it wrote nothing, or the log no longer remembers it. */
   public Optional<RecordedRequest> find(int tenant, String caller, String requestId) {
-    TenantKeys keys = Unsealing.keys(unsealing.open(), tenant);
-    Blinded id = keys.request(requestId);
-    return log.outcomeOf(tenant, keys.actor(caller), id).flatMap(outcome -> log
+    TenantKeys keys = SealManager.requireKeys(unsealing.requireUnsealed(), tenant);
+    BlindedName id = keys.blindRequestId(requestId);
+    return log.outcomeOf(tenant, keys.blindActor(caller), id).flatMap(outcome -> log
         .payload(outcome.sequence(), PayloadType.REQUEST)
         .map(stored -> new RecordedRequest(outcome, keys, id, fingerprint(outcome.sequence(), stored))));
   }
 
   private byte[] fingerprint(long sequence, byte[] stored) {
     try {
-      return Payload.openClear(PayloadType.REQUEST,
+      return Payload.readUnencrypted(PayloadType.REQUEST,
           log.requireEntry(sequence).header().payload(PayloadType.REQUEST).orElseThrow().commitment(), stored);
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot read the fingerprint in entry " + sequence + ": " + e.getMessage(), e);
@@ -82,6 +82,6 @@ public final class RequestProposals {
 
   /** The secret or metadata record with this path or name, as the entry at {@code sequence} left it. */
   public Revision revision(int tenant, Subject subject, String name, long sequence) {
-    return new Revision(tenant, subject, Unsealing.keys(unsealing.open(), tenant).stream(subject, name), sequence);
+    return new Revision(tenant, subject, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(subject, name), sequence);
   }
 }

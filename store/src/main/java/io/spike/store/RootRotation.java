@@ -10,14 +10,14 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.KeyRing;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +38,9 @@ public final class RootRotation {
   private static final Logger LOG = LoggerFactory.getLogger(RootRotation.class);
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  RootRotation(LogStore log, Supplier<Unsealed> unsealed) {
+  RootRotation(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -53,23 +53,23 @@ public final class RootRotation {
    * @param threshold k of its share set
    * @param shardCommitments commitments of shards 1..n
    * @param coefficients c1..c(k-1) of its share set; the caller keeps ownership
-   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
+   * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId see {@link #priorRequest}
    * @throws IllegalStateException if {@code rootEpoch} is not the next epoch
    */
   public byte[] proposeStart(int rootEpoch, SecretBytes key, int threshold, List<byte[]> shardCommitments,
-      SecretBytes coefficients, Caller caller, boolean dropsOldRecovery, String requestId) {
-    Unsealed open = unsealed.get();
-    RootKey current = open.keys().root();
+      SecretBytes coefficients, Caller caller, boolean skipsRecoveryShards, String requestId) {
+    UnsealedState unsealedState = unsealed.get();
+    RootKey current = unsealedState.keys().root();
     if (rootEpoch != current.epoch() + 1) {
       throw new IllegalStateException("root epoch " + Integer.toUnsignedString(rootEpoch)
           + " does not follow the current epoch " + Integer.toUnsignedString(current.epoch()));
     }
     try (RootKey next = new RootKey(key.duplicate(), current.clusterId(), rootEpoch);
         SecretBytes old = coefficients(current.epoch())) {
-      return ClusterProposals.startRootRotation(current, next, keys(open), caller, threshold, shardCommitments,
+      return ClusterProposals.startRootRotation(current, next, systemKeys(unsealedState), caller, threshold, shardCommitments,
           coefficients, old,
-          dropsOldRecovery, requestId);
+          skipsRecoveryShards, requestId);
     }
   }
 
@@ -80,12 +80,12 @@ public final class RootRotation {
    * @return empty if none are left
    */
   public Optional<byte[]> proposeRewrap(Caller caller, int rows) {
-    Unsealed open = unsealed.get();
+    UnsealedState unsealedState = unsealed.get();
     List<Long> entries = new ArrayList<>();
     List<WrappedKey> wrapped = new ArrayList<>();
-    long started = cluster().root().since();
-    log.keys((sequence, stored) -> {
-      List<WrappedKey> row = KeyRows.read(log, sequence, stored);
+    long started = cluster().root().startSequence();
+    log.scanWrappedKeys((sequence, stored) -> {
+      List<WrappedKey> row = WrappedKeyRows.read(log, sequence, stored);
       boolean full = entries.size() == rows || !entries.isEmpty() && wrapped.size() + row.size() > MAX_KEYS;
       if (sequence >= started || full) {
         return false;
@@ -93,48 +93,48 @@ public final class RootRotation {
       entries.add(sequence);
       for (WrappedKey key : row) {
         if (key.type() != WrappedKey.Type.SHARE_SET) {
-          wrapped.add(rewrapped(open, log.requireEntry(sequence).event(), key));
+          wrapped.add(rewrap(unsealedState, log.requireEntry(sequence).event(), key));
         }
       }
       return true;
     });
     return entries.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ControlEncrypter(open.keys().root(), keys(open), caller,
-            new ClusterEvent.KeysRewrapped(open.keys().root().epoch(), entries)).keys(wrapped).encrypt());
+        : Optional.of(new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
+            new ClusterEvent.KeysRewrapped(unsealedState.keys().root().epoch(), entries)).keys(wrapped).encrypt());
   }
 
-  private static WrappedKey rewrapped(Unsealed open, Event source, WrappedKey key) {
+  private static WrappedKey rewrap(UnsealedState unsealedState, Event source, WrappedKey key) {
     RootKey wrapping;
     try {
-      wrapping = open.keys().roots().of(key.rootEpoch());
+      wrapping = unsealedState.keys().roots().of(key.rootEpoch());
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage(), e);
     }
-    if (KeyRing.mayIntroduce(source, key)) {
-      try (SecretBytes opened = wrapping.unwrap(key)) {
-        return open.keys().root().wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
+    if (KeyRing.canIntroduce(source, key)) {
+      try (SecretBytes plainKey = wrapping.unwrap(key)) {
+        return unsealedState.keys().root().wrap(key.type(), key.tenant(), key.keyEpoch(), plainKey);
       } catch (DecryptionException _) {
         LOG.error("cannot unwrap a key of tenant {}; keeping it without rewrapping",
             Integer.toUnsignedString(key.tenant()));
       }
     }
     // The key is unusable either way, and must not block the rotation of all other keys.
-    return new WrappedKey(key.type(), key.tenant(), key.keyEpoch(), open.keys().root().epoch(), key.encrypted());
+    return new WrappedKey(key.type(), key.tenant(), key.keyEpoch(), unsealedState.keys().root().epoch(), key.encrypted());
   }
 
   /**
    * Builds the control proposal that closes the rotation.
    *
-   * @param dropsOldRecovery whether to close it before recovery shards of the new share set are issued
+   * @param skipsRecoveryShards whether to close it before recovery shards of the new share set are issued
    * @param requestId see {@link #priorRequest}
    */
-  public byte[] proposeClose(Caller caller, boolean dropsOldRecovery, String requestId) {
-    Unsealed open = unsealed.get();
-    try (SecretBytes coefficients = coefficients(open.keys().root().epoch())) {
-      RootKey root = open.keys().root();
-      return new ControlEncrypter(root, keys(open), caller,
-          new ClusterEvent.RootRotationClosed(root.epoch(), dropsOldRecovery)).request(requestId)
+  public byte[] proposeClose(Caller caller, boolean skipsRecoveryShards, String requestId) {
+    UnsealedState unsealedState = unsealed.get();
+    try (SecretBytes coefficients = coefficients(unsealedState.keys().root().epoch())) {
+      RootKey root = unsealedState.keys().root();
+      return new ControlProposalBuilder(root, systemKeys(unsealedState), caller,
+          new ClusterEvent.RootRotationClosed(root.epoch(), skipsRecoveryShards)).requestId(requestId)
           .keys(List.of(root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients))).encrypt();
     }
   }
@@ -144,34 +144,34 @@ public final class RootRotation {
     /** Unrelated. */
     NONE,
     /** This request started or closed it. The response was lost; do not execute it again. */
-    THE_SAME,
+    SAME_REQUEST,
     /** A different request with the same caller and request ID started or closed it. */
-    ANOTHER
+    DIFFERENT_REQUEST
   }
 
   /** Whether {@code caller} used this request ID before, and whether for the same request. */
-  public PriorRequest priorRequest(Caller caller, String requestId, boolean dropsOldRecovery) {
-    TenantKeys keys = keys(unsealed.get());
-    Blinded request = keys.request(requestId);
-    Blinded actor = keys.actor(caller.spiffeId());
+  public PriorRequest priorRequest(Caller caller, String requestId, boolean skipsRecoveryShards) {
+    TenantKeys keys = systemKeys(unsealed.get());
+    BlindedName request = keys.blindRequestId(requestId);
+    BlindedName actor = keys.blindActor(caller.spiffeId());
     Cluster cluster = cluster();
-    for (long sequence = cluster.last(); sequence >= cluster.root().since();) {
+    for (long sequence = cluster.lastSequence(); sequence >= cluster.root().startSequence();) {
       Entry entry = log.requireEntry(sequence);
       if (entry.header().request().equals(request) && entry.header().actor().equals(actor)) {
         boolean same = switch (entry.event()) {
-          case ClusterEvent.RootRotationStarted e -> e.dropsOldRecovery() == dropsOldRecovery;
-          case ClusterEvent.RootRotationClosed e -> e.dropsOldRecovery() == dropsOldRecovery;
+          case ClusterEvent.RootRotationStarted e -> e.dropsOldRecovery() == skipsRecoveryShards;
+          case ClusterEvent.RootRotationClosed e -> e.dropsOldRecovery() == skipsRecoveryShards;
           default -> false;
         };
-        return same ? PriorRequest.THE_SAME : PriorRequest.ANOTHER;
+        return same ? PriorRequest.SAME_REQUEST : PriorRequest.DIFFERENT_REQUEST;
       }
-      sequence = entry.header().previous();
+      sequence = entry.header().previousSequence();
     }
     return PriorRequest.NONE;
   }
 
   /** The root key of an epoch, which the caller closes; {@link IllegalStateException} unless the epoch is open. */
-  public SecretBytes key(int rootEpoch) {
+  public SecretBytes rootKey(int rootEpoch) {
     try {
       return unsealed.get().keys().roots().of(rootEpoch).key().duplicate();
     } catch (DecryptionException e) {
@@ -185,30 +185,30 @@ public final class RootRotation {
    * @throws IllegalStateException if the log has none or they cannot be decrypted
    */
   public SecretBytes coefficients(int rootEpoch) {
-    Unsealed open = unsealed.get();
+    UnsealedState unsealedState = unsealed.get();
     List<WrappedKey> shareSets = new ArrayList<>();
-    log.keys((sequence, stored) -> {
-      KeyRows.read(log, sequence, stored).stream()
+    log.scanWrappedKeys((sequence, stored) -> {
+      WrappedKeyRows.read(log, sequence, stored).stream()
           .filter(key -> key.type() == WrappedKey.Type.SHARE_SET && key.rootEpoch() == rootEpoch)
           .forEach(shareSets::add);
       return true;
     });
-    String fault = "not found in the log";
+    String failure = "not found in the log";
     for (WrappedKey shareSet : shareSets) {
       try {
-        return open.keys().roots().unwrap(shareSet);
+        return unsealedState.keys().roots().unwrap(shareSet);
       } catch (DecryptionException e) {
-        fault = String.valueOf(e.getMessage());
+        failure = String.valueOf(e.getMessage());
       }
     }
     throw new IllegalStateException(
-        "cannot load the share set of root epoch " + Integer.toUnsignedString(rootEpoch) + ": " + fault);
+        "cannot load the share set of root epoch " + Integer.toUnsignedString(rootEpoch) + ": " + failure);
   }
 
   /** All root epochs, newest first, read from the log's unencrypted facts. */
   public List<RootEpoch> epochs() {
     List<RootEpoch> epochs = new ArrayList<>();
-    for (long sequence = cluster().last(); sequence != 0;) {
+    for (long sequence = cluster().lastSequence(); sequence != 0;) {
       Entry entry = log.requireEntry(sequence);
       switch (entry.event()) {
         case ClusterEvent.Initialized e ->
@@ -219,21 +219,21 @@ public final class RootRotation {
         default -> {
         }
       }
-      sequence = entry.header().previous();
+      sequence = entry.header().previousSequence();
     }
     return epochs;
   }
 
   /** Log time at which the root key became current, in nanoseconds since 1970. */
-  public long since() {
-    return log.requireEntry(cluster().root().since()).header().logTime();
+  public long currentKeyCreationTime() {
+    return log.requireEntry(cluster().root().startSequence()).header().logTime();
   }
 
   private Cluster cluster() {
-    return log.state().initialized();
+    return log.state().requireCluster();
   }
 
-  private static TenantKeys keys(Unsealed open) {
-    return Unsealing.keys(open, 0);
+  private static TenantKeys systemKeys(UnsealedState unsealedState) {
+    return SealManager.requireKeys(unsealedState, 0);
   }
 }

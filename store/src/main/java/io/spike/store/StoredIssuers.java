@@ -13,26 +13,26 @@ import java.util.List;
 public final class StoredIssuers {
 
   private final LogStore log;
-  private final Unsealing unsealing;
-  private final StoredMetadata values;
+  private final SealManager unsealing;
+  private final StoredMetadata metadata;
 
-  StoredIssuers(LogStore log, Unsealing unsealing, StoredMetadata values) {
+  StoredIssuers(LogStore log, SealManager unsealing, StoredMetadata metadata) {
     this.log = log;
     this.unsealing = unsealing;
-    this.values = values;
+    this.metadata = metadata;
   }
 
   public IssuerHead head(int tenant, String name) {
-    return log.issuer(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.ISSUER, name));
+    return log.issuer(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
   }
 
   /** The entries that hold the definitions of a tenant's current issuers. Needs no keys. */
-  public List<Long> entries(int tenant) {
-    return log.issuers(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::last).toList();
+  public List<Long> definitionSequences(int tenant) {
+    return log.issuers(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::lastSequence).toList();
   }
 
   /** The definition in the entry at {@code sequence}: JSON text. */
   public byte[] definition(long sequence) {
-    return values.text(sequence);
+    return metadata.readContent(sequence);
   }
 }

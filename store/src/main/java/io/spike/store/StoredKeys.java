@@ -14,28 +14,28 @@ import io.spike.store.log.LogStore;
 public final class StoredKeys {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  StoredKeys(LogStore log, Unsealing unsealing) {
+  StoredKeys(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
 
   /** Whether {@code candidate} is a valid root key for the applied state; constant-time. */
   public boolean isRootKey(SecretBytes candidate) {
-    Cluster cluster = log.state().initialized();
-    return cluster.openEpochs().stream()
+    Cluster cluster = log.state().requireCluster();
+    return cluster.validRootEpochs().stream()
         .anyMatch(epoch -> RootKey.matches(candidate, cluster.clusterId(), epoch.number(), epoch.keyCheck()));
   }
 
   /** The root key while unsealed; still owned by the store. */
   public SecretBytes rootKey() {
-    return unsealing.open().keys().root().key();
+    return unsealing.requireUnsealed().keys().root().key();
   }
 
   /** The cipher keys of a tenant that this view knows; still owned by the store. */
   public CipherKeys cipherKeys(int tenant) {
-    return unsealing.open().keys().cipherOf(tenant)
+    return unsealing.requireUnsealed().keys().cipherKeysOf(tenant)
         .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
   }
 
@@ -43,7 +43,7 @@ public final class StoredKeys {
    * Whether this node can decrypt a tenant's data and has loaded all of it. False if the tenant is sealed or its
    * tenant-held key is not here yet.
    */
-  public boolean isOpen(int tenant) {
-    return !unsealing.open().isClosed(tenant);
+  public boolean isTenantLoaded(int tenant) {
+    return !unsealing.requireUnsealed().isUnavailable(tenant);
   }
 }

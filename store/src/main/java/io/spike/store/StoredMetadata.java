@@ -6,7 +6,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.MetadataHead;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,20 +19,20 @@ public final class StoredMetadata {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
   /** A metadata record as it was written, with the sequence of the entry that holds it. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Versioned(long sequence, byte[] text) {}
+  public record VersionedRecord(long sequence, byte[] readContent) {}
 
-  StoredMetadata(LogStore log, Unsealing unsealing) {
+  StoredMetadata(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
 
   /** Sequence of the entry that holds the named record; 0 if it was never written. */
   public long sequence(int tenant, String name) {
-    return log.metadataHead(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
+    return log.metadataHead(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.NOTE, name))
         .map(MetadataHead::decode)
         .orElse(0L);
   }
@@ -41,24 +41,24 @@ public final class StoredMetadata {
   public long sequence(int tenant, String name, long upTo) {
     long sequence = sequence(tenant, name);
     while (sequence > upTo) {
-      sequence = log.requireEntry(sequence).header().previous();
+      sequence = log.requireEntry(sequence).header().previousSequence();
     }
     return sequence;
   }
 
   /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
   public List<String> paths(int tenant, String prefix) {
-    List<String> paths = unsealing.open().metadata().paths(tenant, prefix);
+    List<String> paths = unsealing.requireUnsealed().metadata().paths(tenant, prefix);
     // Throws if the tenant was sealed meanwhile, in which case the list may be incomplete.
-    Unsealing.keys(unsealing.open(), tenant);
+    SealManager.requireKeys(unsealing.requireUnsealed(), tenant);
     return paths;
   }
 
   /** The text of the metadata record in the entry at {@code sequence}. */
-  public byte[] text(long sequence) {
-    Unsealed open = unsealing.open();
+  public byte[] readContent(long sequence) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     try {
-      return open.decryptor().value(log.requireEntry(sequence).header(),
+      return unsealedState.decryptor().value(log.requireEntry(sequence).header(),
           log.payload(sequence, PayloadType.VALUE)
               .orElseThrow(() -> new DecryptionException("the payload was removed")));
     } catch (DecryptionException e) {
@@ -67,13 +67,13 @@ public final class StoredMetadata {
   }
 
   /** The named record; empty if it was never written. */
-  public Optional<Versioned> find(int tenant, String name) {
+  public Optional<VersionedRecord> find(int tenant, String name) {
     long sequence = sequence(tenant, name);
-    return sequence == 0 ? Optional.empty() : Optional.of(new Versioned(sequence, text(sequence)));
+    return sequence == 0 ? Optional.empty() : Optional.of(new VersionedRecord(sequence, readContent(sequence)));
   }
 
   /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */
   public byte[] tokenMac(byte[] claims) {
-    return Unsealing.keys(unsealing.open(), SYSTEM).tokenMac(claims);
+    return SealManager.requireKeys(unsealing.requireUnsealed(), SYSTEM).tokenMac(claims);
   }
 }

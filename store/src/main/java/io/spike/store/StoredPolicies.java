@@ -14,11 +14,11 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.Policy;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicyHistory;
-import io.spike.store.policy.PolicyPast;
+import io.spike.store.policy.PastPolicy;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.RevokedPermission;
-import io.spike.store.projection.Unsealed;
-import io.spike.store.tenant.SettingPast;
+import io.spike.store.projection.UnsealedState;
+import io.spike.store.tenant.PastSetting;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
@@ -39,9 +39,9 @@ public final class StoredPolicies {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  StoredPolicies(LogStore log, Unsealing unsealing) {
+  StoredPolicies(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
@@ -52,76 +52,76 @@ public final class StoredPolicies {
    * @param caller SPIFFE ID
    * @param path SPIKE path as the caller sent it, valid or not
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, Permission permission) {
-    Unsealed open = unsealing.open();
-    int tenant = tenantOf(open, path);
-    return open.ofTenant(tenant, () -> isClosed(tenant)
-        ? open.policies().of(tenant).allowing(caller, path, permission)
-        : open.policies().allowing(caller, path, tenant, permission));
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    int tenant = tenantOf(unsealedState, path);
+    return unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
+        ? unsealedState.policies().of(tenant).findAllowingPolicy(caller, path, permission)
+        : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission));
   }
 
   /** A tenant that is closed to operators is also closed to their policies: only its own apply. */
-  private boolean isClosed(int tenant) {
+  private boolean isClosedToOperators(int tenant) {
     return Optional.ofNullable(log.state().tenants().get(tenant))
-        .filter(record -> record.settings().is(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
+        .filter(record -> record.settings().isEnabled(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
   }
 
-  /** Whether no permission has changed since {@code view}; see {@link LogStore#hasPermissionsOf(LogState)}. */
+  /** Whether no permission has changed since {@code view}; see {@link LogStore#hasSamePermissionsAs(LogState)}. */
   public boolean isUnchangedSince(LogState view) {
-    return log.hasPermissionsOf(view);
+    return log.hasSamePermissionsAs(view);
   }
 
   /**
-   * Checks only the permissions that {@link #allowing} uses for {@code path}: those of the system tenant and of the
+   * Checks only the permissions that {@link #findAllowingPolicy} uses for {@code path}: those of the system tenant and of the
    * path's tenant. A change in another tenant therefore does not force a read to be retried.
    */
   public boolean isUnchangedSince(LogState view, String path) {
-    if (log.hasPermissionsOf(view)) {
+    if (log.hasSamePermissionsAs(view)) {
       return true;
     }
-    Unsealed open = unsealing.find();
-    return open != null && log.hasPermissionsOf(view, SYSTEM) && log.hasPermissionsOf(view, tenantOf(open, path));
+    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    return unsealedState != null && log.hasSamePermissionsAs(view, SYSTEM) && log.hasSamePermissionsAs(view, tenantOf(unsealedState, path));
   }
 
   /**
    * The tenant whose policies apply in addition to the system tenant's. An unknown tenant maps to the system tenant, so
    * none are added.
    */
-  static int tenantOf(Unsealed open, String path) {
-    return TenantPath.find(path).flatMap(parsed -> open.tenants().number(parsed.tenant())).orElse(SYSTEM);
+  static int tenantOf(UnsealedState unsealedState, String path) {
+    return TenantPath.find(path).flatMap(parsed -> unsealedState.tenants().number(parsed.tenant())).orElse(SYSTEM);
   }
 
   /** A tenant's active policies. */
-  public PolicySet of(int tenant) {
-    Unsealed open = unsealing.open();
-    return open.ofTenant(tenant, () -> open.policies().of(tenant));
+  public PolicySet activePolicies(int tenant) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    return unsealedState.readTenant(tenant, () -> unsealedState.policies().of(tenant));
   }
 
-  /** Explains why the active policies allow or deny a request, with the decision that {@link #allowing} makes. */
+  /** Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes. */
   public Explanation explain(String caller, String path, Permission permission) {
-    int tenant = tenantOf(unsealing.open(), path);
-    return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, permission);
+    int tenant = tenantOf(unsealing.requireUnsealed(), path);
+    return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path, permission);
   }
 
   /** Explains a request using the policies that were active at {@code sequence}. */
   Explanation explain(String caller, String path, Permission permission, long sequence) {
-    Unsealed open = unsealing.open();
-    int tenant = tenantOf(open, path);
-    return Explanation.of(deciding(tenant, closing(tenant, sequence) != 0,
-        each -> PolicySet.of(open.tenants().name(each).orElseThrow(), at(each, sequence))), caller, path, permission);
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    int tenant = tenantOf(unsealedState, path);
+    return Explanation.of(applicableSets(tenant, closureSequence(tenant, sequence) != 0,
+        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence))), caller, path, permission);
   }
 
-  private static List<PolicySet> deciding(int tenant, boolean closed, IntFunction<PolicySet> sets) {
+  private static List<PolicySet> applicableSets(int tenant, boolean closed, IntFunction<PolicySet> sets) {
     return tenant == SYSTEM
         ? List.of(sets.apply(SYSTEM))
         : closed ? List.of(sets.apply(tenant)) : List.of(sets.apply(SYSTEM), sets.apply(tenant));
   }
 
   /** Sequence of the entry that closed the tenant to operators, as of {@code sequence}; 0 if it was open. */
-  private long closing(int tenant, long sequence) {
+  private long closureSequence(int tenant, long sequence) {
     return Optional.ofNullable(log.state().tenants().get(tenant))
-        .map(head -> SettingPast.of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, log::requireEntry))
-        .filter(closed -> closed.value() == 1).map(SettingPast::since).orElse(0L);
+        .map(head -> PastSetting.of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, log::requireEntry))
+        .filter(closed -> closed.value() == 1).map(PastSetting::setAtSequence).orElse(0L);
   }
 
   /**
@@ -130,25 +130,25 @@ public final class StoredPolicies {
    *
    * @param location as sent, valid or not; empty for everywhere
    */
-  public boolean allowsWithin(String caller, String location, Permission permission) {
-    Unsealed open = unsealing.open();
+  public boolean allowsAnyPathUnder(String caller, String location, Permission permission) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     // The location may be a whole tenant, which is not a valid secret path.
     String inner = location + "/any";
-    int tenant = tenantOf(open, inner);
-    boolean holdsTenants = location.isEmpty() || TenantPath.find(inner).isEmpty();
-    SealedException unknown = null;
-    for (int each : holdsTenants ? log.state().tenants().keySet() : new TreeSet<>(List.of(SYSTEM, tenant))) {
+    int tenant = tenantOf(unsealedState, inner);
+    boolean spansTenants = location.isEmpty() || TenantPath.find(inner).isEmpty();
+    SealedException sealedFailure = null;
+    for (int each : spansTenants ? log.state().tenants().keySet() : new TreeSet<>(List.of(SYSTEM, tenant))) {
       try {
-        if ((each != SYSTEM || !isClosed(tenant)) && of(each).allowsWithin(caller, location, permission)) {
+        if ((each != SYSTEM || !isClosedToOperators(tenant)) && activePolicies(each).allowsAnyPathUnder(caller, location, permission)) {
           return true;
         }
       } catch (SealedException e) {
         // This tenant's policies matter only if no other tenant's policies allow the request.
-        unknown = e;
+        sealedFailure = e;
       }
     }
-    if (unknown != null) {
-      throw unknown;
+    if (sealedFailure != null) {
+      throw sealedFailure;
     }
     return false;
   }
@@ -157,26 +157,26 @@ public final class StoredPolicies {
    * The policies whose grants {@code entry} ended: the version that it superseded or deleted, or all of the system
    * tenant's if it closed a tenant to them. Empty if it ended nothing or the ended version is no longer stored.
    */
-  public Optional<PolicySet> endedBy(Entry entry) {
+  public Optional<PolicySet> policiesRevokedBy(Entry entry) {
     return switch (entry.event()) {
       case PolicyEvent _ -> versionBefore(entry.header());
       // Closing a tenant to operators ends what the system tenant's policies grant in it.
-      case TenantEvent.TenantChanged e when e.changes().is(TenantSetting.CLOSED_TO_OPERATOR) ->
-        unsealing.open().tenants().name(e.tenant()).map(name -> PolicySet.of(name, of(SYSTEM).all()));
+      case TenantEvent.TenantChanged e when e.changes().isEnabled(TenantSetting.CLOSED_TO_OPERATOR) ->
+        unsealing.requireUnsealed().tenants().name(e.tenant()).map(name -> PolicySet.of(name, activePolicies(SYSTEM).all()));
       default -> Optional.empty();
     };
   }
 
   private Optional<PolicySet> versionBefore(Header header) {
-    Unsealed open = unsealing.open();
-    if (header.previous() == 0) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    if (header.previousSequence() == 0) {
       return Optional.empty();
     }
-    Header before = log.requireEntry(header.previous()).header();
+    Header before = log.requireEntry(header.previousSequence()).header();
     return before.kind() != EntryKind.POLICY_WRITTEN || log.payload(before.sequence(), PayloadType.VALUE).isEmpty()
         ? Optional.empty()
-        : open.ofTenant(header.tenant(), () -> open.tenants().name(header.tenant())
-            .flatMap(name -> open.policies().read(before.sequence(), before.logTime())
+        : unsealedState.readTenant(header.tenant(), () -> unsealedState.tenants().name(header.tenant())
+            .flatMap(name -> unsealedState.policies().read(before.sequence(), before.logTime())
                 .map(policy -> PolicySet.of(name, List.of(policy)))));
   }
 
@@ -185,66 +185,66 @@ public final class StoredPolicies {
    * granted it. Another policy may still grant it.
    */
   public Optional<RevokedPermission> lastRevocation(String caller, String path, Permission permission, long sequence) {
-    Unsealed open = unsealing.open();
-    int tenant = tenantOf(open, path);
-    return open.ofTenant(tenant, () -> {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    int tenant = tenantOf(unsealedState, path);
+    return unsealedState.readTenant(tenant, () -> {
       List<RevokedPermission> found = new ArrayList<>();
-      long closing = closing(tenant, sequence);
+      long closedAt = closureSequence(tenant, sequence);
       for (int each : tenant == SYSTEM ? List.of(SYSTEM) : List.of(SYSTEM, tenant)) {
-        String name = open.tenants().name(each).orElseThrow();
-        log.policies(each, head -> lastAllowing(open, head, sequence, each == SYSTEM ? closing : 0,
-            policy -> PolicySet.of(name, List.of(policy)).allowing(caller, path, permission).isPresent())
+        String name = unsealedState.tenants().name(each).orElseThrow();
+        log.forEachPolicy(each, head -> findLastGrantingVersion(unsealedState, head, sequence, each == SYSTEM ? closedAt : 0,
+            policy -> PolicySet.of(name, List.of(policy)).findAllowingPolicy(caller, path, permission).isPresent())
             .ifPresent(found::add));
       }
-      return found.stream().max(Comparator.comparingLong(RevokedPermission::ended));
+      return found.stream().max(Comparator.comparingLong(RevokedPermission::revokedAtSequence));
     });
   }
 
   /**
    * Walks a policy's stream back to the newest version that granted the permission and ended before {@code sequence}.
    *
-   * @param closing sequence of the entry that ended the active version and blocks newer ones from granting it; 0 if
+   * @param closedAt sequence of the entry that ended the active version and blocks newer ones from granting it; 0 if
    *     none
    */
-  private Optional<RevokedPermission> lastAllowing(Unsealed open, Policy head, long sequence, long closing,
+  private Optional<RevokedPermission> findLastGrantingVersion(UnsealedState unsealedState, Policy head, long sequence, long closedAt,
       Predicate<ActivePolicy> allows) {
-    long next = closing;
-    for (long at = head.last(); at != 0;) {
+    long next = closedAt;
+    for (long at = head.lastSequence(); at != 0;) {
       Header header = log.requireEntry(at).header();
-      if (closing == 0 || at < closing) {
+      if (closedAt == 0 || at < closedAt) {
         if (next != 0 && next <= sequence && header.kind() == EntryKind.POLICY_WRITTEN) {
-          Optional<ActivePolicy> policy = open.policies().read(at, header.logTime()).filter(allows);
+          Optional<ActivePolicy> policy = unsealedState.policies().read(at, header.logTime()).filter(allows);
           if (policy.isPresent()) {
             return Optional.of(new RevokedPermission(policy.get(), next));
           }
         }
         next = at;
       }
-      at = header.previous();
+      at = header.previousSequence();
     }
     return Optional.empty();
   }
 
   /** A tenant's policies that were active at {@code sequence}, sorted by name. */
-  List<ActivePolicy> at(int tenant, long sequence) {
-    Unsealed open = unsealing.open();
-    return open.ofTenant(tenant, () -> {
+  List<ActivePolicy> activeAt(int tenant, long sequence) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    return unsealedState.readTenant(tenant, () -> {
       List<ActivePolicy> found = new ArrayList<>();
-      log.policies(tenant, head -> past(open, head, sequence).ifPresent(found::add));
+      log.forEachPolicy(tenant, head -> activeVersionAt(unsealedState, head, sequence).ifPresent(found::add));
       found.sort(Comparator.comparing(ActivePolicy::name));
       return found;
     });
   }
 
   /** The named policy, if it was active at {@code sequence}. */
-  Optional<ActivePolicy> at(int tenant, String name, long sequence) {
-    Unsealed open = unsealing.open();
-    return open.ofTenant(tenant, () -> head(open, tenant, name).flatMap(head -> past(open, head, sequence)));
+  Optional<ActivePolicy> activeAt(int tenant, String name, long sequence) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    return unsealedState.readTenant(tenant, () -> head(unsealedState, tenant, name).flatMap(head -> activeVersionAt(unsealedState, head, sequence)));
   }
 
-  private Optional<ActivePolicy> past(Unsealed open, Policy head, long sequence) {
-    return PolicyPast.of(head, sequence, log::requireEntry)
-        .flatMap(past -> open.policies().read(past.text(), past.created()));
+  private Optional<ActivePolicy> activeVersionAt(UnsealedState unsealedState, Policy head, long sequence) {
+    return PastPolicy.of(head, sequence, log::requireEntry)
+        .flatMap(past -> unsealedState.policies().read(past.textSequence(), past.created()));
   }
 
   /**
@@ -252,10 +252,10 @@ public final class StoredPolicies {
    * only, never for authorization.
    */
   public Optional<ActivePolicy> version(int tenant, String name, long version, long sequence) {
-    Unsealed open = unsealing.open();
-    return open.ofTenant(tenant, () -> head(open, tenant, name)
-        .flatMap(head -> PolicyPast.version(head, version, sequence, log::requireEntry))
-        .flatMap(past -> open.policies().read(past.text(), past.created())));
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    return unsealedState.readTenant(tenant, () -> head(unsealedState, tenant, name)
+        .flatMap(head -> PastPolicy.version(head, version, sequence, log::requireEntry))
+        .flatMap(past -> unsealedState.policies().read(past.textSequence(), past.created())));
   }
 
   /**
@@ -264,11 +264,11 @@ public final class StoredPolicies {
    * @return empty if no policy of that name was ever written, or {@code from} is not one of its entries
    */
   public Optional<PolicyHistory> history(int tenant, String name, long from, int limit) {
-    return head(unsealing.open(), tenant, name)
+    return head(unsealing.requireUnsealed(), tenant, name)
         .flatMap(head -> PolicyHistory.of(head, from, limit, log::requireEntry));
   }
 
-  private Optional<Policy> head(Unsealed open, int tenant, String name) {
-    return log.policy(tenant, Unsealing.keys(open, tenant).stream(Subject.POLICY, name));
+  private Optional<Policy> head(UnsealedState unsealedState, int tenant, String name) {
+    return log.policy(tenant, SealManager.requireKeys(unsealedState, tenant).blindPath(Subject.POLICY, name));
   }
 }

@@ -8,11 +8,11 @@ import io.spike.store.entry.Subject;
 import io.spike.store.entry.Usage;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.TenantScopes;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.Secret;
-import io.spike.store.secret.SecretPast;
+import io.spike.store.secret.PastSecret;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSettings;
 import java.util.List;
@@ -27,9 +27,9 @@ import java.util.function.Supplier;
 public final class StoredScopes {
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  StoredScopes(LogStore log, Supplier<Unsealed> unsealed) {
+  StoredScopes(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -38,7 +38,7 @@ public final class StoredScopes {
   public record Scope(String folder, TenantSettings limits, Usage usage) {}
 
   /** A tenant's scopes, sorted by folder, including those that no longer have a limit. */
-  public List<Scope> of(int tenant) {
+  public List<Scope> list(int tenant) {
     return unsealed.get().scopes().of(tenant).entrySet().stream()
         .map(each -> scope(each.getKey(), new TenantScopes.ScopeId(tenant, each.getValue()))).toList();
   }
@@ -56,7 +56,7 @@ public final class StoredScopes {
 
   private Scope scope(String folder, TenantScopes.ScopeId id) {
     return new Scope(folder, log.scope(id.tenant(), id.scope()).orElseThrow().limits(),
-        log.usage(id.tenant(), id.scope()).plus(unsealed.get().metadata().below(id.tenant(), folder + "/")));
+        log.usage(id.tenant(), id.scope()).plus(unsealed.get().metadata().usageUnder(id.tenant(), folder + "/")));
   }
 
   /** The folder of a scope by its number; empty for one that is not known. */
@@ -65,8 +65,8 @@ public final class StoredScopes {
   }
 
   /** Scopes whose usage does not yet include the secrets that existed before their first entry. */
-  public Set<TenantScopes.ScopeId> uncounted() {
-    return unsealed.get().scopes().uncounted();
+  public Set<TenantScopes.ScopeId> uncountedScopes() {
+    return unsealed.get().scopes().uncountedScopes();
   }
 
   /**
@@ -75,25 +75,25 @@ public final class StoredScopes {
    *
    * @return the mutation that records the count; empty if the scope is no longer known
    */
-  public Optional<Mutation> count(TenantScopes.ScopeId id) {
-    Unsealed open = unsealed.get();
+  public Optional<Mutation> countExistingUsage(TenantScopes.ScopeId id) {
+    UnsealedState unsealedState = unsealed.get();
     // Scopes are updated before names, so do not read between the two.
-    Optional<Before> before = log.withApplyPaused(() -> before(open, id));
-    if (unsealed.get() != open) {
+    Optional<ExistingSecrets> existing = log.withApplyPaused(() -> findExistingSecrets(unsealedState, id));
+    if (unsealed.get() != unsealedState) {
       throw new SealedException("the store was sealed during the request");
     }
-    if (before.isEmpty()) {
+    if (existing.isEmpty()) {
       return Optional.empty();
     }
-    TenantKeys keys = Unsealing.keys(open, id.tenant());
+    TenantKeys keys = SealManager.requireKeys(unsealedState, id.tenant());
     Usage usage = Usage.NONE;
-    for (String path : before.get().paths) {
+    for (String path : existing.get().paths) {
       // The name in an entry may resolve to nothing if its proposer was faulty.
-      Optional<Secret> then = log.secret(id.tenant(), keys.stream(Subject.SECRET, TenantPath.parse(path).path()))
-          .flatMap(now -> SecretPast.of(now, before.get().end, log::requireEntry)).map(SecretPast::state);
-      usage = usage.plus(then.map(this::usage).orElse(Usage.NONE));
+      Optional<Secret> pastSecret = log.secret(id.tenant(), keys.blindPath(Subject.SECRET, TenantPath.parse(path).path()))
+          .flatMap(now -> PastSecret.of(now, existing.get().end, log::requireEntry)).map(PastSecret::state);
+      usage = usage.plus(pastSecret.map(this::usage).orElse(Usage.NONE));
     }
-    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(id.scope(), usage)));
+    return Optional.of(Mutation.of(existing.get().folder, new ScopeEvent.ScopeCounted(id.scope(), usage)));
   }
 
   /**
@@ -102,13 +102,13 @@ public final class StoredScopes {
    * @param end sequence of the scope's first entry
    * @param paths SPIKE paths of the secrets in it
    */
-  private record Before(String folder, long end, List<String> paths) {}
+  private record ExistingSecrets(String folder, long end, List<String> paths) {}
 
-  private Optional<Before> before(Unsealed open, TenantScopes.ScopeId id) {
-    return open.scopes().folder(id).map(folder -> {
-      String tenant = open.tenants().name(id.tenant()).orElseThrow();
-      long end = log.scope(id.tenant(), id.scope()).orElseThrow().named();
-      return new Before(folder, end, open.secrets().find(new TenantPath(tenant, folder + "/").full(), end));
+  private Optional<ExistingSecrets> findExistingSecrets(UnsealedState unsealedState, TenantScopes.ScopeId id) {
+    return unsealedState.scopes().folder(id).map(folder -> {
+      String tenant = unsealedState.tenants().name(id.tenant()).orElseThrow();
+      long end = log.scope(id.tenant(), id.scope()).orElseThrow().firstSequence();
+      return new ExistingSecrets(folder, end, unsealedState.secrets().find(new TenantPath(tenant, folder + "/").fullPath(), end));
     });
   }
 

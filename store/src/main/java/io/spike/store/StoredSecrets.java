@@ -8,8 +8,8 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.KnownPaths;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.SecretPathProjection;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.secret.Secret;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +23,16 @@ import java.util.function.Predicate;
 public final class StoredSecrets {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  StoredSecrets(LogStore log, Unsealing unsealing) {
+  StoredSecrets(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
 
   /** A secret's state; empty when nothing was ever written there. */
   public Optional<Secret> find(int tenant, String path) {
-    return log.secret(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.SECRET, path));
+    return log.secret(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.SECRET, path));
   }
 
   /** Whether a version came from another deployment instead of being written here. */
@@ -42,14 +42,14 @@ public final class StoredSecrets {
 
   /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
   public Optional<byte[]> value(Secret.Version version) {
-    Unsealed open = unsealing.open();
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     Header header = log.requireEntry(version.sequence()).header();
     return log.payload(version.sequence(), PayloadType.VALUE).map(stored -> {
       try {
-        return open.decryptor().value(header, stored);
+        return unsealedState.decryptor().value(header, stored);
       } catch (DecryptionException e) {
         // The keys may have been wiped meanwhile.
-        Unsealing.keys(open, header.tenant());
+        SealManager.requireKeys(unsealedState, header.tenant());
         throw new IllegalStateException(
             "cannot decrypt the value in entry " + version.sequence() + ": " + e.getMessage(),
             e);
@@ -67,7 +67,7 @@ public final class StoredSecrets {
    * upTo}.
    */
   List<String> paths(String prefix, long upTo) {
-    return names(prefix, secrets -> secrets.find(prefix, upTo));
+    return readPaths(prefix, secrets -> secrets.find(prefix, upTo));
   }
 
   /**
@@ -79,26 +79,26 @@ public final class StoredSecrets {
   }
 
   Optional<String> firstPath(String prefix, String from, long upTo) {
-    return names(prefix, secrets -> secrets.first(prefix, from, upTo));
+    return readPaths(prefix, secrets -> secrets.first(prefix, from, upTo));
   }
 
   /**
    * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
    * at the first match.
    */
-  public boolean anyPath(String prefix, Predicate<String> condition) {
-    return names(prefix, secrets -> secrets.anyMatch(prefix, condition));
+  public boolean hasMatchingPath(String prefix, Predicate<String> condition) {
+    return readPaths(prefix, secrets -> secrets.anyMatch(prefix, condition));
   }
 
   /**
    * Runs {@code read} below {@code prefix}. Fails if the names were wiped meanwhile, since the result could then be
    * wrongly empty.
    */
-  private <T> T names(String prefix, Function<KnownPaths, T> read) {
-    Unsealed open = unsealing.open();
+  private <T> T readPaths(String prefix, Function<SecretPathProjection, T> read) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
     // The extra character turns a prefix that ends at the tenant name into a path in that tenant.
-    T found = open.ofTenant(StoredPolicies.tenantOf(open, prefix + "-"), () -> read.apply(open.secrets()));
-    if (unsealing.find() != open) {
+    T found = unsealedState.readTenant(StoredPolicies.tenantOf(unsealedState, prefix + "-"), () -> read.apply(unsealedState.secrets()));
+    if (unsealing.unsealedOrNull() != unsealedState) {
       throw new SealedException("the store was sealed or replaced while listing secrets");
     }
     return found;

@@ -12,32 +12,32 @@ import java.util.Optional;
 public final class StoredTenants {
 
   private final LogStore log;
-  private final Unsealing unsealing;
+  private final SealManager unsealing;
 
-  StoredTenants(LogStore log, Unsealing unsealing) {
+  StoredTenants(LogStore log, SealManager unsealing) {
     this.log = log;
     this.unsealing = unsealing;
   }
 
   /** The number of a tenant by name, "" for the system tenant. */
   public Optional<Integer> number(String name) {
-    return unsealing.open().tenants().number(name);
+    return unsealing.requireUnsealed().tenants().number(name);
   }
 
   /** The name of a tenant by number, "" for the system tenant; empty for an unknown one. */
   public Optional<String> name(int number) {
-    return unsealing.open().tenants().name(number);
+    return unsealing.requireUnsealed().tenants().name(number);
   }
 
   /** A tenant's description; empty if it was removed. */
   public TenantDescription describe(Tenant tenant) {
-    long entry = tenant.lifecycle().described();
+    long entry = tenant.lifecycle().descriptionSequence();
     Optional<byte[]> stored = entry == 0 ? Optional.empty() : log.payload(entry, PayloadType.VALUE);
     try {
       return stored.isEmpty()
           ? TenantDescription.NONE
           : TenantDescription
-              .decode(unsealing.open().decryptor().value(log.requireEntry(entry).header(), stored.get()));
+              .decode(unsealing.requireUnsealed().decryptor().value(log.requireEntry(entry).header(), stored.get()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
     }

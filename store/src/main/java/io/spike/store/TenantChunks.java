@@ -16,9 +16,9 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
 import io.spike.store.move.ImportKey;
-import io.spike.store.move.Origin;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proto.SignedTenantPart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,9 +33,9 @@ import java.util.function.Supplier;
 public final class TenantChunks {
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  TenantChunks(LogStore log, Supplier<Unsealed> unsealed) {
+  TenantChunks(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -57,17 +57,17 @@ public final class TenantChunks {
    * The origin of the chunks that export a tenant as of an entry.
    *
    * @param sequence an entry in the current view
-   * @param file {@link Origin#FILE} bytes, the same for all chunks of one file
+   * @param fileId {@link ExportSource#FILE_ID_BYTES} bytes, the same for all chunks of one file
    */
-  public Origin origin(String tenant, long sequence, byte[] file) {
+  public ExportSource buildExportSource(String tenant, long sequence, byte[] fileId) {
     Cluster cluster = cluster();
     String name = Checkpoint.origin(cluster);
     try (SecretBytes key = unsealed.get().keys().logKey()) {
-      String head = SignedCheckpoint.sign(new Checkpoint(name, sequence, log.tree().root(sequence)),
+      String signedHead = SignedCheckpoint.sign(new Checkpoint(name, sequence, log.tree().root(sequence)),
           cluster.logPublicKey(), key).note();
-      return new Origin(LogKey.vkey(name, cluster.logPublicKey()), head,
+      return new ExportSource(LogKey.verifierKey(name, cluster.logPublicKey()), signedHead,
           new LogPosition(cluster.clusterEpoch(), sequence),
-          log.requireEntry(sequence).header().logTime(), tenant, file);
+          log.requireEntry(sequence).header().logTime(), tenant, fileId);
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
@@ -79,7 +79,7 @@ public final class TenantChunks {
     byte[] signed = {};
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       signed = SignedTenantPart.newBuilder().setPart(UnsafeByteOperations.unsafeWrap(content))
-          .setSignature(ByteString.copyFrom(Ed25519.sign(key, text(recipient, content)))).build().toByteArray();
+          .setSignature(ByteString.copyFrom(Ed25519.sign(key, signedText(recipient, content)))).build().toByteArray();
       return Hpke.encrypt(recipient.publicKey(), Labels.TENANT_PART.bytes(), signed);
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
@@ -110,7 +110,7 @@ public final class TenantChunks {
   }
 
   /** The signed text. Its prefix differs from everything else that the log key signs. */
-  private static byte[] text(ImportKey recipient, byte[] content) {
+  private static byte[] signedText(ImportKey recipient, byte[] content) {
     byte[] label = Labels.TENANT_PART.bytes();
     byte[] hash = Crypto.sha256(content);
     return ByteBuffer.allocate(label.length + recipient.publicKey().length + hash.length).put(label)
@@ -135,7 +135,7 @@ public final class TenantChunks {
       SignedTenantPart in = SignedTenantPart.parseFrom(stream);
       content = in.getPart().toByteArray();
       TenantChunk chunk = TenantChunk.decode(content);
-      if (!isSigned(chunk.origin(), text(importKey(), content), in.getSignature().toByteArray())) {
+      if (!isSigned(chunk.source(), signedText(importKey(), content), in.getSignature().toByteArray())) {
         chunk.close();
         throw new DecryptionException("the signature does not match the source cluster's log key");
       }
@@ -148,11 +148,11 @@ public final class TenantChunks {
     }
   }
 
-  private static boolean isSigned(Origin origin, byte[] text, byte[] signature) {
-    return SignedCheckpoint.parse(origin.checkpoint()).filter(head -> {
-      String name = head.checkpoint().origin();
+  private static boolean isSigned(ExportSource origin, byte[] text, byte[] signature) {
+    return SignedCheckpoint.parse(origin.checkpoint()).filter(signedHead -> {
+      String name = signedHead.checkpoint().origin();
       return LogKey.publicKey(name, origin.logKey())
-          .filter(key -> head.isSignedBy(key) && Ed25519.verify(key, text, signature)).isPresent();
-    }).filter(head -> head.checkpoint().size() >= origin.position().sequence()).isPresent();
+          .filter(key -> signedHead.isSignedBy(key) && Ed25519.verify(key, text, signature)).isPresent();
+    }).filter(signedHead -> signedHead.checkpoint().size() >= origin.position().sequence()).isPresent();
   }
 }

@@ -3,9 +3,9 @@ package io.spike.store;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import io.spike.store.tenant.ErasureDecider;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
@@ -23,17 +23,17 @@ public final class TenantErasure {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  TenantErasure(LogStore log, Supplier<Unsealed> unsealed) {
+  TenantErasure(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
 
   /** The tenants that were erased and have no certificate yet. */
-  public List<Tenant> unfinished() {
+  public List<Tenant> uncertifiedTenants() {
     return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certified() == 0).toList();
+        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certificateSequence() == 0).toList();
   }
 
   /**
@@ -43,21 +43,21 @@ public final class TenantErasure {
    * @return empty once nothing is left in the state; files may still hold the data
    * @throws SealedException while the store is sealed
    */
-  public Optional<byte[]> next(Tenant tenant, Caller caller) {
-    Optional<byte[]> keys = keys(tenant, caller);
-    if (keys.isPresent() || tenant.lifecycle().cleared() >= tenant.lifecycle().erased()) {
+  public Optional<byte[]> proposeNextRemoval(Tenant tenant, Caller caller) {
+    Optional<byte[]> keys = proposeKeyRemoval(tenant, caller);
+    if (keys.isPresent() || tenant.lifecycle().clearedUpTo() >= tenant.lifecycle().erasureSequence()) {
       return keys;
     }
-    long upTo = Math.min(tenant.lifecycle().erased(), tenant.lifecycle().cleared() + ErasureDecider.MAX_ENTRIES);
+    long upTo = Math.min(tenant.lifecycle().erasureSequence(), tenant.lifecycle().clearedUpTo() + ErasureDecider.MAX_ENTRIES);
     return Optional
         .of(encrypter(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }
 
-  private Optional<byte[]> keys(Tenant tenant, Caller caller) {
+  private Optional<byte[]> proposeKeyRemoval(Tenant tenant, Caller caller) {
     byte[][] found = new byte[1][];
-    log.keys((sequence, stored) -> {
-      List<WrappedKey> keys = KeyRows.read(log, sequence, stored);
-      List<WrappedKey> others = keys.stream().filter(key -> !ErasureDecider.isKey(key, tenant.number())).toList();
+    log.scanWrappedKeys((sequence, stored) -> {
+      List<WrappedKey> keys = WrappedKeyRows.read(log, sequence, stored);
+      List<WrappedKey> others = keys.stream().filter(key -> !ErasureDecider.isKeyOfTenant(key, tenant.number())).toList();
       if (others.size() < keys.size()) {
         found[0] = encrypter(tenant, caller, new TenantEvent.TenantKeysErased(tenant.number(), sequence)).keys(others)
             .encrypt();
@@ -73,18 +73,18 @@ public final class TenantErasure {
    *
    * @param nodes names of all members
    */
-  public Optional<byte[]> certificate(Tenant tenant, Caller caller, Collection<String> nodes) {
-    var erasures = log.erasures();
-    boolean purged = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.last());
+  public Optional<byte[]> proposeCertificate(Tenant tenant, Caller caller, Collection<String> nodes) {
+    var erasures = log.purgedSequenceByNode();
+    boolean purged = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.lastSequence());
     return purged
-        ? Optional.of(encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.last()))
+        ? Optional.of(encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.lastSequence()))
             .reason("its keys and values are in no file of " + String.join(", ", nodes)).encrypt())
         : Optional.empty();
   }
 
-  private ControlEncrypter encrypter(Tenant tenant, Caller caller, TenantEvent.OfErased event) {
-    Unsealed open = unsealed.get();
-    return new ControlEncrypter(open.keys().root(), Unsealing.keys(open, SYSTEM), caller, event)
-        .about(open.tenants().name(tenant.number()).orElseThrow());
+  private ControlProposalBuilder encrypter(Tenant tenant, Caller caller, TenantEvent.ErasureStep event) {
+    UnsealedState unsealedState = unsealed.get();
+    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, SYSTEM), caller, event)
+        .target(unsealedState.tenants().name(tenant.number()).orElseThrow());
   }
 }

@@ -10,9 +10,9 @@ import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.Unsealed;
+import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
@@ -29,55 +29,55 @@ import java.util.function.Supplier;
 public final class TenantRotation {
 
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
 
-  TenantRotation(LogStore log, Supplier<Unsealed> unsealed) {
+  TenantRotation(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
 
   /** Tenants that may still have payloads encrypted with an older key. */
-  public List<Tenant> reencrypting() {
+  public List<Tenant> reencryptingTenants() {
     return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.isReencrypting() && !tenant.isWithoutKeys())
+        .filter(tenant -> tenant.isReencrypting() && !tenant.isSealedOrErased())
         .toList();
   }
 
   /**
    * Builds the control proposal that replaces a tenant's next payloads with re-encrypted ones.
    *
-   * @param bytes stop adding payloads after this many bytes
+   * @param maxBytes stop adding payloads after this many bytes
    * @return empty if none are left
    * @throws SealedException while the store is sealed
    * @throws IllegalStateException if a payload cannot be decrypted
    */
-  public Optional<byte[]> proposeReencrypt(int number, Caller caller, int bytes) {
-    Unsealed open = unsealed.get();
+  public Optional<byte[]> proposeReencrypt(int number, Caller caller, int maxBytes) {
+    UnsealedState unsealedState = unsealed.get();
     Tenant tenant = log.state().tenants().get(number);
     if (tenant == null || !tenant.isReencrypting()) {
       return Optional.empty();
     }
-    List<TenantCommand.Reencrypt.Replacement> reencrypted = new ArrayList<>();
-    long last = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
-    long upTo = tenant.reencrypted();
-    for (int size = 0; upTo < last && size < bytes;) {
+    List<TenantCommand.Reencrypt.Replacement> replacements = new ArrayList<>();
+    long last = Math.min(tenant.rotationSequence(), tenant.reencryptedUpTo() + TenantKeyDecider.MAX_ENTRIES);
+    long upTo = tenant.reencryptedUpTo();
+    for (int size = 0; upTo < last && size < maxBytes;) {
       upTo++;
       Header header = header(upTo);
       if (header.tenant() == number) {
         for (PayloadInfo info : header.payloads()) {
-          Optional<TenantCommand.Reencrypt.Replacement> next = reencrypted(open, tenant, header, info);
-          next.ifPresent(reencrypted::add);
+          Optional<TenantCommand.Reencrypt.Replacement> next = reencrypt(unsealedState, tenant, header, info);
+          next.ifPresent(replacements::add);
           size += next.map(one -> one.stored().length).orElse(0);
         }
       }
     }
-    return Optional.of(new ControlEncrypter(open.keys().root(), system(open), caller,
-        new TenantCommand.Reencrypt(number, tenant.keyEpoch(), upTo, reencrypted))
-        .about(open.tenants().name(number).orElseThrow()).encrypt());
+    return Optional.of(new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
+        new TenantCommand.Reencrypt(number, tenant.keyEpoch(), upTo, replacements))
+        .target(unsealedState.tenants().name(number).orElseThrow()).encrypt());
   }
 
   /** The tenant with the next number, wrapping around after the last. */
-  public Tenant after(int number) {
+  public Tenant nextTenant(int number) {
     Map<Integer, Tenant> tenants = log.state().tenants();
     Comparator<Tenant> byNumber = Comparator.comparing(Tenant::number, Integer::compareUnsigned);
     return tenants.values().stream().filter(tenant -> Integer.compareUnsigned(tenant.number(), number) > 0)
@@ -85,18 +85,18 @@ public final class TenantRotation {
   }
 
   /** Log time at which the tenant's key became current, in nanoseconds since 1970. */
-  public long since(Tenant tenant) {
-    return tenant.rotated() == 0 ? tenant.created() : header(tenant.rotated()).logTime();
+  public long currentKeyCreationTime(Tenant tenant) {
+    return tenant.rotationSequence() == 0 ? tenant.created() : header(tenant.rotationSequence()).logTime();
   }
 
   /** Tenants with a key that no longer encrypts anything; none during a root key rotation. */
-  public List<Tenant> retirable() {
-    Unsealed open = unsealed.get();
+  public List<Tenant> tenantsWithUnusedKeys() {
+    UnsealedState unsealedState = unsealed.get();
     LogState state = log.state();
-    return state.initialized().rotation() != null
+    return state.requireCluster().rotation() != null
         ? List.of()
         : state.tenants().values().stream()
-            .filter(tenant -> !tenant.isReencrypting() && open.keys().retirable(tenant.number()).isPresent())
+            .filter(tenant -> !tenant.isReencrypting() && unsealedState.keys().oldestUnusedEpoch(tenant.number()).isPresent())
             .toList();
   }
 
@@ -107,25 +107,25 @@ public final class TenantRotation {
    * @throws SealedException while the store is sealed
    */
   public Optional<byte[]> proposeRetirement(int number, Caller caller) {
-    Unsealed open = unsealed.get();
-    OptionalInt epoch = open.keys().retirable(number);
+    UnsealedState unsealedState = unsealed.get();
+    OptionalInt epoch = unsealedState.keys().oldestUnusedEpoch(number);
     return epoch.isEmpty()
         ? Optional.empty()
-        : row(number, epoch.getAsInt()).map(row -> new ControlEncrypter(open.keys().root(), system(open), caller,
+        : findKeyRow(number, epoch.getAsInt()).map(row -> new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
             new TenantEvent.TenantKeyRetired(number, epoch.getAsInt(), row.entry))
-            .about(open.tenants().name(number).orElseThrow()).keys(row.others).encrypt());
+            .target(unsealedState.tenants().name(number).orElseThrow()).keys(row.otherKeys).encrypt());
   }
 
   /** The entry whose row holds a tenant key, and the other keys in that row. */
-  private record Row(long entry, List<WrappedKey> others) {}
+  private record KeyRow(long entry, List<WrappedKey> otherKeys) {}
 
-  private Optional<Row> row(int number, int epoch) {
-    Row[] found = new Row[1];
-    log.keys((sequence, stored) -> {
-      List<WrappedKey> keys = KeyRows.read(log, sequence, stored);
-      List<WrappedKey> others = keys.stream().filter(key -> !TenantKeyDecider.isKey(key, number, epoch)).toList();
-      if (others.size() < keys.size()) {
-        found[0] = new Row(sequence, others);
+  private Optional<KeyRow> findKeyRow(int number, int epoch) {
+    KeyRow[] found = new KeyRow[1];
+    log.scanWrappedKeys((sequence, stored) -> {
+      List<WrappedKey> keys = WrappedKeyRows.read(log, sequence, stored);
+      List<WrappedKey> otherKeys = keys.stream().filter(key -> !TenantKeyDecider.isKey(key, number, epoch)).toList();
+      if (otherKeys.size() < keys.size()) {
+        found[0] = new KeyRow(sequence, otherKeys);
       }
       return found[0] == null;
     });
@@ -136,11 +136,11 @@ public final class TenantRotation {
     return log.requireEntry(sequence).header();
   }
 
-  private static TenantKeys system(Unsealed open) {
-    return Unsealing.keys(open, 0);
+  private static TenantKeys systemKeys(UnsealedState unsealedState) {
+    return SealManager.requireKeys(unsealedState, 0);
   }
 
-  private Optional<TenantCommand.Reencrypt.Replacement> reencrypted(Unsealed open, Tenant tenant, Header header,
+  private Optional<TenantCommand.Reencrypt.Replacement> reencrypt(UnsealedState unsealedState, Tenant tenant, Header header,
       PayloadInfo info) {
     if (!TenantKeyDecider.isEncrypted(info.type())) {
       return Optional.empty();
@@ -149,7 +149,7 @@ public final class TenantRotation {
         .filter(stored -> Payload.epoch(stored) != tenant.keyEpoch()).map(stored -> {
           try {
             return new TenantCommand.Reencrypt.Replacement(new PayloadKey(header.sequence(), info.type()),
-                open.decryptor().reencrypted(header, info.type(), stored));
+                unsealedState.decryptor().reencrypt(header, info.type(), stored));
           } catch (DecryptionException e) {
             throw new IllegalStateException(
                 info.type() + " of entry " + header.sequence() + " cannot be decrypted: " + e.getMessage(), e);

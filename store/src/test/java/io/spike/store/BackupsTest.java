@@ -8,7 +8,7 @@ import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.ShareCommitments;
-import io.spike.store.crypto.HoldersKey;
+import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
@@ -42,7 +42,7 @@ class BackupsTest {
   private static StoreFixture ready(Path directory) {
     StoreFixture live = StoreFixture.initialized(directory);
     while (!live.store.backups().isSupported()) {
-      live.accept(live.store.control().featureLevel(StoreFixture.ALICE));
+      live.accept(live.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     }
     return live;
   }
@@ -68,7 +68,7 @@ class BackupsTest {
       int pepsi = live.createTenant("pepsi");
       live.put(0, "a", "{\"k\":\"1\"}");
       live.put(pepsi, "b", "{\"k\":\"2\"}");
-      live.accept(live.store.control().checkpoint(StoreFixture.ALICE));
+      live.accept(live.store.controlProposals().checkpoint(StoreFixture.ALICE));
       byte[] file = backup(live);
       long kept = live.store.state().sequence();
       live.put(0, "a", "{\"k\":\"too late\"}");
@@ -82,11 +82,11 @@ class BackupsTest {
       assertThat(one.state().root()).isEqualTo(two.state().root());
       assertThat(one.state().position().toString()).isEqualTo("2." + (kept + 1));
       assertThat(one.state().digest()).isEqualTo(two.state().digest());
-      Cluster cluster = one.state().initialized();
-      assertThat(cluster.keeps(1, kept)).isTrue();
-      assertThat(cluster.keeps(1, kept + 1)).isFalse();
-      assertThat(cluster.keeps(2, kept + 1)).isTrue();
-      assertThat(cluster.keeps(3, 1)).isFalse();
+      Cluster cluster = one.state().requireCluster();
+      assertThat(cluster.containsPosition(1, kept)).isTrue();
+      assertThat(cluster.containsPosition(1, kept + 1)).isFalse();
+      assertThat(cluster.containsPosition(2, kept + 1)).isTrue();
+      assertThat(cluster.containsPosition(3, 1)).isFalse();
       live.unseal(one);
       assertThat(one.secrets().paths("", one.state())).containsExactly("a", "tenants/pepsi/b");
       assertThat(one.log().tree().root(kept)).isEqualTo(live.store.log().tree().root(kept));
@@ -146,18 +146,18 @@ class BackupsTest {
     try (StoreFixture live = ready(directory.resolve("live"));
         StoreFixture first = StoreFixture.uninitialized(directory.resolve("first"));
         StoreFixture second = StoreFixture.uninitialized(directory.resolve("second"))) {
-      String original = live.store.replica().origin().orElseThrow();
+      String original = live.store.replica().historyId().orElseThrow();
       live.put(0, "a", "{}");
       List<byte[]> chunks = chunks(backup(live));
-      assertThat(first.store.replica().origin()).isEmpty();
+      assertThat(first.store.replica().historyId()).isEmpty();
 
       chunks.forEach(first::accept);
       second.clock += Duration.ofMillis(1).toNanos();
       chunks.forEach(second::accept);
 
-      assertThat(live.store.replica().origin()).contains(original);
-      assertThat(List.of(original, first.store.replica().origin().orElseThrow(),
-          second.store.replica().origin().orElseThrow())).doesNotHaveDuplicates();
+      assertThat(live.store.replica().historyId()).contains(original);
+      assertThat(List.of(original, first.store.replica().historyId().orElseThrow(),
+          second.store.replica().historyId().orElseThrow())).doesNotHaveDuplicates();
     }
   }
 
@@ -205,7 +205,7 @@ class BackupsTest {
       Backups.restore(whole.replica(), new ByteArrayInputStream(backup(live)));
 
       ByteArrayOutputStream earlier = new ByteArrayOutputStream();
-      try (LogCopy copy = LogCopy.before(whole.log(), then, directory.resolve("scratch"))) {
+      try (LogCopy copy = LogCopy.asOf(whole.log(), then, directory.resolve("scratch"))) {
         assertThat(copy.state().root()).isEqualTo(root);
         BackupFile.write(copy, Optional.empty(), earlier);
       }
@@ -231,8 +231,8 @@ class BackupsTest {
       live.put(erased, "a", "{}");
       long then = live.store.state().sequence();
       try (SecretBytes key = SecretBytes.copyOf(Crypto.random(32))) {
-        live.accept(live.encrypt(0, live.store.tenantHolders().hold(held, "held",
-            ShareCommitments.of(live.store.state().initialized().clusterId(), HoldersKey.EPOCH, 1, List.of(key)),
+        live.accept(live.encrypt(0, live.store.tenantHeldKeys().switchToTenantHeldKey(held, "held",
+            ShareCommitments.of(live.store.state().requireCluster().clusterId(), TenantHeldKey.EPOCH, 1, List.of(key)),
             key)));
       }
       assertNotRestorable(live, then, "TenantKeysMoved");
@@ -248,14 +248,14 @@ class BackupsTest {
   }
 
   private static Optional<byte[]> erasure(StoreFixture live, int tenant) {
-    return live.store.tenantErasure().next(Objects.requireNonNull(live.store.state().tenants().get(tenant)),
+    return live.store.tenantErasure().proposeNextRemoval(Objects.requireNonNull(live.store.state().tenants().get(tenant)),
         StoreFixture.ALICE);
   }
 
   private void assertNotRestorable(StoreFixture live, long position, String entryKind) throws Exception {
     try (EventStore whole = EventStore.open(directory.resolve("before-" + entryKind))) {
       Backups.restore(whole.replica(), new ByteArrayInputStream(backup(live)));
-      assertThatThrownBy(() -> LogCopy.before(whole.log(), position, directory.resolve("scratch-" + entryKind)).close())
+      assertThatThrownBy(() -> LogCopy.asOf(whole.log(), position, directory.resolve("scratch-" + entryKind)).close())
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("entry " + live.store.state().sequence() + " (" + entryKind + ")");
     }
@@ -265,7 +265,7 @@ class BackupsTest {
   void startingNewClusterEpochWithoutRestoreIsRejected() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       Outcome outcome = live
-          .apply(io.spike.store.proposal.ControlEncrypter.keyless(1, io.spike.store.entry.Blinded.NONE,
+          .apply(io.spike.store.proposal.ControlProposalBuilder.buildUnencrypted(1, io.spike.store.entry.BlindedName.NONE,
               new io.spike.store.cluster.ClusterEvent.EpochStarted(2, live.store.state().sequence())))
           .getFirst();
       assertThat(outcome).isInstanceOf(Outcome.Refused.class);

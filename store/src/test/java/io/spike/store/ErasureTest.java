@@ -59,7 +59,7 @@ class ErasureTest {
       byte[] kept = stored(f, 3);
       long destroy = f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))))
           .sequence();
-      assertThat(f.store.state().initialized().removed()).isEqualTo(destroy);
+      assertThat(f.store.state().requireCluster().lastRemovalSequence()).isEqualTo(destroy);
       f.store.replica().copyTo(directory.resolve("flush"));
       f.store.log().purgeRemoved();
       assertThat(isIn(live, destroyed)).isFalse();
@@ -82,7 +82,7 @@ class ErasureTest {
       assertThat(f.store.log().hasPayload(written, PayloadType.VALUE)).isFalse();
       Outcome.Accepted again = f
           .accept(f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
-      assertThat(again.repeated()).isTrue();
+      assertThat(again.duplicate()).isTrue();
       assertThat(again.sequence()).isEqualTo(destroyed);
     }
   }
@@ -92,14 +92,14 @@ class ErasureTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
-      long removed = Objects.requireNonNull(f.store.state().cluster()).removed();
+      long removed = Objects.requireNonNull(f.store.state().cluster()).lastRemovalSequence();
       assertThat(removed).isEqualTo(f.store.state().sequence());
       f.store.unsealing().seal();
-      f.accept(f.store.control().erasure("node-1", removed));
-      assertThat(f.store.log().erasures()).isEqualTo(Map.of("node-1", removed));
-      f.refuse(f.store.control().erasure("node-1", removed), new Refusal.NothingNew());
-      f.refuse(f.store.control().erasure("node-1", f.store.state().sequence() + 1), new Refusal.NothingNew());
-      assertThat(f.store.log().erasures()).isEqualTo(Map.of("node-1", removed));
+      f.accept(f.store.controlProposals().recordNodeErasure("node-1", removed));
+      assertThat(f.store.log().purgedSequenceByNode()).isEqualTo(Map.of("node-1", removed));
+      f.refuse(f.store.controlProposals().recordNodeErasure("node-1", removed), new Refusal.NothingNew());
+      f.refuse(f.store.controlProposals().recordNodeErasure("node-1", f.store.state().sequence() + 1), new Refusal.NothingNew());
+      assertThat(f.store.log().purgedSequenceByNode()).isEqualTo(Map.of("node-1", removed));
       assertThat(EventLogReplay.replay(f.store.log(), f.store.state().sequence(), directory.resolve("replay")).root())
           .isEqualTo(f.store.state().root());
     }

@@ -82,7 +82,7 @@ class EventStoreTest {
       f.unseal(f.store);
       assertThat(refusal(f.apply(f.encrypt(0, StoreFixture.write("a", "{}"))).getFirst()))
           .isEqualTo(new Refusal.NotReady());
-      f.accept(f.store.control().distributed(StoreFixture.ALICE, 1));
+      f.accept(f.store.controlProposals().recordShardsDistributed(StoreFixture.ALICE, 1));
       f.accept(f.encrypt(0, StoreFixture.write("a", "{}")));
     }
   }
@@ -125,8 +125,8 @@ class EventStoreTest {
           _ -> notified.add(f.store.state().sequence()));
       assertThat(notified).containsExactly(before);
       for (byte[] changing : List.of(f.encrypt(0, new TenantMutation.CreateTenant("acme")),
-          f.store.control().seal(StoreFixture.ALICE))) {
-        f.store.replica().apply(new RaftPosition(2, f.store.state().raft().index() + 1),
+          f.store.controlProposals().seal(StoreFixture.ALICE))) {
+        f.store.replica().apply(new RaftPosition(2, f.store.state().raftPosition().index() + 1),
             BatchFrame.encode(f.clock, List.of(changing)), _ -> notified.add(0L));
       }
       assertThat(f.store.state().sequence()).isEqualTo(before + 3);
@@ -138,7 +138,7 @@ class EventStoreTest {
   void sealingDuringPathScanThrowsSealedException() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
-      assertThatThrownBy(() -> f.store.secrets().anyPath("", _ -> {
+      assertThatThrownBy(() -> f.store.secrets().hasMatchingPath("", _ -> {
         f.store.unsealing().seal();
         return false;
       })).isInstanceOf(SealedException.class);
@@ -152,7 +152,7 @@ class EventStoreTest {
     try (StoreFixture f = StoreFixture.initialized(at)) {
       f.put(0, "a", "{\"v\":1}");
       byte[] tooLate = f.encrypt(0, StoreFixture.write("a", "{}"));
-      f.accept(f.store.control().seal(StoreFixture.ALICE));
+      f.accept(f.store.controlProposals().seal(StoreFixture.ALICE));
       assertThat(f.store.unsealing().isUnsealed()).isFalse();
       assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey()))).isFalse();
       assertThat(refusal(f.apply(tooLate).getFirst())).isEqualTo(new Refusal.ClusterSealed());
@@ -162,7 +162,7 @@ class EventStoreTest {
       assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isFalse();
       byte[] proposal;
       try (SecretBytes key = SecretBytes.copyOf(root)) {
-        proposal = again.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, "");
+        proposal = again.controlProposals().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, "");
       }
       again.replica().apply(new RaftPosition(2, 100), BatchFrame.encode(StoreFixture.START, List.of(proposal)));
       assertThat(again.unsealing().isUnsealed()).isFalse();
@@ -176,7 +176,7 @@ class EventStoreTest {
   @Test
   void sealWinsOverConcurrentUnseal() throws Exception {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] seal = f.store.control().seal(StoreFixture.ALICE);
+      byte[] seal = f.store.controlProposals().seal(StoreFixture.ALICE);
       f.store.unsealing().seal();
       Thread unsealing = Thread.ofPlatform().start(() -> f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey())));
       f.accept(seal);
@@ -260,7 +260,7 @@ class EventStoreTest {
       f.store.replica().copyTo(directory.resolve("copy"));
       other.replica().replaceWith(directory.resolve("copy"));
       assertThat(other.state().root()).isEqualTo(f.store.state().root());
-      assertThat(other.replica().applied()).isEqualTo(f.store.replica().applied());
+      assertThat(other.replica().appliedPosition()).isEqualTo(f.store.replica().appliedPosition());
       f.unseal(other);
       assertThat(other.secrets().paths("", other.state())).containsExactly("db");
     }
@@ -295,11 +295,11 @@ class EventStoreTest {
       f.put(0, "db", "{\"v\":\"1\"}");
       f.put(0, "db", "{\"v\":\"2\"}");
       Secret.Version first = f.store.secrets().find(0, "db").orElseThrow().version(1).orElseThrow();
-      byte[] entry = f.store.log().stored(first.sequence()).orElseThrow();
+      byte[] entry = f.store.log().entryBytes(first.sequence()).orElseThrow();
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       assertThat(f.store.secrets().value(first)).isEmpty();
       assertThat(f.store.log().payload(first.sequence(), PayloadType.DESCRIPTOR)).isPresent();
-      assertThat(f.store.log().stored(first.sequence())).contains(entry);
+      assertThat(f.store.log().entryBytes(first.sequence())).contains(entry);
       assertThat(f.value(0, "db", 0)).isEqualTo("{\"v\":\"2\"}");
       assertThat(f.value(0, "db", 1)).isEmpty();
     }

@@ -47,7 +47,7 @@ class Invariant06LogNeverRewrittenTest {
         }
         long size = f.store.state().sequence();
         while (entries.size() < size) {
-          entries.add(f.store.log().stored(entries.size() + 1L).orElseThrow());
+          entries.add(f.store.log().entryBytes(entries.size() + 1L).orElseThrow());
         }
         heads.add(new Head(size, f.store.log().tree().root(size)));
       }
@@ -58,13 +58,13 @@ class Invariant06LogNeverRewrittenTest {
       byte[] root = f.store.log().tree().root(size);
       for (int i = 0; i < entries.size(); i++) {
         byte[] entry = entries.get(i);
-        assertThat(f.store.log().stored(i + 1L)).as("entry %d", i + 1).contains(entry);
-        assertThat(Proofs.includes(root, size, i, TreeHash.leaf(entry), f.store.log().tree().inclusion(i, size)))
+        assertThat(f.store.log().entryBytes(i + 1L)).as("entry %d", i + 1).contains(entry);
+        assertThat(Proofs.verifyInclusion(root, size, i, TreeHash.leaf(entry), f.store.log().tree().inclusionProof(i, size)))
             .as("entry %d is proven", i + 1).isTrue();
       }
       for (Head head : heads) {
         assertThat(f.store.log().tree().root(head.size)).isEqualTo(head.root);
-        assertThat(Proofs.isPrefix(head.root, head.size, root, size, f.store.log().tree().consistency(head.size, size)))
+        assertThat(Proofs.verifyConsistency(head.root, head.size, root, size, f.store.log().tree().consistencyProof(head.size, size)))
             .as("the tree of %d entries", head.size).isTrue();
       }
     }

@@ -42,16 +42,16 @@ class PolicyStoreTest {
   @Test
   void policyAppliesUntilReplacedOrDeleted() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ)).isEmpty();
       f.accept(f.encrypt(0, write("p", "^db$")));
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).hasValueSatisfying(
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ)).hasValueSatisfying(
           policy -> assertThat(policy.toString()).isEqualTo("policy p version 1"));
       f.accept(f.encrypt(0, write("p", "^api$")));
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).isEmpty();
-      assertThat(f.store.policies().allowing(ALICE, "api", Permission.READ)).isPresent();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "api", Permission.READ)).isPresent();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.of(2)))));
-      assertThat(f.store.policies().allowing(ALICE, "api", Permission.READ)).isEmpty();
-      assertThat(f.store.policies().of(0).all()).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "api", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().activePolicies(0).all()).isEmpty();
     }
   }
 
@@ -60,13 +60,13 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.accept(f.encrypt(0, write("p", "^a$"))).logTime();
       long second = f.accept(f.encrypt(0, write("p", "^b$"))).logTime();
-      ActivePolicy policy = f.store.policies().of(0).policy("p").orElseThrow();
+      ActivePolicy policy = f.store.policies().activePolicies(0).policy("p").orElseThrow();
       assertThat(policy.created()).isEqualTo(first);
       assertThat(policy.updated()).isEqualTo(second);
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
       long recreated = f.accept(f.encrypt(0, write("p", "^c$"))).logTime();
-      assertThat(f.store.policies().of(0).policy("p").orElseThrow().created()).isEqualTo(recreated);
-      assertThat(f.store.policies().of(0).policy("p").orElseThrow().version()).isEqualTo(3);
+      assertThat(f.store.policies().activePolicies(0).policy("p").orElseThrow().created()).isEqualTo(recreated);
+      assertThat(f.store.policies().activePolicies(0).policy("p").orElseThrow().version()).isEqualTo(3);
     }
   }
 
@@ -91,10 +91,10 @@ class PolicyStoreTest {
           f.unseal(f.store);
         }
         history.add(new Snapshot(f.store.state().sequence(),
-            tenants.stream().map(t -> describe(f.store.policies().of(t).all())).toList()));
+            tenants.stream().map(t -> describe(f.store.policies().activePolicies(t).all())).toList()));
       }
       for (Snapshot seen : history) {
-        Past past = f.store.history().asOf(seen.sequence);
+        PointInTimeView past = f.store.history().asOf(seen.sequence);
         assertThat(tenants.stream().map(t -> describe(past.policies(t))).toList()).isEqualTo(seen.policies);
         assertThat(
             tenants.stream().map(t -> describe(NAMES.stream().flatMap(name -> past.policy(t, name).stream()).toList()))
@@ -191,13 +191,13 @@ class PolicyStoreTest {
       f.createTenant("coke");
       f.accept(f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("alice", "^db$", List.of(Permission.SUPER), PatternForm.INNER).encode())));
-      assertThat(f.store.policies().allowing(ALICE, "tenants/pepsi/db", Permission.WRITE)).isPresent();
-      assertThat(f.store.policies().allowing(ALICE, "tenants/coke/db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.policies().allowing(ALICE, "tenants/unknown/db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.policies().allowing(ALICE, "Tenants/pepsi/db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.state().authorization(pepsi)).isEqualTo(f.store.state().sequence());
-      assertThat(f.store.state().authorization(0)).isEqualTo(1);
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "tenants/pepsi/db", Permission.WRITE)).isPresent();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "tenants/coke/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "tenants/unknown/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "Tenants/pepsi/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.state().authorizationSequence(pepsi)).isEqualTo(f.store.state().sequence());
+      assertThat(f.store.state().authorizationSequence(0)).isEqualTo(1);
     }
   }
 
@@ -206,11 +206,11 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^db$")));
       f.accept(f.encrypt(0, write("p", "^db(")));
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).as("the previous permissions are not kept")
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ)).as("the previous permissions are not kept")
           .isEmpty();
       f.store.unsealing().seal();
       f.unseal(f.store);
-      assertThat(f.store.policies().of(0).all()).isEmpty();
+      assertThat(f.store.policies().activePolicies(0).all()).isEmpty();
     }
   }
 }

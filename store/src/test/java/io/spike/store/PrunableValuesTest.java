@@ -40,7 +40,7 @@ class PrunableValuesTest {
       f.clock += DAY;
       f.accept(f.encrypt(pepsi, Mutation.of("db", new SecretCommand.UndeleteVersions(List.of(3L)))));
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(2L)))));
-      f.clock += PruneDecider.HISTORY - DAY;
+      f.clock += PruneDecider.HISTORY_PERIOD_NANOS - DAY;
       long recent = put(f, 0, "db");
       long then = f.store.state().sequence();
       f.prune();
@@ -65,7 +65,7 @@ class PrunableValuesTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long then = put(f, 0, "db");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
-      f.clock += PruneDecider.HISTORY;
+      f.clock += PruneDecider.HISTORY_PERIOD_NANOS;
       put(f, 0, "other");
       assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isPresent();
       f.prune();
@@ -83,14 +83,14 @@ class PrunableValuesTest {
         dropped.add(put(f, 0, "db"));
       }
       dropped.subList(dropped.size() - 10, dropped.size()).clear();
-      f.clock += PruneDecider.HISTORY;
+      f.clock += PruneDecider.HISTORY_PERIOD_NANOS;
       put(f, 0, "other");
-      long end = f.store.prunable().end(f.store.state());
+      long end = f.store.prunableValues().newestPrunableSequence(f.store.state());
       assertThat(end).isEqualTo(f.store.state().sequence() - 1);
       List<Long> found = new ArrayList<>();
       int steps = 0;
       for (long at = 0; at < end; steps++) {
-        PrunableValues.Step step = f.store.prunable().step(at, end, 500);
+        PrunableValues.ScanResult step = f.store.prunableValues().scan(at, end, 500);
         step.mutations().values().forEach(
             mutations -> mutations
                 .forEach(mutation -> found.addAll(((SecretCommand.PruneVersions) mutation.command()).entries())));

@@ -56,8 +56,8 @@ class TenantUsageTest {
   }
 
   private void raiseFeatureLevel() {
-    while (store.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
-      store.accept(store.store.control().featureLevel(ALICE));
+    while (store.store.state().requireCluster().featureLevel() < FeatureLevel.NEWEST) {
+      store.accept(store.store.controlProposals().raiseFeatureLevel(ALICE));
     }
   }
 
@@ -74,7 +74,7 @@ class TenantUsageTest {
 
   /** Recomputes the usage from the secrets' heads, without the stored counters. */
   private Usage recount(int tenant) {
-    Usage all = new Usage(0, 0, 0, store.store.policies().of(tenant).all().size());
+    Usage all = new Usage(0, 0, 0, store.store.policies().activePolicies(tenant).all().size());
     for (int path = 0; path < PATHS; path++) {
       Secret secret = store.store.secrets().find(tenant, "p" + path).orElse(null);
       if (secret != null) {

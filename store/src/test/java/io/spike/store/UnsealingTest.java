@@ -30,7 +30,7 @@ class UnsealingTest {
   /** An entry that throws when its payloads are read. */
   private record FailingEntry(Entry entry) implements StoredEntry {
     @Override
-    public Optional<byte[]> stored(PayloadType part) {
+    public Optional<byte[]> storedPayload(PayloadType part) {
       throw new IllegalStateException("broken on purpose");
     }
   }
@@ -40,20 +40,20 @@ class UnsealingTest {
   void failedUpdateOfDecryptedStateTriggersBackgroundRebuild() throws InterruptedException {
     try (StoreFixture f = StoreFixture.initialized(directory)) {
       f.put(0, "a", "{}");
-      Unsealing unsealing = new Unsealing(f.store.log());
+      SealManager unsealing = new SealManager(f.store.log());
       assertThat(unsealing.unseal(SecretBytes.copyOf(f.rootKey()))).isTrue();
       long sequence = f.store.state().sequence();
 
       // The rebuild waits for this thread, as it would for the apply thread.
       f.store.log().withApplyPaused(() -> {
-        unsealing.applied(List.of(new FailingEntry(f.store.log().requireEntry(sequence))));
-        assertThatThrownBy(unsealing::open).isInstanceOf(SealedException.class);
+        unsealing.onApplied(List.of(new FailingEntry(f.store.log().requireEntry(sequence))));
+        assertThatThrownBy(unsealing::requireUnsealed).isInstanceOf(SealedException.class);
         return true;
       });
 
       join("store-rebuild");
-      assertThat(unsealing.open().secrets().find("", sequence)).containsExactly("a");
-      assertThat(unsealing.open().position()).isEqualTo(sequence);
+      assertThat(unsealing.requireUnsealed().secrets().find("", sequence)).containsExactly("a");
+      assertThat(unsealing.requireUnsealed().position()).isEqualTo(sequence);
       unsealing.seal();
     }
   }
@@ -65,7 +65,7 @@ class UnsealingTest {
     byte[] root;
     try (StoreFixture f = StoreFixture.initialized(directory)) {
       root = f.rootKey();
-      f.accept(RootRotationTest.start(f, false, Crypto.random(32)));
+      f.accept(RootKeyRotationTest.start(f, false, Crypto.random(32)));
       started = f.store.state().sequence();
     }
     try (Database database = Database.open(directory)) {

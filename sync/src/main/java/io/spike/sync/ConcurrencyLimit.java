@@ -10,7 +10,7 @@ final class ConcurrencyLimit {
 
   private final Semaphore total;
   private final int perTenant;
-  private final Map<String, Semaphore> shares = new ConcurrentHashMap<>();
+  private final Map<String, Semaphore> tenantPermits = new ConcurrentHashMap<>();
 
   ConcurrencyLimit(int total, int perTenant) {
     this.total = new Semaphore(total, true);
@@ -19,8 +19,8 @@ final class ConcurrencyLimit {
 
   <T> T run(String tenant, Supplier<T> task) throws InterruptedException {
     // The share comes first, so that one tenant's backlog cannot fill the common queue.
-    Semaphore share = shares.computeIfAbsent(tenant, _ -> new Semaphore(perTenant, true));
-    share.acquire();
+    Semaphore permits = tenantPermits.computeIfAbsent(tenant, _ -> new Semaphore(perTenant, true));
+    permits.acquire();
     try {
       total.acquire();
       try {
@@ -29,7 +29,7 @@ final class ConcurrencyLimit {
         total.release();
       }
     } finally {
-      share.release();
+      permits.release();
     }
   }
 }

@@ -24,9 +24,9 @@ final class Controller implements AutoCloseable {
   private static final int ACTIVE_IN_TOTAL = 12;
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofMinutes(5)).withJitter(0.5, 1);
 
-  private final Bindings bindings;
+  private final NamespaceBindings bindings;
   private final Reconciler reconciler;
-  private final WorkQueue<Target> queue;
+  private final WorkQueue<SecretRef> queue;
   /** Covers whole reconciliations, because they hold values from the read of the copy until the write. */
   private final ConcurrencyLimit limit = new ConcurrencyLimit(ACTIVE_IN_TOTAL, ACTIVE_PER_TENANT);
   private final Map<String, CopyInformer> informers = new HashMap<>();
@@ -35,17 +35,17 @@ final class Controller implements AutoCloseable {
   Controller(SyncSettings settings, SpikeClient spike, KubernetesClient kubernetes, SyncMetrics metrics) {
     bindings = settings.bindings();
     CopyFormat format = new CopyFormat(settings.namespace(), settings.lease(), settings.metadataKeys());
-    reconciler = new Reconciler(bindings, new SourceReader(spike, metrics), new Copies(kubernetes, metrics), format,
-        settings.rollout() ? new Rollouts(kubernetes, metrics) : null, new Problems(kubernetes, metrics));
-    queue = new WorkQueue<>(this::reconcile, Target::namespace, WORKERS_PER_NAMESPACE, BACKOFF);
+    reconciler = new Reconciler(bindings, new SourceReader(spike, metrics), new SecretCopies(kubernetes, metrics), format,
+        settings.rollout() ? new Rollouts(kubernetes, metrics) : null, new ProblemReporter(kubernetes, metrics));
+    queue = new WorkQueue<>(this::reconcile, SecretRef::namespace, WORKERS_PER_NAMESPACE, BACKOFF);
     for (String namespace : bindings.namespaces()) {
       informers.put(namespace,
-          new CopyInformer(kubernetes, namespace, format.ownerLabels(), metrics, this::copyChanged));
+          new CopyInformer(kubernetes, namespace, format.ownerLabels(), metrics, this::onCopyChanged));
     }
     for (String tenant : bindings.tenants()) {
       SearchHistory history = new SearchHistory(bindings);
       feeds.add(new TenantFeed(spike, tenant, settings, metrics, path -> bindings.targets(path).forEach(queue::add),
-          found -> resync(tenant, found, history.update(found)),
+          foundRevisions -> resync(tenant, foundRevisions, history.update(foundRevisions)),
           () -> queue.retryNow(target -> bindings.tenant(target).equals(tenant))));
     }
   }
@@ -57,7 +57,7 @@ final class Controller implements AutoCloseable {
     feeds.forEach(TenantFeed::start);
   }
 
-  private WorkQueue.Result reconcile(Target target) {
+  private WorkQueue.Result reconcile(SecretRef target) {
     try {
       return limit.run(bindings.tenant(target), () -> reconciler.reconcile(target));
     } catch (InterruptedException _) {
@@ -66,13 +66,13 @@ final class Controller implements AutoCloseable {
     }
   }
 
-  private void copyChanged(Target target) {
+  private void onCopyChanged(SecretRef target) {
     // Deleting a copy that was never verified can resolve its failure.
     queue.addIf(target, () -> isModified(target) || queue.isBackingOff(target));
   }
 
   /** False if the informer reports only what the reconciler wrote or saw last. */
-  private boolean isModified(Target target) {
+  private boolean isModified(SecretRef target) {
     return !Objects.equals(informer(target.namespace()).resourceVersion(target.name()),
         reconciler.resourceVersion(target));
   }
@@ -82,12 +82,12 @@ final class Controller implements AutoCloseable {
   }
 
   /** A search only selects what to reconcile. It is no evidence, because it omits secrets that the controller may not read. */
-  private void resync(String tenant, Map<String, Revision> found, Set<Target> changed) {
-    Set<Target> targets = new LinkedHashSet<>();
-    found.keySet().forEach(path -> targets.addAll(bindings.targets(path)));
+  private void resync(String tenant, Map<String, Revision> foundRevisions, Set<SecretRef> changed) {
+    Set<SecretRef> targets = new LinkedHashSet<>();
+    foundRevisions.keySet().forEach(path -> targets.addAll(bindings.targets(path)));
     bindings.namespaces(tenant).forEach(namespace -> targets.addAll(informer(namespace).targets()));
-    for (Target target : targets) {
-      Revision expected = bindings.paths(target).stream().map(found::get).filter(Objects::nonNull).findFirst()
+    for (SecretRef target : targets) {
+      Revision expected = bindings.sourcePaths(target).stream().map(foundRevisions::get).filter(Objects::nonNull).findFirst()
           .orElse(null);
       // Every attempt is audited, so a search ends a backoff only if it has found a change.
       boolean skip = queue.isBackingOff(target)

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyFormat {
 
-  static final String MANAGER = "spike-sync";
+  static final String FIELD_MANAGER = "spike-sync";
   /** Set on a copy from a change of its data until its consumers have been restarted. */
   static final String RESTART_PENDING = "spike.ist/restart-pending";
 
@@ -48,13 +48,13 @@ final class CopyFormat {
   private static final String HELM_RELEASE_TYPES = "helm.sh/release.";
 
   private final Map<String, String> ownerLabels;
-  private final MetadataKeys metadataKeys;
+  private final MetadataAllowlist metadataKeys;
 
   /** The Lease identifies the installation. */
-  CopyFormat(String namespace, String lease, MetadataKeys metadataKeys) {
+  CopyFormat(String namespace, String lease, MetadataAllowlist metadataKeys) {
     this.metadataKeys = metadataKeys;
     String owner = namespace + "." + lease;
-    ownerLabels = Map.of(MANAGED_BY, MANAGER, OWNER,
+    ownerLabels = Map.of(MANAGED_BY, FIELD_MANAGER, OWNER,
         KubernetesNames.isLabelValue(owner) ? owner : UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)).toString());
   }
 
@@ -62,7 +62,7 @@ final class CopyFormat {
     return ownerLabels;
   }
 
-  boolean owns(Secret secret) {
+  boolean isOwned(Secret secret) {
     return secret.getMetadata().getLabels().entrySet().containsAll(ownerLabels.entrySet());
   }
 
@@ -80,7 +80,7 @@ final class CopyFormat {
     Set<String> keys = copy.getData().keySet();
     return Integer.toString(keys.size()).equals(copy.getMetadata().getAnnotations().get(KEY_COUNT))
         && (keys.isEmpty() || copy.getMetadata().getManagedFields().stream()
-            .anyMatch(entry -> MANAGER.equals(entry.getManager()) && entry.getFieldsV1() != null
+            .anyMatch(entry -> FIELD_MANAGER.equals(entry.getManager()) && entry.getFieldsV1() != null
                 && entry.getFieldsV1().getAdditionalProperties().get("f:data") instanceof Map<?, ?> owned
                 && keys.stream().allMatch(key -> owned.containsKey("f:" + key))));
   }
@@ -88,14 +88,14 @@ final class CopyFormat {
   static String type(SecretInfo source) {
     String type = source.attributes().annotations().getOrDefault(SECRET_TYPE, "").strip();
     if (FORBIDDEN_TYPES.contains(type) || type.startsWith(HELM_RELEASE_TYPES)) {
-      throw invalid(source,
+      throw invalidSourceError(source,
           "the Secret type " + Errors.excerpt(type) + " is not allowed; change the annotation " + SECRET_TYPE);
     }
     return type.isEmpty() ? "Opaque" : type;
   }
 
   /** Converts a source's values, a JSON object, to a Secret's base64 data. */
-  static Map<String, String> data(SecretInfo source, byte @Nullable [] json) {
+  static Map<String, String> toSecretData(SecretInfo source, byte @Nullable [] json) {
     Set<String> binary = new TreeSet<>(split(source.attributes().annotations().get(BASE64_KEYS)));
     Map<String, String> data = new TreeMap<>();
     try (SecretValues values = json == null ? null : ValuesJson.decode(json)) {
@@ -106,10 +106,10 @@ final class CopyFormat {
         }
       }
     } catch (BadMessageException _) {
-      throw invalid(source, "the value is not a JSON object");
+      throw invalidSourceError(source, "the value is not a JSON object");
     }
     if (!binary.isEmpty()) {
-      throw invalid(source,
+      throw invalidSourceError(source,
           "the annotation " + BASE64_KEYS + " lists keys that the secret does not have: "
               + Errors.excerpt(String.join(", ", binary)));
     }
@@ -121,23 +121,23 @@ final class CopyFormat {
       // base64(1) wraps its output.
       return Base64.getDecoder().decode(String.valueOf(values.text(key)).replaceAll("\\s", ""));
     } catch (IllegalArgumentException _) {
-      throw invalid(source,
+      throw invalidSourceError(source,
           "the key " + Errors.excerpt(key) + " is listed in " + BASE64_KEYS + ", but its value is not base64");
     }
   }
 
-  static SyncException invalid(SecretInfo source, String message) {
+  static SyncException invalidSourceError(SecretInfo source, String message) {
     return new SyncException(Reason.INVALID_SOURCE, source.path() + ": " + message);
   }
 
-  /** The desired copy. It keeps the metadata that others have added to {@code live}. */
-  Secret copy(Target target, SecretInfo source, Map<String, String> data, @Nullable Secret live) {
-    ObjectMeta metadata = (live == null ? new ObjectMetaBuilder() : new ObjectMetaBuilder(live.getMetadata()))
+  /** The desired copy. It keeps the metadata that others have added to {@code existing}. */
+  Secret buildCopy(SecretRef target, SecretInfo source, Map<String, String> data, @Nullable Secret existing) {
+    ObjectMeta metadata = (existing == null ? new ObjectMetaBuilder() : new ObjectMetaBuilder(existing.getMetadata()))
         .withNamespace(target.namespace()).withName(target.name()).build();
     Map<String, String> labels = new TreeMap<>(metadata.getLabels());
     Map<String, String> annotations = new TreeMap<>(metadata.getAnnotations());
-    replaceCopied(labels, source.attributes().labels(), annotations, COPIED_LABELS);
-    replaceCopied(annotations, source.attributes().annotations(), annotations, COPIED_ANNOTATIONS);
+    replaceCopiedEntries(labels, source.attributes().labels(), annotations, COPIED_LABELS);
+    replaceCopiedEntries(annotations, source.attributes().annotations(), annotations, COPIED_ANNOTATIONS);
     labels.putAll(ownerLabels);
     annotations.put(SOURCE, source.path());
     annotations.put(REVISION, Revision.of(source).id());
@@ -148,12 +148,12 @@ final class CopyFormat {
     copy.setMetadata(metadata);
     copy.setType(type(source));
     copy.setData(data);
-    copy.setImmutable(live == null ? null : live.getImmutable());
+    copy.setImmutable(existing == null ? null : existing.getImmutable());
     return copy;
   }
 
   /** Replaces the entries that were copied earlier, which the annotation {@code list} names. A source cannot set reserved keys. */
-  private void replaceCopied(Map<String, String> entries, Map<String, String> source,
+  private void replaceCopiedEntries(Map<String, String> entries, Map<String, String> source,
       Map<String, String> annotations, String list) {
     split(annotations.remove(list)).stream().filter(CopyFormat::isCopyable).forEach(entries::remove);
     List<String> keys = source.keySet().stream().filter(CopyFormat::isCopyable).filter(metadataKeys::allows).toList();

@@ -30,11 +30,11 @@ final class CopyInformer implements AutoCloseable {
   private volatile String lastError = "";
 
   CopyInformer(KubernetesClient kubernetes, String namespace, Map<String, String> labels, SyncMetrics metrics,
-      Consumer<Target> onChange) {
+      Consumer<SecretRef> onChange) {
     this.namespace = namespace;
     informer = kubernetes.secrets().inNamespace(namespace).withLabels(labels).withLimit(PAGE_SIZE).runnableInformer(0)
         .itemStore(store)
-        .exceptionHandler((_, error) -> retryAfter(error));
+        .exceptionHandler((_, error) -> logAndRetry(error));
     informer.addEventHandler(new ResourceEventHandler<>() {
       @Override
       public void onAdd(Secret secret) {
@@ -59,7 +59,7 @@ final class CopyInformer implements AutoCloseable {
     var _ = informer.start().thenRun(onSynced);
   }
 
-  private boolean retryAfter(Throwable failure) {
+  private boolean logAndRetry(Throwable failure) {
     String error = Errors.describe(failure);
     if (!error.equals(lastError)) {
       LOG.warn("cannot watch the Secrets in namespace {}: {}", namespace, error);
@@ -75,12 +75,12 @@ final class CopyInformer implements AutoCloseable {
     return secret == null ? null : secret.getMetadata().getResourceVersion();
   }
 
-  List<Target> targets() {
+  List<SecretRef> targets() {
     return store.values().map(this::target).toList();
   }
 
-  private Target target(Secret secret) {
-    return new Target(namespace, secret.getMetadata().getName());
+  private SecretRef target(Secret secret) {
+    return new SecretRef(namespace, secret.getMetadata().getName());
   }
 
   @Override

@@ -26,7 +26,7 @@ final class Leadership implements AutoCloseable {
 
   private final KubernetesClient kubernetes;
   private final SyncMetrics metrics;
-  private final Supplier<Controller> controllers;
+  private final Supplier<Controller> controllerFactory;
   private final LeaderElectionConfig config;
   private volatile boolean ready;
   private @Nullable CompletableFuture<?> election;
@@ -34,22 +34,22 @@ final class Leadership implements AutoCloseable {
   private boolean closed;
 
   Leadership(KubernetesClient kubernetes, SyncSettings settings, SyncMetrics metrics,
-      Supplier<Controller> controllers) {
+      Supplier<Controller> controllerFactory) {
     this.kubernetes = kubernetes;
     this.metrics = metrics;
-    this.controllers = controllers;
+    this.controllerFactory = controllerFactory;
     this.config = new LeaderElectionConfigBuilder().withName(settings.lease()).withLock(new ReportingLock(settings))
         .withLeaseDuration(LEASE_DURATION).withRenewDeadline(RENEW_DEADLINE).withRetryPeriod(RETRY_PERIOD)
         .withReleaseOnCancel(true)
 
-        .withLeaderCallbacks(new LeaderCallbacks(this::lead, this::standBy, _ -> {})).build();
+        .withLeaderCallbacks(new LeaderCallbacks(this::onStartLeading, this::onStopLeading, _ -> {})).build();
   }
 
   synchronized void start() {
     if (!closed) {
       election = kubernetes.leaderElector().withConfig(config).build().start();
       var _ = election.whenCompleteAsync((_, _) -> {
-        standBy();
+        onStopLeading();
         start();
       }, CompletableFuture.delayedExecutor(RETRY_PERIOD.toMillis(), TimeUnit.MILLISECONDS));
     }
@@ -60,17 +60,17 @@ final class Leadership implements AutoCloseable {
     return ready;
   }
 
-  private synchronized void lead() {
+  private synchronized void onStartLeading() {
     ready = true;
     if (!closed && controller == null) {
       LOG.info("became the leader");
-      controller = controllers.get();
+      controller = controllerFactory.get();
       controller.start();
       metrics.leader.set(1);
     }
   }
 
-  private synchronized void standBy() {
+  private synchronized void onStopLeading() {
     if (controller != null) {
       controller.close();
       controller = null;
@@ -85,7 +85,7 @@ final class Leadership implements AutoCloseable {
     CompletableFuture<?> running;
     synchronized (this) {
       closed = true;
-      standBy();
+      onStopLeading();
       running = election;
     }
     // The elector calls back while it holds its own lock, so do not hold ours.
@@ -110,7 +110,7 @@ final class Leadership implements AutoCloseable {
         ready |= record != null;
         return record;
       } catch (KubernetesClientException e) {
-        throw logged(e);
+        throw logIfNew(e);
       }
     }
 
@@ -130,11 +130,11 @@ final class Leadership implements AutoCloseable {
         lastError = "";
       } catch (KubernetesClientException e) {
         // A conflict means that another replica was faster.
-        throw e.getCode() == 409 ? e : logged(e);
+        throw e.getCode() == 409 ? e : logIfNew(e);
       }
     }
 
-    private KubernetesClientException logged(KubernetesClientException failure) {
+    private KubernetesClientException logIfNew(KubernetesClientException failure) {
       String error = Errors.describe(failure);
       if (!error.equals(lastError)) {
         LOG.warn("cannot access {}: {}", describe(), error);

@@ -27,23 +27,23 @@ final class Reconciler {
   private static final Duration REJECTION_LIFETIME = Duration.ofHours(1);
 
   /** A copy whose data was known to match its source. */
-  private record Verified(Revision revision, String fingerprint, String resourceVersion) {}
+  private record VerifiedCopy(Revision revision, String fingerprint, String resourceVersion) {}
 
   private record Rejection(Revision revision, SyncException cause, Instant until) {}
 
-  private final Bindings bindings;
+  private final NamespaceBindings bindings;
   private final SourceReader sources;
-  private final Copies copies;
+  private final SecretCopies copies;
   private final CopyFormat format;
   private final @Nullable Rollouts rollouts;
-  private final Problems problems;
+  private final ProblemReporter problems;
   private final Fingerprints fingerprints = new Fingerprints();
-  private final Map<Target, Verified> verified = new ConcurrentHashMap<>();
-  private final Map<Target, Rejection> rejections = new ConcurrentHashMap<>();
+  private final Map<SecretRef, VerifiedCopy> verifiedCopies = new ConcurrentHashMap<>();
+  private final Map<SecretRef, Rejection> rejections = new ConcurrentHashMap<>();
 
   /** @param rollouts null to restart no workloads */
-  Reconciler(Bindings bindings, SourceReader sources, Copies copies, CopyFormat format, @Nullable Rollouts rollouts,
-      Problems problems) {
+  Reconciler(NamespaceBindings bindings, SourceReader sources, SecretCopies copies, CopyFormat format, @Nullable Rollouts rollouts,
+      ProblemReporter problems) {
     this.bindings = bindings;
     this.sources = sources;
     this.copies = copies;
@@ -53,19 +53,19 @@ final class Reconciler {
   }
 
   /** Whether the last reconciliation succeeded and copied this revision. */
-  boolean isCurrent(Target target, Revision revision) {
-    Verified copy = verified.get(target);
-    return copy != null && copy.revision.equals(revision) && !problems.has(target);
+  boolean isCurrent(SecretRef target, Revision revision) {
+    VerifiedCopy copy = verifiedCopies.get(target);
+    return copy != null && copy.revision.equals(revision) && !problems.hasProblem(target);
   }
 
   /** The resource version of the last verified copy; null if there is none. */
   @Nullable
-  String resourceVersion(Target target) {
-    Verified copy = verified.get(target);
+  String resourceVersion(SecretRef target) {
+    VerifiedCopy copy = verifiedCopies.get(target);
     return copy == null ? null : copy.resourceVersion;
   }
 
-  WorkQueue.Result reconcile(Target target) {
+  WorkQueue.Result reconcile(SecretRef target) {
     Attempt attempt = new Attempt(target);
     try {
       attempt.run();
@@ -79,28 +79,28 @@ final class Reconciler {
       }
     }
     return new WorkQueue.Result(attempt.retry,
-        attempt.recheck == null ? null : Duration.between(Instant.now(), attempt.recheck));
+        attempt.recheckAt == null ? null : Duration.between(Instant.now(), attempt.recheckAt));
   }
 
   private final class Attempt {
 
-    private final Target target;
+    private final SecretRef target;
     private final Instant now = Instant.now();
     /** The Secret as last read or written, if the controller owns it. */
     private @Nullable Secret copy;
     private boolean nameTaken;
     private boolean retry;
     /** When a source's validity next changes. */
-    private @Nullable Instant recheck;
+    private @Nullable Instant recheckAt;
 
-    Attempt(Target target) {
+    Attempt(SecretRef target) {
       this.target = target;
     }
 
     void run() {
-      Secret live = copies.get(target);
-      nameTaken = live != null && !format.owns(live);
-      copy = nameTaken ? null : live;
+      Secret existing = copies.get(target);
+      nameTaken = existing != null && !format.isOwned(existing);
+      copy = nameTaken ? null : existing;
       try {
         sync();
       } finally {
@@ -110,21 +110,21 @@ final class Reconciler {
     }
 
     private void sync() {
-      List<String> paths = bindings.paths(target);
-      String origin = origin(paths);
-      boolean originGone = false;
+      List<String> paths = bindings.sourcePaths(target);
+      String copiedPath = findCopiedPath(paths);
+      boolean copiedSourceGone = false;
       for (String path : paths) {
         SecretInfo source;
         try {
-          source = validSource(path, path.equals(origin));
+          source = findValidSource(path, path.equals(copiedPath));
         } catch (SpikeException e) {
           boolean missing = e.kind() == SpikeException.Kind.NOT_FOUND;
-          if (missing && path.equals(origin)) {
+          if (missing && path.equals(copiedPath)) {
             throw new SyncException(Reason.SOURCE_MISSING,
                 "SPIKE has no record of " + path + ", so the Secret is kept; restore the secret, or delete the Secret");
           }
           // The policy may cover the namespace's secrets but not the global ones.
-          boolean optional = path.equals(paths.getLast()) && !path.equals(origin);
+          boolean optional = path.equals(paths.getLast()) && !path.equals(copiedPath);
           if (missing || (optional && e.kind() == SpikeException.Kind.DENIED)) {
             continue;
           }
@@ -135,14 +135,14 @@ final class Reconciler {
             write(source);
           } catch (SyncException | KubernetesClientException e) {
             // A replacement that cannot be written must not keep the copy of a deleted or expired secret alive.
-            if (originGone || (origin != null && !path.equals(origin) && isGone(origin))) {
+            if (copiedSourceGone || (copiedPath != null && !path.equals(copiedPath) && isGone(copiedPath))) {
               delete();
             }
             throw e;
           }
           return;
         }
-        originGone |= path.equals(origin);
+        copiedSourceGone |= path.equals(copiedPath);
       }
       // If there is a copy, the loop has confirmed that its origin is gone.
       delete();
@@ -150,7 +150,7 @@ final class Reconciler {
     }
 
     /** The path that the copy came from, which is one of {@code paths}; null if there is no copy. */
-    private @Nullable String origin(List<String> paths) {
+    private @Nullable String findCopiedPath(List<String> paths) {
       if (copy == null) {
         return null;
       }
@@ -158,19 +158,19 @@ final class Reconciler {
       if (paths.contains(path)) {
         return path;
       }
-      Verified known = verified.get(target);
-      if (known != null) {
+      VerifiedCopy lastVerified = verifiedCopies.get(target);
+      if (lastVerified != null) {
         // Someone has edited the annotation.
-        return known.revision.path();
+        return lastVerified.revision.path();
       }
       throw new SyncException(Reason.SOURCE_NOT_BOUND,
           "the Secret's source is not bound to this namespace, so it is no longer updated; delete the Secret or restore the binding");
     }
 
     /** False unless the store confirms it. */
-    private boolean isGone(String origin) {
+    private boolean isGone(String copiedPath) {
       try {
-        return validSource(origin, true) == null;
+        return findValidSource(copiedPath, true) == null;
       } catch (SpikeException _) {
         return false;
       }
@@ -181,22 +181,22 @@ final class Reconciler {
         copies.delete(copy);
         copy = null;
       }
-      verified.remove(target);
+      verifiedCopies.remove(target);
     }
 
     /** The local clock decides when to look, but only the store's clock can justify removing a copy. */
-    private @Nullable SecretInfo validSource(String path, boolean isOrigin) {
+    private @Nullable SecretInfo findValidSource(String path, boolean isCopiedPath) {
       SecretInfo source = sources.describe(path);
       if (source == null) {
         return null;
       }
-      recheck = Stream
-          .of(recheck, source.attributes().notBefore(), source.attributes().expirationDate(), source.expiryTime())
+      recheckAt = Stream
+          .of(recheckAt, source.attributes().notBefore(), source.attributes().expirationDate(), source.expiryTime())
           .filter(Objects::nonNull).filter(now::isBefore).min(Comparator.naturalOrder()).orElse(null);
       if (source.attributes().isValid(now)) {
         return source;
       }
-      if (!isOrigin || sources.isInvalid(path)) {
+      if (!isCopiedPath || sources.isOutsideValidityPeriod(path)) {
         return null;
       }
       retry = true;
@@ -214,13 +214,13 @@ final class Reconciler {
         throw rejection.cause;
       }
       try {
-        store(source);
+        storeCopy(source);
         rejections.remove(target);
       } catch (SyncException e) {
         throw reject(revision, e);
       } catch (KubernetesClientException e) {
         throw e.getCode() == 422 || e.getCode() == 413
-            ? reject(revision, CopyFormat.invalid(source, Errors.describe(e)))
+            ? reject(revision, CopyFormat.invalidSourceError(source, Errors.describe(e)))
             : e;
       }
     }
@@ -230,9 +230,9 @@ final class Reconciler {
       return cause;
     }
 
-    private void store(SecretInfo source) {
+    private void storeCopy(SecretInfo source) {
       if (copy != null && hasDataOf(copy, Revision.of(source))) {
-        store(source, copy.getData());
+        storeCopy(source, copy.getData());
         return;
       }
       try (ReadTypedResponse current = sources.read(source.path())) {
@@ -243,30 +243,30 @@ final class Reconciler {
             return;
           }
         }
-        store(current.secret(), CopyFormat.data(current.secret(), current.data()));
+        storeCopy(current.secret(), CopyFormat.toSecretData(current.secret(), current.data()));
       }
     }
 
     private boolean hasDataOf(Secret secret, Revision revision) {
-      Verified known = verified.get(target);
-      return (known != null && known.revision.equals(revision))
-          ? known.fingerprint.equals(fingerprints.of(secret.getData()))
+      VerifiedCopy lastVerified = verifiedCopies.get(target);
+      return (lastVerified != null && lastVerified.revision.equals(revision))
+          ? lastVerified.fingerprint.equals(fingerprints.of(secret.getData()))
           : CopyFormat.revision(secret).equals(revision) && CopyFormat.hasOriginalData(secret);
     }
 
-    private void store(SecretInfo source, Map<String, String> data) {
-      Secret desired = format.copy(target, source, data, copy);
+    private void storeCopy(SecretInfo source, Map<String, String> data) {
+      Secret desired = format.buildCopy(target, source, data, copy);
       String fingerprint = fingerprints.of(data);
-      Verified known = verified.get(target);
+      VerifiedCopy lastVerified = verifiedCopies.get(target);
       boolean changed = copy == null
-          ? known == null || !known.fingerprint.equals(fingerprint)
+          ? lastVerified == null || !lastVerified.fingerprint.equals(fingerprint)
           : !copy.getData().equals(data);
       if (changed && rollouts != null) {
         // Stored together with the data, so that the restart survives a crash.
         desired.getMetadata().getAnnotations().put(CopyFormat.RESTART_PENDING, now.toString());
       }
       copy = copies.apply(copy, desired);
-      verified.put(target, new Verified(Revision.of(source), fingerprint, copy.getMetadata().getResourceVersion()));
+      verifiedCopies.put(target, new VerifiedCopy(Revision.of(source), fingerprint, copy.getMetadata().getResourceVersion()));
     }
 
     private void restartConsumers() {
@@ -278,10 +278,10 @@ final class Reconciler {
         rollouts.restartConsumers(target, change);
         String before = copy.getMetadata().getResourceVersion();
         String after = copies.update(copy).getMetadata().getResourceVersion();
-        verified.computeIfPresent(target,
-            (_, known) -> known.resourceVersion.equals(before)
-                ? new Verified(known.revision, known.fingerprint, after)
-                : known);
+        verifiedCopies.computeIfPresent(target,
+            (_, lastVerified) -> lastVerified.resourceVersion.equals(before)
+                ? new VerifiedCopy(lastVerified.revision, lastVerified.fingerprint, after)
+                : lastVerified);
       }
     }
   }

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 final class Rollouts {
 
   private static final Logger LOG = LoggerFactory.getLogger(Rollouts.class);
-  private static final String OPT_IN = "spike.ist/restart-on-change";
-  private static final String RESTARTED_FOR = "spike.ist/restarted-for-";
+  private static final String OPT_IN_ANNOTATION = "spike.ist/restart-on-change";
+  private static final String RESTARTED_FOR_PREFIX = "spike.ist/restarted-for-";
   private static final long PAGE_SIZE = 50;
 
   private final KubernetesClient kubernetes;
@@ -43,31 +43,31 @@ final class Rollouts {
   /**
    * Tries every workload, then throws the first failure.
    *
-   * @param change identifies the change, so that a retry does not restart a workload again
+   * @param changeId identifies the change, so that a retry does not restart a workload again
    */
-  void restartConsumers(Target secret, String change) {
-    new Restart(secret, change).run();
+  void restartConsumers(SecretRef secret, String changeId) {
+    new Restart(secret, changeId).run();
   }
 
   /** Each Secret has its own annotation. With a shared one, the retries for two Secrets would restart a workload in turns. */
   static String annotation(String secret) {
-    return RESTARTED_FOR
-        + (KubernetesNames.isLabelKey(RESTARTED_FOR + secret)
+    return RESTARTED_FOR_PREFIX
+        + (KubernetesNames.isLabelKey(RESTARTED_FOR_PREFIX + secret)
             ? secret
             : UUID.nameUUIDFromBytes(secret.getBytes(UTF_8)));
   }
 
   private final class Restart {
 
-    private final Target secret;
+    private final SecretRef secret;
     private final String annotation;
-    private final String change;
+    private final String changeId;
     private @Nullable KubernetesClientException failure;
 
-    Restart(Target secret, String change) {
+    Restart(SecretRef secret, String changeId) {
       this.secret = secret;
       this.annotation = annotation(secret.name());
-      this.change = change;
+      this.changeId = changeId;
     }
 
     void run() {
@@ -89,25 +89,25 @@ final class Rollouts {
 
     private <T extends HasMetadata, L extends KubernetesResourceList<T>, R extends Resource<T>> void restartAll(
         MixedOperation<T, L, R> kind, Function<T, PodTemplateSpec> templateOf) {
-      String next = null;
+      String continueToken = null;
       do {
         L page = kind.inNamespace(secret.namespace())
-            .list(new ListOptionsBuilder().withLimit(PAGE_SIZE).withContinue(next).build());
+            .list(new ListOptionsBuilder().withLimit(PAGE_SIZE).withContinue(continueToken).build());
         for (T workload : page.getItems()) {
           PodTemplateSpec template = templateOf.apply(workload);
-          if ("true".equals(workload.getMetadata().getAnnotations().get(OPT_IN))
+          if ("true".equals(workload.getMetadata().getAnnotations().get(OPT_IN_ANNOTATION))
               && uses(template.getSpec(), secret.name())
-              && !change.equals(template.getMetadata().getAnnotations().get(annotation))) {
+              && !changeId.equals(template.getMetadata().getAnnotations().get(annotation))) {
             attempt(() -> restart(kind.inNamespace(secret.namespace()).resource(workload), workload));
           }
         }
-        next = page.getMetadata().getContinue();
-      } while (next != null && !next.isEmpty());
+        continueToken = page.getMetadata().getContinue();
+      } while (continueToken != null && !continueToken.isEmpty());
     }
 
     private void restart(Resource<?> resource, HasMetadata workload) {
       resource.patch(PatchContext.of(PatchType.JSON_MERGE), kubernetes.getKubernetesSerialization().asJson(
-          Map.of("spec", Map.of("template", Map.of("metadata", Map.of("annotations", Map.of(annotation, change)))))));
+          Map.of("spec", Map.of("template", Map.of("metadata", Map.of("annotations", Map.of(annotation, changeId)))))));
       metrics.restarts.inc();
       LOG.info("restarted {} {} because Secret {} changed", workload.getKind(), workload.getMetadata().getName(),
           secret);

@@ -11,16 +11,16 @@ import java.util.stream.Stream;
  */
 final class SearchHistory {
 
-  private final Bindings bindings;
+  private final NamespaceBindings bindings;
   private Map<String, Revision> previous = Map.of();
 
-  SearchHistory(Bindings bindings) {
+  SearchHistory(NamespaceBindings bindings) {
     this.bindings = bindings;
   }
 
   /** Records a search, and returns the Secrets for which a possible source has appeared, changed or disappeared. */
-  Set<Target> update(Map<String, Revision> found) {
-    Set<Target> changed = new HashSet<>();
+  Set<SecretRef> update(Map<String, Revision> found) {
+    Set<SecretRef> changed = new HashSet<>();
     Stream.concat(previous.values().stream(), found.values().stream())
         .filter(revision -> !revision.equals(previous.get(revision.path())) || !found.containsKey(revision.path()))
         .forEach(revision -> changed.addAll(bindings.targets(revision.path())));

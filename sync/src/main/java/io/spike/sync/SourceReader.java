@@ -50,7 +50,7 @@ final class SourceReader {
   }
 
   /** Whether the store confirms that the secret is outside its validity period. */
-  boolean isInvalid(String path) {
+  boolean isOutsideValidityPeriod(String path) {
     try (ReadTypedResponse response = read(path)) {
       return response == null;
     }

@@ -34,7 +34,7 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
   }
 
   @Override
-  protected SyncSettings read(List<String> arguments, Map<String, String> environment) throws ConfigException {
+  protected SyncSettings readSettings(List<String> arguments, Map<String, String> environment) throws ConfigException {
     return SyncSettings.parse(arguments, environment);
   }
 
@@ -44,19 +44,19 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
   }
 
   @Override
-  protected ServerSettings common(SyncSettings settings) {
+  protected ServerSettings commonSettings(SyncSettings settings) {
     return settings.common();
   }
 
   @Override
-  protected void describe(SyncSettings settings, Logger log) {
+  protected void logSettings(SyncSettings settings, Logger log) {
     log.info(settings.common().roles().description(Role.NEXUS));
     log.info("cluster {}, namespaces and their tenants: {}", settings.bindings().cluster(),
         settings.bindings().tenantByNamespace());
   }
 
   @Override
-  protected Running start(SyncSettings settings, SvidSource identity, Logger log) throws IOException {
+  protected RunningService start(SyncSettings settings, SvidSource identity, Logger log) throws IOException {
     KubernetesClient kubernetes = kubernetesClient();
     SpikeClient spike = SpikeClient
         .open(ClientSettings.of(settings.addresses(), identity, settings.common().roles()::isNexus));
@@ -66,7 +66,7 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
     InetSocketAddress health = settings.health();
     PlainServer probes = health == null ? null : PlainServer.start("health", health, new Probes(leadership, metrics));
     leadership.start();
-    return new Running(() -> {
+    return new RunningService(() -> {
       leadership.close();
       if (probes != null) {
         probes.close();
@@ -86,7 +86,7 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
     try {
       Config config = Config.autoConfigure(null);
       // The API server derives the name of the field manager from the user agent.
-      config.setUserAgent(CopyFormat.MANAGER);
+      config.setUserAgent(CopyFormat.FIELD_MANAGER);
       // The work queue and the leader election retry by themselves.
       config.setRequestRetryBackoffLimit(0);
       return new KubernetesClientBuilder().withConfig(config).build();

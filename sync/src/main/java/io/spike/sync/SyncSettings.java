@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param namespace of the Lease
  * @param identity this replica's name in the Lease
  */
-record SyncSettings(ServerSettings common, List<String> addresses, Bindings bindings, boolean rollout,
-    MetadataKeys metadataKeys, Duration resyncInterval,
+record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBindings bindings, boolean rollout,
+    MetadataAllowlist metadataKeys, Duration resyncInterval,
     @Nullable InetSocketAddress health, String namespace, String lease, String identity) {
 
   private static final ServerSetting ADDRESSES = new ServerSetting("SPIKE_ADDR", "--addr", null);
@@ -40,7 +40,7 @@ record SyncSettings(ServerSettings common, List<String> addresses, Bindings bind
   private static final ServerSetting IDENTITY = new ServerSetting("SPIKE_SYNC_IDENTITY", "--identity", null);
 
   static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.commonAnd(ADDRESSES, CLUSTER, BINDINGS, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE, LEASE,
+      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE, LEASE,
           IDENTITY),
       "SPIKE_SYNC_", List.of());
 
@@ -50,8 +50,8 @@ record SyncSettings(ServerSettings common, List<String> addresses, Bindings bind
     SyncSettings settings = new SyncSettings(ServerSettings.read(sources), addresses(sources), bindings(sources),
         sources.isTrue(ROLLOUT), metadataKeys(sources),
         resyncInterval(sources), ServerSettings.plainAddress(sources, HEALTH),
-        checked(sources, NAMESPACE, KubernetesNames::isDnsLabel, "a namespace name"),
-        checked(sources, LEASE, KubernetesNames::isSubdomain, "a Lease name"),
+        requireValid(sources, NAMESPACE, KubernetesNames::isDnsLabel, "a namespace name"),
+        requireValid(sources, LEASE, KubernetesNames::isSubdomain, "a Lease name"),
         identity == null ? UUID.randomUUID().toString() : identity);
     // Never fall back to ~/.kube/config: its current context may be any cluster.
     if (Stream.of("KUBERNETES_SERVICE_HOST", "KUBECONFIG")
@@ -71,18 +71,18 @@ record SyncSettings(ServerSettings common, List<String> addresses, Bindings bind
     }
   }
 
-  private static Bindings bindings(Sources sources) throws ConfigException {
-    String cluster = checked(sources, CLUSTER, name -> !name.contains("/"), "one path segment");
+  private static NamespaceBindings bindings(Sources sources) throws ConfigException {
+    String cluster = requireValid(sources, CLUSTER, name -> !name.contains("/"), "one path segment");
     try {
-      return Bindings.parse(cluster, sources.required(BINDINGS));
+      return NamespaceBindings.parse(cluster, sources.required(BINDINGS));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(sources.nameOf(BINDINGS) + ": " + e.getMessage());
     }
   }
 
-  private static MetadataKeys metadataKeys(Sources sources) throws ConfigException {
+  private static MetadataAllowlist metadataKeys(Sources sources) throws ConfigException {
     try {
-      return MetadataKeys.parse(sources.required(METADATA_KEYS));
+      return MetadataAllowlist.parse(sources.required(METADATA_KEYS));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(sources.nameOf(METADATA_KEYS) + ": " + e.getMessage());
     }
@@ -96,7 +96,7 @@ record SyncSettings(ServerSettings common, List<String> addresses, Bindings bind
     return interval;
   }
 
-  private static String checked(Sources sources, ServerSetting setting, Predicate<String> isValid, String expected)
+  private static String requireValid(Sources sources, ServerSetting setting, Predicate<String> isValid, String expected)
       throws ConfigException {
     String value = sources.required(setting);
     if (!isValid.test(value)) {

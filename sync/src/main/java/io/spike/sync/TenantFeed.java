@@ -31,7 +31,7 @@ final class TenantFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TenantFeed.class);
   private static final int PAGE_SIZE = 200;
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   /** Several heartbeats. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(45);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(15);
@@ -39,7 +39,7 @@ final class TenantFeed implements AutoCloseable {
   private final SpikeClient spike;
   private final String tenant;
   private final String folder;
-  private final Duration interval;
+  private final Duration resyncInterval;
   private final SyncMetrics metrics;
   private final Consumer<String> onChange;
   private final Consumer<Map<String, Revision>> onSearch;
@@ -47,7 +47,7 @@ final class TenantFeed implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().unstarted(this::run);
   private volatile Set<Include> include = Set.of(Include.METADATA, Include.EXPIRY);
   /** Consecutive searches that failed or found nothing. */
-  private long misses;
+  private long emptyOrFailedSearches;
   private boolean lastSearchFailed;
   private String lastError = "";
 
@@ -61,7 +61,7 @@ final class TenantFeed implements AutoCloseable {
     this.spike = spike;
     this.tenant = tenant;
     this.folder = SecretLocation.clusterFolder(tenant, settings.bindings().cluster());
-    this.interval = settings.resyncInterval();
+    this.resyncInterval = settings.resyncInterval();
     this.metrics = metrics;
     this.onChange = onChange;
     this.onSearch = onSearch;
@@ -78,7 +78,7 @@ final class TenantFeed implements AutoCloseable {
     try {
       for (long failures = 0;; failures++) {
         try (Watch watch = spike.changes().watch(folder, null, include)) {
-          follow(watch);
+          searchWhileWatching(watch);
           failures = watch.position() == null ? failures : 0;
         }
         Thread.sleep(backoff.delay(failures));
@@ -89,20 +89,20 @@ final class TenantFeed implements AutoCloseable {
   }
 
   /** Searches periodically until the watch ends or stalls. */
-  private void follow(Watch watch) throws InterruptedException {
-    Thread events = Thread.ofVirtual().start(() -> consume(watch));
+  private void searchWhileWatching(Watch watch) throws InterruptedException {
+    Thread eventThread = Thread.ofVirtual().start(() -> consume(watch));
     // A change between the search and the start of the watch would be missed.
-    while (watch.position() == null && events.isAlive()) {
-      events.join(POLL);
+    while (watch.position() == null && eventThread.isAlive()) {
+      eventThread.join(POLL_INTERVAL);
     }
     Position position = watch.position();
-    long advanced = System.nanoTime();
-    while (!events.join(search())) {
+    long lastAdvanceNanos = System.nanoTime();
+    while (!eventThread.join(search())) {
       // Our own searches are logged, so the position advances unless the node is cut off or the log was replaced.
       if (!Objects.equals(position, watch.position())) {
         position = watch.position();
-        advanced = System.nanoTime();
-      } else if (System.nanoTime() - advanced > STALL_TIMEOUT.toNanos()) {
+        lastAdvanceNanos = System.nanoTime();
+      } else if (System.nanoTime() - lastAdvanceNanos > STALL_TIMEOUT.toNanos()) {
         return;
       }
     }
@@ -134,19 +134,19 @@ final class TenantFeed implements AutoCloseable {
         lastSearchFailed = false;
         onRecovery.run();
       }
-      report(found.isEmpty()
+      logIfNew(found.isEmpty()
           ? "found no secrets of type kubernetes in " + folder + "; if there are any, check the controller's policy"
           : "");
-      misses = found.isEmpty() ? misses + 1 : 0;
+      emptyOrFailedSearches = found.isEmpty() ? emptyOrFailedSearches + 1 : 0;
     } catch (RuntimeException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      report("the search failed: " + Errors.describe(e));
+      logIfNew("the search failed: " + Errors.describe(e));
       lastSearchFailed = true;
-      misses++;
+      emptyOrFailedSearches++;
     }
-    return misses == 0 ? interval : Backoff.of(Duration.ofMillis(500), interval).delay(misses);
+    return emptyOrFailedSearches == 0 ? resyncInterval : Backoff.of(Duration.ofMillis(500), resyncInterval).delay(emptyOrFailedSearches);
   }
 
   private Map<String, Revision> findAll() {
@@ -163,7 +163,7 @@ final class TenantFeed implements AutoCloseable {
     }
   }
 
-  private void report(String error) {
+  private void logIfNew(String error) {
     if (!error.isEmpty() && !error.equals(lastError)) {
       LOG.warn("tenant {}: {}", tenant, error);
     }

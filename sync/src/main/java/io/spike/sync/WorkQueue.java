@@ -30,9 +30,9 @@ final class WorkQueue<K> implements AutoCloseable {
    * The result of processing a key.
    *
    * @param retry whether to process it again with backoff
-   * @param recheck when to process it again at the latest; null for no limit
+   * @param recheckAfter when to process it again at the latest; null for no limit
    */
-  record Result(boolean retry, @Nullable Duration recheck) {}
+  record Result(boolean retry, @Nullable Duration recheckAfter) {}
 
   private static final class Entry {
     boolean running;
@@ -100,12 +100,12 @@ final class WorkQueue<K> implements AutoCloseable {
   }
 
   private void work(Group group) {
-    for (K key; (key = take(group)) != null;) {
+    for (K key; (key = takeNextKey(group)) != null;) {
       finish(key, processor.apply(key));
     }
   }
 
-  private synchronized @Nullable K take(Group group) {
+  private synchronized @Nullable K takeNextKey(Group group) {
     if (closed || group.waiting.isEmpty()) {
       group.workers--;
       return null;
@@ -124,7 +124,7 @@ final class WorkQueue<K> implements AutoCloseable {
     if (closed || entry == null) {
       return;
     }
-    Duration delay = result.recheck();
+    Duration delay = result.recheckAfter();
     if (result.retry()) {
       Duration retry = backoff.delay(entry.failures);
       delay = delay != null && delay.compareTo(retry) < 0 ? delay : retry;

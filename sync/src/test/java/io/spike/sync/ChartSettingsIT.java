@@ -43,7 +43,7 @@ class ChartSettingsIT {
     SyncSettings settings = SyncSettings.parse(List.of(), environment);
 
     assertThat(settings.bindings()).usingRecursiveComparison()
-        .isEqualTo(Bindings.parse("prod", "shop=globex,web=acme"));
+        .isEqualTo(NamespaceBindings.parse("prod", "shop=globex,web=acme"));
     assertThat(settings).extracting(SyncSettings::namespace, SyncSettings::lease, SyncSettings::identity,
         SyncSettings::rollout).containsExactly("spike", "store-sync", "pod-1", true);
     assertThat(settings.metadataKeys().patterns()).containsExactly("app", "app.kubernetes.io/*");

@@ -23,11 +23,11 @@ class SyncSettingsTest {
 
   @Test
   void secretPathMapsOnlyToNamespacesOfItsTenantAndCluster() throws Exception {
-    Bindings bindings = SyncSettings.parse(List.of(), VALID).bindings();
+    NamespaceBindings bindings = SyncSettings.parse(List.of(), VALID).bindings();
     assertThat(bindings.targets("tenants/acme/clusters/prod/global_secrets/db"))
-        .containsExactly(new Target("shop", "db"), new Target("web", "db"));
+        .containsExactly(new SecretRef("shop", "db"), new SecretRef("web", "db"));
     assertThat(bindings.targets("tenants/acme/clusters/prod/namespaces/web/secrets/db"))
-        .containsExactly(new Target("web", "db"));
+        .containsExactly(new SecretRef("web", "db"));
     assertThat(List.of("tenants/globex/clusters/prod/namespaces/web/secrets/db",
         "tenants/acme/clusters/test/global_secrets/db",
         "tenants/acme/clusters/prod/global_secrets/Not_A_Name", ""))
@@ -58,7 +58,7 @@ class SyncSettingsTest {
   @Test
   void manualListsEverySetting() throws Exception {
     String manual = Files.readString(Path.of("..", "docs", "configure.md"));
-    assertThat(SyncSettings.KNOWN.options()).filteredOn(option -> !ServerSetting.commonAnd().contains(option))
+    assertThat(SyncSettings.KNOWN.options()).filteredOn(option -> !ServerSetting.withCommonSettings().contains(option))
         .isNotEmpty().allSatisfy(option -> assertThat(manual).contains(
             "| `" + option.variable() + "` | `" + option.flag() + "` | "
                 + (option.fallback() == null ? "none" : "`" + option.fallback() + "`")));

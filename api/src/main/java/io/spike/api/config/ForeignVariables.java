@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForeignVariables {
 
-  private static final String POOL = "connection pooling is managed automatically";
-  private static final String KEEPER_ATTEMPTS = "bootstrap retries each Keeper until it times out (SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT)";
-  private static final String MEMORY = "a failure to lock memory is always reported as a warning or an error";
+  private static final String POOL_REASON = "connection pooling is managed automatically";
+  private static final String KEEPER_RETRY_REASON = "bootstrap retries each Keeper until it times out (SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT)";
+  private static final String MEMORY_REASON = "a failure to lock memory is always reported as a warning or an error";
 
   /** Maps names, or prefixes ending with an underscore, to why they have no effect. */
   private static final Map<String, String> REASONS = new TreeMap<>(Map.ofEntries(
@@ -22,19 +22,19 @@ public final class ForeignVariables {
       Map.entry("SPIKE_NEXUS_PBKDF2_ITERATION_COUNT", "no key is derived from a password"),
       Map.entry("SPIKE_NEXUS_RECOVERY_MAX_INTERVAL", "the maximum interval between unseal attempts is fixed"),
       Map.entry("SPIKE_BOOTSTRAP_CONFIGMAP_NAME", "the cluster itself records whether it is initialized"),
-      Map.entry("SPIKE_BOOTSTRAP_KEEPER_TIMEOUT", KEEPER_ATTEMPTS),
-      Map.entry("SPIKE_BOOTSTRAP_KEEPER_MAX_RETRIES", KEEPER_ATTEMPTS),
-      Map.entry("SPIKE_BOOTSTRAP_KEEPER_RETRY_", KEEPER_ATTEMPTS),
-      Map.entry("SPIKE_PILOT_SHOW_MEMORY_WARNING", MEMORY),
+      Map.entry("SPIKE_BOOTSTRAP_KEEPER_TIMEOUT", KEEPER_RETRY_REASON),
+      Map.entry("SPIKE_BOOTSTRAP_KEEPER_MAX_RETRIES", KEEPER_RETRY_REASON),
+      Map.entry("SPIKE_BOOTSTRAP_KEEPER_RETRY_", KEEPER_RETRY_REASON),
+      Map.entry("SPIKE_PILOT_SHOW_MEMORY_WARNING", MEMORY_REASON),
       // The name used in SPIKE's documentation.
-      Map.entry("SPIKE_SHOW_MEMORY_WARNING", MEMORY),
+      Map.entry("SPIKE_SHOW_MEMORY_WARNING", MEMORY_REASON),
       Map.entry("SPIKE_BANNER_ENABLED", "there is no banner"),
       Map.entry("SPIKE_STACK_TRACES_ON_LOG_FATAL", "fatal errors are reported in one line"),
       Map.entry("SPIKE_HTTP_CLIENT_RESPONSE_HEADER_TIMEOUT", "requests fail over to the next node automatically"),
-      Map.entry("SPIKE_HTTP_CLIENT_DIALER_", POOL),
-      Map.entry("SPIKE_HTTP_CLIENT_TLS_HANDSHAKE_TIMEOUT", POOL),
-      Map.entry("SPIKE_HTTP_CLIENT_EXPECT_CONTINUE_TIMEOUT", POOL),
-      Map.entry("SPIKE_HTTP_CLIENT_IDLE_CONN_TIMEOUT", POOL), Map.entry("SPIKE_HTTP_CLIENT_MAX_", POOL),
+      Map.entry("SPIKE_HTTP_CLIENT_DIALER_", POOL_REASON),
+      Map.entry("SPIKE_HTTP_CLIENT_TLS_HANDSHAKE_TIMEOUT", POOL_REASON),
+      Map.entry("SPIKE_HTTP_CLIENT_EXPECT_CONTINUE_TIMEOUT", POOL_REASON),
+      Map.entry("SPIKE_HTTP_CLIENT_IDLE_CONN_TIMEOUT", POOL_REASON), Map.entry("SPIKE_HTTP_CLIENT_MAX_", POOL_REASON),
       Map.entry("SPIKE_HTTP_SERVER_READ_HEADER_TIMEOUT", "there is an idle timeout, but no separate header timeout")));
 
   private ForeignVariables() {}

@@ -78,9 +78,9 @@ public final class Sources {
   public static Sources of(Known known, List<String> arguments, Map<String, String> environment)
       throws ConfigException {
     known.rejectUnknown(environment);
-    Map<String, String> flags = flags(known, arguments);
+    Map<String, String> flags = parseFlags(known, arguments);
     String file = flags.get(FILE_FLAG);
-    Map<String, String> lines = file == null ? Map.of() : lines(known, file);
+    Map<String, String> lines = file == null ? Map.of() : parseFile(known, file);
     Map<String, String> values = new HashMap<>();
     for (Option option : known.options) {
       String variable = environment.get(option.variable());
@@ -88,7 +88,7 @@ public final class Sources {
       if (variable != null && isServiceLink(option.variable(), variable)) {
         variable = null;
       }
-      String value = first(flags.get(option.flag()), variable, lines.get(option.variable()), option.fallback());
+      String value = firstNonBlank(flags.get(option.flag()), variable, lines.get(option.variable()), option.fallback());
       if (value != null) {
         values.put(option.variable(), value);
       }
@@ -101,7 +101,7 @@ public final class Sources {
     return SERVICE_LINK.matcher(name).matches() || (name.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
   }
 
-  private static @Nullable String first(@Nullable String... candidates) {
+  private static @Nullable String firstNonBlank(@Nullable String... candidates) {
     for (String candidate : candidates) {
       if (candidate != null && !candidate.isBlank()) {
         return candidate.strip();
@@ -170,7 +170,7 @@ public final class Sources {
     return Map.copyOf(values);
   }
 
-  private static Map<String, String> flags(Known known, List<String> arguments) throws ConfigException {
+  private static Map<String, String> parseFlags(Known known, List<String> arguments) throws ConfigException {
     Map<String, String> given = new HashMap<>();
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
@@ -190,7 +190,7 @@ public final class Sources {
     return given;
   }
 
-  private static Map<String, String> lines(Known known, String file) throws ConfigException {
+  private static Map<String, String> parseFile(Known known, String file) throws ConfigException {
     List<String> lines;
     try {
       lines = Files.readAllLines(Path.of(file));

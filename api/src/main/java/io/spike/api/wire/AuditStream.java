@@ -22,7 +22,7 @@ public final class AuditStream implements AutoCloseable {
   private static final int MAX_WAITING_BYTES = 4 << 20;
 
   private final BoundedLines lines;
-  private final boolean resources;
+  private final boolean includeResources;
   private volatile String component = "";
 
   /** Where lines go. */
@@ -37,26 +37,26 @@ public final class AuditStream implements AutoCloseable {
 
   /**
    * @param sink called by a single thread
-   * @param resources whether lines include the resource
+   * @param includeResources whether lines include the resource
    */
-  public AuditStream(Sink sink, boolean resources) {
-    this(sink, resources, MAX_WAITING_BYTES);
+  public AuditStream(Sink sink, boolean includeResources) {
+    this(sink, includeResources, MAX_WAITING_BYTES);
   }
 
-  AuditStream(Sink sink, boolean resources, int maxWaitingBytes) {
-    this.lines = new BoundedLines("audit-stream", sink, maxWaitingBytes, this::gap);
-    this.resources = resources;
+  AuditStream(Sink sink, boolean includeResources, int maxWaitingBytes) {
+    this.lines = new BoundedLines("audit-stream", sink, maxWaitingBytes, this::gapLine);
+    this.includeResources = includeResources;
   }
 
   /** Writes to standard output, which nothing else may use. */
-  public static AuditStream toStandardOutput(boolean resources) {
-    return new AuditStream(new FileOutputStream(FileDescriptor.out)::write, resources);
+  public static AuditStream toStandardOutput(boolean includeResources) {
+    return new AuditStream(new FileOutputStream(FileDescriptor.out)::write, includeResources);
   }
 
   /** Reports one request without blocking. */
   public void tell(AuditLine entry) {
     component = entry.component();
-    lines.add(encode(resources ? entry : entry.withoutResource()));
+    lines.add(encode(includeResources ? entry : entry.withoutResource()));
   }
 
   /** The total number of requests dropped because the lines were not read or could not be written. */
@@ -74,14 +74,14 @@ public final class AuditStream implements AutoCloseable {
     return lines.await(limit);
   }
 
-  private byte[] gap(long missing) {
+  private byte[] gapLine(long droppedCount) {
     Instant now = Instant.now();
     JsonOutput out = new JsonOutput().beginObject().name("time").time(now);
     out.name("audit").beginObject().name("Component").string(component).name("Timestamp").time(now);
     out.name("Action").string("gap").name("State").string("audit-errored");
     out.name("Err")
         .string("requests were dropped from the audit stream because its consumer was too slow or a write failed");
-    out.name("Dropped").number(missing);
+    out.name("Dropped").number(droppedCount);
     return out.endObject().endObject().finishLine();
   }
 

@@ -22,35 +22,35 @@ final class BoundedLines implements AutoCloseable {
 
   private final AuditStream.Sink sink;
   private final int maxBytes;
-  private final LongFunction<byte[]> gap;
+  private final LongFunction<byte[]> gapLine;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
   private final Condition written = lock.newCondition();
   /** This and the following fields are guarded by the lock. */
-  private ByteArrayOutputStream waiting = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
+  private ByteArrayOutputStream buffer = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
   /** The number of lines in {@code waiting}, and of lines dropped after them. */
   private long lines;
-  private long missing;
+  private long droppedAfterBuffer;
   /** Running totals of lines added, finished (written or abandoned), and dropped. */
-  private long total;
-  private long done;
+  private long addedCount;
+  private long finishedCount;
   private long dropped;
   private boolean closed;
 
-  /** A batch for the writer thread: lines, followed by a gap if {@code missing} is not 0. */
-  private record Batch(ByteArrayOutputStream text, long lines, long missing, long upTo) {}
+  /** A batch for the writer thread: lines, followed by a gap if {@code droppedAfterBuffer} is not 0. */
+  private record Batch(ByteArrayOutputStream text, long lines, long droppedAfterBuffer, long upTo) {}
 
   /**
    * Starts the writer thread.
    *
    * @param name the thread's name
    * @param maxBytes the buffer limit, excluding the batch being written
-   * @param gap builds the line that reports a number of dropped lines
+   * @param gapLine builds the line that reports a number of dropped lines
    */
-  BoundedLines(String name, AuditStream.Sink sink, int maxBytes, LongFunction<byte[]> gap) {
+  BoundedLines(String name, AuditStream.Sink sink, int maxBytes, LongFunction<byte[]> gapLine) {
     this.sink = sink;
     this.maxBytes = maxBytes;
-    this.gap = gap;
+    this.gapLine = gapLine;
     Thread.ofPlatform().daemon().name(name).start(this::writeAll);
   }
 
@@ -58,13 +58,13 @@ final class BoundedLines implements AutoCloseable {
   void add(byte[] line) {
     lock.lock();
     try {
-      total++;
+      addedCount++;
       // After a drop, accept no lines until the gap line is queued.
-      if (missing > 0 || waiting.size() + line.length > maxBytes) {
-        missing++;
+      if (droppedAfterBuffer > 0 || buffer.size() + line.length > maxBytes) {
+        droppedAfterBuffer++;
         dropped++;
       } else {
-        waiting.writeBytes(line);
+        buffer.writeBytes(line);
         lines++;
       }
       added.signal();
@@ -88,11 +88,11 @@ final class BoundedLines implements AutoCloseable {
     long left = limit.toNanos();
     lock.lock();
     try {
-      long upTo = total;
-      while (done < upTo && left > 0) {
+      long upTo = addedCount;
+      while (finishedCount < upTo && left > 0) {
         left = written.awaitNanos(left);
       }
-      return done >= upTo;
+      return finishedCount >= upTo;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
@@ -102,22 +102,22 @@ final class BoundedLines implements AutoCloseable {
   }
 
   private void writeAll() {
-    long lost = 0;
-    for (Batch batch = next(); batch != null; batch = next()) {
+    long unreportedDrops = 0;
+    for (Batch batch = nextBatch(); batch != null; batch = nextBatch()) {
       ByteArrayOutputStream text = batch.text;
-      if (lost > 0) {
+      if (unreportedDrops > 0) {
         // The failed write may have ended mid-line.
         text = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES + text.size());
         text.write('\n');
-        text.writeBytes(gap.apply(lost));
+        text.writeBytes(gapLine.apply(unreportedDrops));
         text.writeBytes(batch.text.toByteArray());
       }
-      if (batch.missing > 0) {
-        text.writeBytes(gap.apply(batch.missing));
+      if (batch.droppedAfterBuffer > 0) {
+        text.writeBytes(gapLine.apply(batch.droppedAfterBuffer));
       }
-      boolean taken = write(text.toByteArray());
-      lost = taken ? 0 : lost + batch.lines + batch.missing;
-      finished(batch, taken);
+      boolean succeeded = write(text.toByteArray());
+      unreportedDrops = succeeded ? 0 : unreportedDrops + batch.lines + batch.droppedAfterBuffer;
+      recordFinished(batch, succeeded);
       // Under a flood, pausing could overflow the buffer.
       if (text.size() < maxBytes / 16) {
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -136,30 +136,30 @@ final class BoundedLines implements AutoCloseable {
   }
 
   /** Null once closed and drained. */
-  private @Nullable Batch next() {
+  private @Nullable Batch nextBatch() {
     lock.lock();
     try {
-      while (lines == 0 && missing == 0) {
+      while (lines == 0 && droppedAfterBuffer == 0) {
         if (closed) {
           return null;
         }
         added.awaitUninterruptibly();
       }
-      Batch batch = new Batch(waiting, lines, missing, total);
-      waiting = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
+      Batch batch = new Batch(buffer, lines, droppedAfterBuffer, addedCount);
+      buffer = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
       lines = 0;
-      missing = 0;
+      droppedAfterBuffer = 0;
       return batch;
     } finally {
       lock.unlock();
     }
   }
 
-  private void finished(Batch batch, boolean taken) {
+  private void recordFinished(Batch batch, boolean succeeded) {
     lock.lock();
     try {
-      done = batch.upTo;
-      dropped += taken ? 0 : batch.lines;
+      finishedCount = batch.upTo;
+      dropped += succeeded ? 0 : batch.lines;
       written.signalAll();
     } finally {
       lock.unlock();

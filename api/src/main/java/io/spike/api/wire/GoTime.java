@@ -17,14 +17,14 @@ public final class GoTime {
       throw new IllegalArgumentException("year " + utc.getYear() + " cannot be represented in RFC 3339");
     }
     StringBuilder text = new StringBuilder(30);
-    padded(text, utc.getYear(), 1000).append('-');
-    padded(text, utc.getMonthValue(), 10).append('-');
-    padded(text, utc.getDayOfMonth(), 10).append('T');
-    padded(text, utc.getHour(), 10).append(':');
-    padded(text, utc.getMinute(), 10).append(':');
-    padded(text, utc.getSecond(), 10);
+    appendPadded(text, utc.getYear(), 1000).append('-');
+    appendPadded(text, utc.getMonthValue(), 10).append('-');
+    appendPadded(text, utc.getDayOfMonth(), 10).append('T');
+    appendPadded(text, utc.getHour(), 10).append(':');
+    appendPadded(text, utc.getMinute(), 10).append(':');
+    appendPadded(text, utc.getSecond(), 10);
     if (utc.getNano() != 0) {
-      padded(text.append('.'), utc.getNano(), 100_000_000);
+      appendPadded(text.append('.'), utc.getNano(), 100_000_000);
       while (text.charAt(text.length() - 1) == '0') {
         text.setLength(text.length() - 1);
       }
@@ -37,9 +37,9 @@ public final class GoTime {
     return OffsetDateTime.parse(text).toInstant();
   }
 
-  /** Appends zero-padded digits, starting at place value {@code first}. */
-  private static StringBuilder padded(StringBuilder text, int number, int first) {
-    for (int unit = first; unit > 0; unit /= 10) {
+  /** Appends zero-padded digits, starting at place value {@code highestPlaceValue}. */
+  private static StringBuilder appendPadded(StringBuilder text, int number, int highestPlaceValue) {
+    for (int unit = highestPlaceValue; unit > 0; unit /= 10) {
       text.append((char) ('0' + number / unit % 10));
     }
     return text;

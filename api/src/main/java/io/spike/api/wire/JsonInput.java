@@ -79,7 +79,7 @@ final class JsonInput implements AutoCloseable {
   @Nullable
   String nextField() throws BadMessageException {
     String name = nextKey();
-    return name == null ? null : fold(name);
+    return name == null ? null : foldCase(name);
   }
 
   /** As {@link #nextField} for a Go map: the name as it is, without lone surrogates. */
@@ -92,7 +92,7 @@ final class JsonInput implements AutoCloseable {
       next();
       return Utf8.wellFormed(name);
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
@@ -101,7 +101,7 @@ final class JsonInput implements AutoCloseable {
     try {
       parser.skipChildren();
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
@@ -113,7 +113,7 @@ final class JsonInput implements AutoCloseable {
     try {
       return Utf8.wellFormed(parser.getString());
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
@@ -125,7 +125,7 @@ final class JsonInput implements AutoCloseable {
     try {
       return Utf8.encode(parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
@@ -153,7 +153,7 @@ final class JsonInput implements AutoCloseable {
     } catch (InputCoercionException e) {
       throw new BadMessageException("field '" + field + "' does not fit in 64 bits");
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
@@ -195,7 +195,7 @@ final class JsonInput implements AutoCloseable {
       return null;
     expect(JsonToken.VALUE_STRING, field, "base64");
     byte[] text = utf8(field);
-    int length = withoutLineEnds(text);
+    int length = removeLineEnds(text);
     byte[] digits = Arrays.copyOf(text, length);
     try {
       if (length % 4 == 0)
@@ -210,7 +210,7 @@ final class JsonInput implements AutoCloseable {
   }
 
   /** Removes line ends in place and returns the new length. */
-  private static int withoutLineEnds(byte[] text) {
+  private static int removeLineEnds(byte[] text) {
     int kept = 0;
     for (byte b : text) {
       if (b != '\r' && b != '\n')
@@ -296,12 +296,12 @@ final class JsonInput implements AutoCloseable {
     try {
       return parser.nextToken();
     } catch (JacksonException e) {
-      throw syntax(e);
+      throw syntaxError(e);
     }
   }
 
   /** Reports only the location, because Jackson's message quotes the input. */
-  private static BadMessageException syntax(JacksonException e) {
+  private static BadMessageException syntaxError(JacksonException e) {
     var location = e.getLocation();
     return new BadMessageException(location == null
         ? "the body is not valid JSON"
@@ -310,7 +310,7 @@ final class JsonInput implements AutoCloseable {
   }
 
   /** As Go folds names: ASCII letters, the Kelvin sign and the long s. */
-  static String fold(String name) {
+  static String foldCase(String name) {
     String folded = name;
     if (folded.indexOf('\u212a') >= 0 || folded.indexOf('\u017f') >= 0) {
       folded = folded.replace('\u212a', 'k').replace('\u017f', 's');
@@ -319,7 +319,7 @@ final class JsonInput implements AutoCloseable {
   }
 
   /** Gives the UTF-8 text of each string and number in the current value, at any depth, and wipes it afterwards. */
-  void scalars(Consumer<byte[]> each) throws BadMessageException {
+  void forEachScalar(Consumer<byte[]> each) throws BadMessageException {
     int depth = 0;
     for (JsonToken token = parser.currentToken(); token != null; token = depth == 0 ? null : next()) {
       if (token.isStructStart()) {

@@ -47,15 +47,15 @@ public final class JsonOutput {
   }
 
   public JsonOutput string(String value) {
-    separate();
-    quoted(value);
+    writeCommaIfNeeded();
+    writeQuoted(value);
     return this;
   }
 
   /** A string given as valid UTF-8. */
   public JsonOutput utf8(byte[] value) {
-    separate();
-    quoted(value);
+    writeCommaIfNeeded();
+    writeQuoted(value);
     return this;
   }
 
@@ -99,7 +99,7 @@ public final class JsonOutput {
 
   /** Writes bytes that are already JSON. */
   public JsonOutput raw(byte[] json) {
-    separate();
+    writeCommaIfNeeded();
     append(json, 0, json.length);
     return this;
   }
@@ -111,7 +111,7 @@ public final class JsonOutput {
   }
 
   JsonOutput raw(byte[] json, int from, int to) {
-    separate();
+    writeCommaIfNeeded();
     append(json, from, to);
     return this;
   }
@@ -131,7 +131,7 @@ public final class JsonOutput {
   }
 
   private JsonOutput open(char bracket) {
-    separate();
+    writeCommaIfNeeded();
     put(bracket);
     needsComma = false;
     return this;
@@ -143,14 +143,14 @@ public final class JsonOutput {
     return this;
   }
 
-  private void separate() {
+  private void writeCommaIfNeeded() {
     if (needsComma)
       put(',');
     needsComma = true;
   }
 
   /** Most text needs no escaping, so it is written without encoding and copying it first. */
-  private void quoted(String text) {
+  private void writeQuoted(String text) {
     int start = size;
     reserve(text.length() + 2);
     buffer[size++] = '"';
@@ -158,7 +158,7 @@ public final class JsonOutput {
       char c = text.charAt(i);
       if (c >= 0x80 || !isPlain((byte) c)) {
         size = start;
-        quoted(Utf8.encode(text));
+        writeQuoted(Utf8.encode(text));
         return;
       }
       buffer[size++] = (byte) c;
@@ -170,7 +170,7 @@ public final class JsonOutput {
     return (b >= 0x20 || b < 0) && b != '"' && b != '\\' && b != '<' && b != '>' && b != '&';
   }
 
-  private void quoted(byte[] text) {
+  private void writeQuoted(byte[] text) {
     put('"');
     int start = 0;
     for (int i = 0; i < text.length; i++) {

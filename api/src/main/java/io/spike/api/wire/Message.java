@@ -37,8 +37,8 @@ abstract class Message<T> implements Codec<T> {
     @SuppressWarnings({"unchecked", "NullAway"}) // The generator pairs each kind with a component of its type.
     Field(String name, String alias, Kind<?> kind, boolean omitEmpty) {
       this.name = name;
-      this.foldedName = JsonInput.fold(name);
-      this.foldedAlias = alias.isEmpty() ? null : JsonInput.fold(alias);
+      this.foldedName = JsonInput.foldCase(name);
+      this.foldedAlias = alias.isEmpty() ? null : JsonInput.foldCase(alias);
       this.kind = (Kind<@Nullable Object>) kind;
       this.omitEmpty = omitEmpty;
     }

@@ -11,7 +11,7 @@ import java.util.Arrays;
 public final class RecoveryText {
 
   private static final byte[] PREFIX = "spike:".getBytes(StandardCharsets.US_ASCII);
-  private static final int BYTES = 32;
+  private static final int SHARD_BYTES = 32;
   private static final int MAX_DIGITS = 4;
 
   private RecoveryText() {}
@@ -21,10 +21,10 @@ public final class RecoveryText {
    * IllegalArgumentException} unless the shard has 32 bytes.
    */
   public static byte[] print(int index, byte[] shard) {
-    if (shard.length != BYTES)
-      throw new IllegalArgumentException("shard " + index + " has " + shard.length + " bytes instead of " + BYTES);
+    if (shard.length != SHARD_BYTES)
+      throw new IllegalArgumentException("shard " + index + " has " + shard.length + " bytes instead of " + SHARD_BYTES);
     byte[] number = Integer.toString(index).getBytes(StandardCharsets.US_ASCII);
-    byte[] text = Arrays.copyOf(PREFIX, PREFIX.length + number.length + 1 + 2 * BYTES);
+    byte[] text = Arrays.copyOf(PREFIX, PREFIX.length + number.length + 1 + 2 * SHARD_BYTES);
     System.arraycopy(number, 0, text, PREFIX.length, number.length);
     int colon = PREFIX.length + number.length;
     text[colon] = ':';
@@ -45,7 +45,7 @@ public final class RecoveryText {
     while (to > from && text[to - 1] <= ' ') {
       to--;
     }
-    int colon = to - 2 * BYTES - 1;
+    int colon = to - 2 * SHARD_BYTES - 1;
     int number = from + PREFIX.length;
     if (colon <= number || colon > number + MAX_DIGITS || text[colon] != ':'
         || !Arrays.equals(PREFIX, Arrays.copyOfRange(text, from, number)))
@@ -56,7 +56,7 @@ public final class RecoveryText {
         throw new IllegalArgumentException("a shard's index must be a number of 1 or greater");
       index = index * 10 + text[i] - '0';
     }
-    byte[] value = new byte[BYTES];
+    byte[] value = new byte[SHARD_BYTES];
     if (!HexBytes.read(text, colon + 1, value))
       throw new IllegalArgumentException("a shard's value must be 64 hex digits");
     return new RestoreRequest(index, value);

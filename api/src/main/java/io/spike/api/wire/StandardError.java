@@ -26,7 +26,7 @@ public final class StandardError extends OutputStream {
     this.lines = new BoundedLines("standard-error", written -> {
       sink.write(written);
       stalled = false;
-    }, maxWaitingBytes, StandardError::gap);
+    }, maxWaitingBytes, StandardError::gapLine);
   }
 
   /** Installs this as {@link System#err}. */
@@ -35,8 +35,8 @@ public final class StandardError extends OutputStream {
     System.setErr(new PrintStream(out, true, System.err.charset()));
   }
 
-  private static byte[] gap(long missing) {
-    return ("(" + missing + " log messages were dropped because standard error was not being read)\n").getBytes(UTF_8);
+  private static byte[] gapLine(long droppedCount) {
+    return ("(" + droppedCount + " log messages were dropped because standard error was not being read)\n").getBytes(UTF_8);
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class ValuesJson {
         return;
       for (String next; (next = in.nextKey()) != null;) {
         String key = next;
-        in.scalars(text -> each.accept(key, text));
+        in.forEachScalar(text -> each.accept(key, text));
       }
     } catch (BadMessageException _) {
       // Without the cause, which may quote the value.

@@ -26,12 +26,12 @@ public final class InProcessStore implements AutoCloseable {
   public static final Caller CALLER = new Caller("spiffe://spike.ist/spike/pilot/role/superuser", "superuser",
       "127.0.0.1");
   /** The leader's initial clock, in nanoseconds since 1970. */
-  public static final long START = 1_800_000_000_000_000_000L;
+  public static final long START_NANOS = 1_800_000_000_000_000_000L;
   private static final long FIVE_MINUTES = 300_000_000_000L;
 
   private final EventStore store;
-  private final List<byte[]> first = new ArrayList<>();
-  private long index;
+  private final List<byte[]> initialEntries = new ArrayList<>();
+  private long nextRaftIndex;
 
   private InProcessStore(EventStore store) {
     this.store = store;
@@ -50,18 +50,18 @@ public final class InProcessStore implements AutoCloseable {
               Crypto.random(32), CALLER));
     }
     inProcess.unseal();
-    inProcess.begin(inProcess.store.control().distributed(CALLER, 1));
+    inProcess.begin(inProcess.store.controlProposals().recordShardsDistributed(CALLER, 1));
     for (int i = 1; i < tenants; i++) {
-      inProcess.begin(inProcess.encrypt(0, "tenant-" + i, START, new TenantMutation.CreateTenant("tenant-" + i)));
+      inProcess.begin(inProcess.encrypt(0, "tenant-" + i, START_NANOS, new TenantMutation.CreateTenant("tenant-" + i)));
     }
     return inProcess;
   }
 
   /** Recreates a cluster's store from its initial entries. */
-  public static InProcessStore begin(Path directory, List<byte[]> first) throws IOException {
+  public static InProcessStore begin(Path directory, List<byte[]> initialEntries) throws IOException {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
-    for (byte[] entry : first) {
-      inProcess.beginWith(entry);
+    for (byte[] entry : initialEntries) {
+      inProcess.applyInitialEntry(entry);
       if (!inProcess.store.unsealing().isUnsealed()) {
         inProcess.unseal();
       }
@@ -84,12 +84,12 @@ public final class InProcessStore implements AutoCloseable {
 
   /** Applies immediately, because later proposals are encrypted with the keys that it creates. */
   private void begin(byte[] proposal) throws IOException {
-    beginWith(BatchFrame.encode(START, List.of(proposal)));
+    applyInitialEntry(BatchFrame.encode(START_NANOS, List.of(proposal)));
   }
 
-  private void beginWith(byte[] entry) throws IOException {
-    first.add(entry);
-    accept(entry);
+  private void applyInitialEntry(byte[] entry) throws IOException {
+    initialEntries.add(entry);
+    applyOrThrow(entry);
   }
 
   public EventStore store() {
@@ -97,8 +97,8 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   /** The initial Raft entries. */
-  public List<byte[]> first() {
-    return List.copyOf(first);
+  public List<byte[]> initialEntries() {
+    return List.copyOf(initialEntries);
   }
 
   /**
@@ -107,17 +107,17 @@ public final class InProcessStore implements AutoCloseable {
    * @param clock of the encrypting node, in nanoseconds since 1970
    */
   public byte[] encrypt(int tenant, String request, long clock, Mutation mutation) {
-    return store.requests().encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
+    return store.requestProposals().encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
   }
 
   /** Applies one Raft entry in {@link BatchFrame} format; returns its proposals' outcomes. */
   public byte[] apply(byte[] entry) throws IOException {
-    return store.replica().apply(new RaftPosition(1, index++), entry);
+    return store.replica().apply(new RaftPosition(1, nextRaftIndex++), entry);
   }
 
   /** As {@link #apply}, but every proposal must succeed. */
-  public void accept(byte[] entry) throws IOException {
-    for (byte[] outcome : BatchFrame.outcomes(apply(entry))) {
+  public void applyOrThrow(byte[] entry) throws IOException {
+    for (byte[] outcome : BatchFrame.decodeOutcomes(apply(entry))) {
       if (!(Outcome.decode(outcome) instanceof Outcome.Accepted)) {
         throw new IllegalStateException("a proposal was rejected: " + Outcome.decode(outcome));
       }

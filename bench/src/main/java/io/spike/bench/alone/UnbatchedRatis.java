@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnbatchedRatis implements AutoCloseable {
 
-  private static final Duration ELECTION_LIMIT = Duration.ofSeconds(30);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
   private final List<RaftServer> servers = new ArrayList<>();
   private final List<RatisGroup> groups = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class UnbatchedRatis implements AutoCloseable {
     List<RaftPeer> peers = settings.members().stream()
         .map(member -> RaftPeer.newBuilder().setId(member.id()).setAddress(member.raftAddress()).build()).toList();
     RaftServer server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(settings.self()))
-        .setGroup(RaftGroup.valueOf(group, peers)).setStateMachine(new Nothing())
+        .setGroup(RaftGroup.valueOf(group, peers)).setStateMachine(new NoOpStateMachine())
         .setProperties(RatisSettings.of(settings)).setParameters(new Parameters())
         .setOption(RaftStorage.StartupOption.RECOVER).build();
     servers.add(server);
@@ -81,27 +81,27 @@ public final class UnbatchedRatis implements AutoCloseable {
   }
 
   private void awaitLeader() throws IOException {
-    long until = System.nanoTime() + ELECTION_LIMIT.toNanos();
-    while (System.nanoTime() - until < 0) {
+    long deadline = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
+    while (System.nanoTime() - deadline < 0) {
       for (RatisGroup group : groups) {
-        if (group.leads()) {
+        if (group.isReadyLeader()) {
           leader = group;
           return;
         }
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
-    throw new IOException("the baseline elected no leader within " + ELECTION_LIMIT);
+    throw new IOException("the baseline elected no leader within " + ELECTION_TIMEOUT);
   }
 
   /** Writes in the leader's process and waits until a majority has it on disk; false if it is not acknowledged. */
   public boolean write(byte[] payload) {
-    RatisGroup now = leader;
-    if (now == null) {
+    RatisGroup currentLeader = leader;
+    if (currentLeader == null) {
       return false;
     }
     try {
-      now.append(payload).join();
+      currentLeader.append(payload).join();
       return true;
     } catch (CompletionException _) {
       return false;
@@ -115,7 +115,7 @@ public final class UnbatchedRatis implements AutoCloseable {
   }
 
   /** A no-op state machine. */
-  private static final class Nothing extends BaseStateMachine {
+  private static final class NoOpStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
       setLastAppliedTermIndex(TermIndex.valueOf(transaction.getLogEntry()));

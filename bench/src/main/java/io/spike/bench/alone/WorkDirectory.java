@@ -7,8 +7,8 @@ import java.nio.file.Path;
 public interface WorkDirectory {
 
   /** A fresh directory. */
-  Path begin() throws IOException;
+  Path create() throws IOException;
 
   /** Removes it. */
-  void end(Path directory) throws IOException;
+  void delete(Path directory) throws IOException;
 }

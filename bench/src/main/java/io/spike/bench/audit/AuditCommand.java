@@ -3,16 +3,16 @@ package io.spike.bench.audit;
 import com.sun.management.OperatingSystemMXBean;
 import io.spike.bench.alone.InProcessStore;
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
-import io.spike.nexus.log.Writer;
-import io.spike.store.Accesses;
+import io.spike.nexus.log.LogWriter;
+import io.spike.store.AccessRecordCrypto;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
@@ -44,26 +44,26 @@ import org.jspecify.annotations.Nullable;
  * {@code spike bench audit}: the CPU and disk cost of writing an audit record for each access, and the latency of audit
  * queries. Runs in this process.
  */
-public final class AuditCommand extends BenchVerb {
+public final class AuditCommand extends BenchSubcommand {
 
-  private static final int FRAME = 2000;
+  private static final int RECORDS_PER_ENTRY = 2000;
   private static final int QUERIES = 200;
   private static final long DAYS = 30;
-  private static final long HOUR = 3_600_000_000_000L;
+  private static final long NANOS_PER_HOUR = 3_600_000_000_000L;
   private static final String NODE = "nexus-1";
-  private static final int PAGE = 1000;
-  private static final int WARM_UP = 2;
+  private static final int PAGE_SIZE = 1000;
+  private static final int WARM_UP_ROUNDS = 2;
   private static final int ROUNDS = 5;
 
-  private final WorkDirectory work;
+  private final WorkDirectory workDirectory;
   private int records;
   private int accesses;
   private int identities;
   private int secrets;
 
-  /** Creates its stores in {@code work}. */
-  public AuditCommand(WorkDirectory work) {
-    this.work = work;
+  /** Creates its stores in {@code workDirectory}. */
+  public AuditCommand(WorkDirectory workDirectory) {
+    this.workDirectory = workDirectory;
   }
 
   @Override
@@ -76,7 +76,7 @@ public final class AuditCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     records = given.number("--records");
     accesses = given.number("--answers");
     identities = given.number("--identities");
@@ -85,33 +85,33 @@ public final class AuditCommand extends BenchVerb {
 
   @Override
   public int call() throws Exception {
-    if (records < FRAME || accesses < 1 || identities < 1 || secrets < 1) {
-      throw new IllegalArgumentException("--records must be at least " + FRAME + ", and the other flags at least 1");
+    if (records < RECORDS_PER_ENTRY || accesses < 1 || identities < 1 || secrets < 1) {
+      throw new IllegalArgumentException("--records must be at least " + RECORDS_PER_ENTRY + ", and the other flags at least 1");
     }
     for (RecordingMode mode : List.of(RecordingMode.FULL, RecordingMode.FOLDED)) {
-      record(mode);
+      measureRecording(mode);
     }
     read();
-    find();
+    measureQueries();
     out().flush();
     return 0;
   }
 
-  private void record(RecordingMode mode) throws Exception {
-    Path directory = work.begin();
+  private void measureRecording(RecordingMode mode) throws Exception {
+    Path directory = workDirectory.create();
     try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
         AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"));
         Journal journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0)) {
-      long start = cpu();
+      long start = cpuNanos();
       Random random = new Random(1);
       for (int i = 0; i < accesses; i++) {
         // A hundred callers that read a few secrets again and again.
-        Accesses.EncryptedRecord encrypted = inProcess.store().accesses()
+        AccessRecordCrypto.EncryptedRecord encrypted = inProcess.store().accessRecords()
             .encrypt("", read(random.nextInt(100), random.nextInt(5), i, "request-" + i));
         journal.append(encrypted.tenant(), encrypted.encrypted());
       }
-      long kept = cpu();
-      Writer writer = writer(inProcess);
+      long cpuAfterJournal = cpuNanos();
+      LogWriter writer = writer(inProcess);
       inProcess.store().projections().add(index);
       try (JournalTask _ = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE,
           "spiffe://a/b",
@@ -120,59 +120,59 @@ public final class AuditCommand extends BenchVerb {
           Thread.sleep(10);
         }
       }
-      long flushed = cpu();
+      long cpuAfterIndexing = cpuNanos();
       print("%-7s %6.1f us to journal an access, %6.1f us to add it to a node's log and index%n",
-          mode.name().toLowerCase(Locale.ROOT), (kept - start) / 1e3 / accesses, (flushed - kept) / 1e3 / accesses);
+          mode.name().toLowerCase(Locale.ROOT), (cpuAfterJournal - start) / 1e3 / accesses, (cpuAfterIndexing - cpuAfterJournal) / 1e3 / accesses);
       inProcess.store().projections().close();
     } finally {
-      work.end(directory);
+      workDirectory.delete(directory);
     }
   }
 
-  private static Writer writer(InProcessStore inProcess) {
-    return new Writer(inProcess.store(), (proposal, _) -> applied(inProcess, proposal), InstantSource.system());
+  private static LogWriter writer(InProcessStore inProcess) {
+    return new LogWriter(inProcess.store(), (proposal, _) -> applyProposal(inProcess, proposal), InstantSource.system());
   }
 
   /** Alternates the modes, because machine speed drifts. */
   private void read() throws Exception {
-    Path directory = work.begin();
-    try (RecordedReads reads = new RecordedReads(directory, AuditCommand::writer)) {
+    Path directory = workDirectory.create();
+    try (AuditedReadBenchmark reads = new AuditedReadBenchmark(directory, AuditCommand::writer)) {
       List<@Nullable RecordingMode> modes = Arrays.asList(null, RecordingMode.FOLDED, RecordingMode.FULL);
-      Map<Integer, List<RecordedReads.Cost>> costs = new TreeMap<>();
-      for (int round = -WARM_UP; round < ROUNDS; round++) {
+      Map<Integer, List<AuditedReadBenchmark.Cost>> costs = new TreeMap<>();
+      for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
         for (int i = 0; i < modes.size(); i++) {
           int at = round % 2 == 0 ? i : modes.size() - 1 - i;
-          RecordedReads.Cost cost = reads.read(accesses / 2, modes.get(at), AuditCommand::cpu);
+          AuditedReadBenchmark.Cost cost = reads.read(accesses / 2, modes.get(at), AuditCommand::cpuNanos);
           if (round >= 0) {
             costs.computeIfAbsent(at, _ -> new ArrayList<>()).add(cost);
           }
         }
       }
-      double micros = median(costs.get(0), RecordedReads.Cost::micros);
-      double rate = median(costs.get(0), RecordedReads.Cost::rate);
+      double micros = median(costs.get(0), AuditedReadBenchmark.Cost::micros);
+      double rate = median(costs.get(0), AuditedReadBenchmark.Cost::rate);
       for (int at = 0; at < modes.size(); at++) {
         RecordingMode mode = modes.get(at);
-        double more = median(costs.get(at), RecordedReads.Cost::micros);
-        double slower = median(costs.get(at), RecordedReads.Cost::rate);
+        double modeMicros = median(costs.get(at), AuditedReadBenchmark.Cost::micros);
+        double modeRate = median(costs.get(at), AuditedReadBenchmark.Cost::rate);
         print("reads, %-14s %6.0f per second (%.2f), %6.1f us of CPU time each (%.2f)%n",
-            mode == null ? "no records" : mode.name().toLowerCase(Locale.ROOT), slower, slower / rate, more,
-            more / micros);
+            mode == null ? "no records" : mode.name().toLowerCase(Locale.ROOT), modeRate, modeRate / rate, modeMicros,
+            modeMicros / micros);
       }
     } finally {
-      work.end(directory);
+      workDirectory.delete(directory);
     }
   }
 
-  private static double median(@Nullable List<RecordedReads.Cost> costs, ToDoubleFunction<RecordedReads.Cost> figure) {
+  private static double median(@Nullable List<AuditedReadBenchmark.Cost> costs, ToDoubleFunction<AuditedReadBenchmark.Cost> figure) {
     double[] sorted = Objects.requireNonNull(costs).stream().mapToDouble(figure).sorted().toArray();
     return sorted[sorted.length / 2];
   }
 
-  private static CompletableFuture<byte[]> applied(InProcessStore inProcess, byte[] proposal) {
+  private static CompletableFuture<byte[]> applyProposal(InProcessStore inProcess, byte[] proposal) {
     try {
       return CompletableFuture
           .completedFuture(
-              BatchFrame.outcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
+              BatchFrame.decodeOutcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START_NANOS, List.of(proposal))))
                   .getFirst());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -183,26 +183,26 @@ public final class AuditCommand extends BenchVerb {
     return new AccessRecord("spiffe://example.org/ns/production/sa/workload-" + identity, "secret get",
         "clusters/eu-1/services/service-" + secret + "/credentials", "policy readers-of-services version 3",
         "10.20.30.40",
-        request, InProcessStore.START + time, "", 1, 1, InProcessStore.START + time);
+        request, InProcessStore.START_NANOS + time, "", 1, 1, InProcessStore.START_NANOS + time);
   }
 
-  private void find() throws Exception {
-    Path directory = work.begin();
+  private void measureQueries() throws Exception {
+    Path directory = workDirectory.create();
     try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
         AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"))) {
       long begin = System.nanoTime();
       inProcess.store().projections().add(index);
       Random random = new Random(2);
-      long step = DAYS * 24 * HOUR / records;
-      for (int first = 0; first < records; first += FRAME) {
-        List<byte[]> frame = new ArrayList<>(FRAME);
-        for (int i = first; i < first + FRAME; i++) {
-          frame.add(read(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
+      long step = DAYS * 24 * NANOS_PER_HOUR / records;
+      for (int first = 0; first < records; first += RECORDS_PER_ENTRY) {
+        List<byte[]> batch = new ArrayList<>(RECORDS_PER_ENTRY);
+        for (int i = first; i < first + RECORDS_PER_ENTRY; i++) {
+          batch.add(read(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
         }
-        inProcess.accept(
-            BatchFrame.encode(InProcessStore.START,
-                List.of(inProcess.store().accesses().propose(0, InProcessStore.CALLER, NODE,
-                    1, first + 1L, frame))));
+        inProcess.applyOrThrow(
+            BatchFrame.encode(InProcessStore.START_NANOS,
+                List.of(inProcess.store().accessRecords().buildProposal(0, InProcessStore.CALLER, NODE,
+                    1, first + 1L, batch))));
       }
       while (index.position() < inProcess.store().state().sequence()) {
         Thread.sleep(10);
@@ -210,29 +210,29 @@ public final class AuditCommand extends BenchVerb {
       double seconds = (System.nanoTime() - begin) / 1e9;
       print("%d records in %.0f s; bytes per record: %d in the log, %d in the index%n", records, seconds,
           size(directory.resolve("store")) / records, size(directory.resolve("audit")) / records);
-      long newest = InProcessStore.START + records * step;
+      long latestTime = InProcessStore.START_NANOS + records * step;
       measureQuery("an identity's last hour", index,
-          (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "",
-              newest - HOUR)));
-      measureQuery("an identity's newest " + PAGE, index,
-          (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "", 0)));
+          (reader, i) -> countFirstPage(reader, filter(read(i % identities, 0, 0, "").actor(), "",
+              latestTime - NANOS_PER_HOUR)));
+      measureQuery("an identity's newest " + PAGE_SIZE, index,
+          (reader, i) -> countFirstPage(reader, filter(read(i % identities, 0, 0, "").actor(), "", 0)));
       measureQuery("who read a secret, ever", index,
-          (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
-      measureQuery("who read a secret in a day", index, (found, i) -> found
-          .uses(filter("", read(0, i % secrets, 0, "").path(), newest - 24 * HOUR), null, records).uses().size());
-      print("index rebuilt in %.0f s%n", rebuild(inProcess, index));
+          (reader, i) -> reader.usesOf(read(0, i % secrets, 0, "").path()).size());
+      measureQuery("who read a secret in a day", index, (reader, i) -> reader
+          .uses(filter("", read(0, i % secrets, 0, "").path(), latestTime - 24 * NANOS_PER_HOUR), null, records).uses().size());
+      print("index rebuilt in %.0f s%n", measureRebuildSeconds(inProcess, index));
       inProcess.store().projections().close();
     } finally {
-      work.end(directory);
+      workDirectory.delete(directory);
     }
   }
 
   /** Seconds for which a node cannot serve audit queries after losing its index. */
-  private static double rebuild(InProcessStore inProcess, AuditIndex index) throws InterruptedException {
-    int before = index.builds();
+  private static double measureRebuildSeconds(InProcessStore inProcess, AuditIndex index) throws InterruptedException {
+    int before = index.rebuildCount();
     long begin = System.nanoTime();
     inProcess.store().projections().rebuild(AuditIndex.NAME);
-    while (index.builds() == before || index.position() < inProcess.store().state().sequence()) {
+    while (index.rebuildCount() == before || index.position() < inProcess.store().state().sequence()) {
       Thread.sleep(10);
     }
     return (System.nanoTime() - begin) / 1e9;
@@ -242,27 +242,27 @@ public final class AuditCommand extends BenchVerb {
     return new AuditFilter(null, actor, path, "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private static int page(IndexReader found, AuditFilter filter) {
+  private static int countFirstPage(IndexReader reader, AuditFilter filter) {
     int[] count = {0};
-    found.scan(filter, null, 20_000, _ -> ++count[0] < PAGE);
+    reader.scan(filter, null, 20_000, _ -> ++count[0] < PAGE_SIZE);
     return count[0];
   }
 
   /** Runs one audit query and returns its row count. */
   private interface Query {
-    int run(IndexReader found, int i);
+    int run(IndexReader reader, int i);
   }
 
-  private void measureQuery(String what, AuditIndex index, Query query) {
+  private void measureQuery(String description, AuditIndex index, Query query) {
     long[] nanos = new long[QUERIES];
     long rows = 0;
     for (int i = 0; i < QUERIES; i++) {
       long begin = System.nanoTime();
-      rows += query.run(index.read(), i * 7);
+      rows += query.run(index.newReader(), i * 7);
       nanos[i] = System.nanoTime() - begin;
     }
     Arrays.sort(nanos);
-    print("%-28s %7.2f ms, 99th percentile %7.2f ms, %d rows%n", what, nanos[QUERIES / 2] / 1e6,
+    print("%-28s %7.2f ms, 99th percentile %7.2f ms, %d rows%n", description, nanos[QUERIES / 2] / 1e6,
         nanos[QUERIES * 99 / 100] / 1e6, rows / QUERIES);
   }
 
@@ -284,7 +284,7 @@ public final class AuditCommand extends BenchVerb {
     return bytes[0];
   }
 
-  private static long cpu() {
+  private static long cpuNanos() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
 

@@ -36,7 +36,7 @@ final class BareServer {
         MtlsServer server = MtlsServer.start(MtlsServer.Settings.of("bare",
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), identity, _ -> true,
             Limits.MAX_BODY_BYTES),
-            new Constant(responseBody(Integer.parseInt(arguments[1]))))) {
+            new FixedResponseHandler(responseBody(Integer.parseInt(arguments[1]))))) {
       System.out.println(server.port());
       while (System.in.read() >= 0) {
         // Only EOF matters.
@@ -49,11 +49,11 @@ final class BareServer {
     return ("{\"data\":{\"value\":\"" + "x".repeat(valueBytes) + "\"}}").getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static final class Constant extends Handler.Abstract.NonBlocking {
+  private static final class FixedResponseHandler extends Handler.Abstract.NonBlocking {
 
     private final byte[] body;
 
-    Constant(byte[] body) {
+    FixedResponseHandler(byte[] body) {
       this.body = body;
     }
 

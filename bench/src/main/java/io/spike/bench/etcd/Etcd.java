@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 public final class Etcd implements AutoCloseable {
 
   private static final int NODES = 3;
-  private static final Duration START = Duration.ofSeconds(30);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration STOP = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final String PROGRAM = "etcd";
   /** Otherwise etcd rejects writes after 2 GiB. */
   private static final String NO_QUOTA = "--quota-backend-bytes=-1";
@@ -29,43 +29,43 @@ public final class Etcd implements AutoCloseable {
   private final Path directory;
   private final int connections;
   /** The client ports of all nodes, then their peer ports. */
-  private final List<Integer> numbers;
+  private final List<Integer> portNumbers;
   private final HeldPorts ports = new HeldPorts();
   private final List<Process> processes = new CopyOnWriteArrayList<>();
   private final List<EtcdClient> clients = new ArrayList<>();
-  private final Thread atExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-etcd");
+  private final Thread shutdownHook = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-etcd");
 
   private Etcd(Path program, Path directory, int connections) throws IOException {
     this.program = program;
     this.connections = connections;
-    this.numbers = ports.next(2 * NODES);
+    this.portNumbers = ports.next(2 * NODES);
     this.directory = directory;
-    Runtime.getRuntime().addShutdownHook(atExit);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /** The etcd binary, if on {@code PATH}. */
-  public static Optional<Path> program() {
+  public static Optional<Path> findProgram() {
     return Programs.onPath(PROGRAM);
   }
 
   /**
    * Starts a cluster and waits for a leader.
    *
-   * @param program from {@link #program}
+   * @param program from {@link #findProgram}
    * @param directory an existing directory for data and logs; the caller removes it
    * @param connections per node
    * @throws IOException if it does not start
    */
   public static Etcd start(Path program, Path directory, int connections) throws IOException, InterruptedException {
     Etcd etcd = new Etcd(program, directory, connections);
-    boolean done = false;
+    boolean succeeded = false;
     try {
       etcd.launch();
-      etcd.leader();
-      done = true;
+      etcd.awaitLeader();
+      succeeded = true;
       return etcd;
     } finally {
-      if (!done) {
+      if (!succeeded) {
         etcd.close();
       }
     }
@@ -75,11 +75,11 @@ public final class Etcd implements AutoCloseable {
   public void launch() throws IOException {
     List<String> peers = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
-      peers.add("etcd-" + node + "=http://127.0.0.1:" + numbers.get(NODES + node));
+      peers.add("etcd-" + node + "=http://127.0.0.1:" + portNumbers.get(NODES + node));
     }
     for (int node = 0; node < NODES; node++) {
-      String client = "https://127.0.0.1:" + numbers.get(node);
-      String peer = "http://127.0.0.1:" + numbers.get(NODES + node);
+      String client = "https://127.0.0.1:" + portNumbers.get(node);
+      String peer = "http://127.0.0.1:" + portNumbers.get(NODES + node);
       String name = "etcd-" + node;
       ProcessBuilder builder = new ProcessBuilder(program.toString(), "--name", name, "--data-dir",
           directory.resolve(name).toString(), "--listen-client-urls", client, "--advertise-client-urls", client,
@@ -89,13 +89,13 @@ public final class Etcd implements AutoCloseable {
       builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD_"));
       processes
           .add(builder.redirectErrorStream(true).redirectOutput(directory.resolve(name + ".log").toFile()).start());
-      clients.add(new EtcdClient("127.0.0.1", numbers.get(node), connections));
+      clients.add(new EtcdClient("127.0.0.1", portNumbers.get(node), connections));
     }
   }
 
   /** A client for the current leader, owned by this cluster. */
-  public EtcdClient leader() throws IOException, InterruptedException {
-    long end = System.nanoTime() + START.toNanos();
+  public EtcdClient awaitLeader() throws IOException, InterruptedException {
+    long end = System.nanoTime() + START_TIMEOUT.toNanos();
     while (System.nanoTime() < end) {
       for (EtcdClient client : clients) {
         if (client.isLeader()) {
@@ -108,7 +108,7 @@ public final class Etcd implements AutoCloseable {
         }
       }
     }
-    throw new IOException("etcd has no leader after " + START.toSeconds() + " s; its logs are in " + directory);
+    throw new IOException("etcd has no leader after " + START_TIMEOUT.toSeconds() + " s; its logs are in " + directory);
   }
 
   public Stream<ProcessHandle> processes() {
@@ -121,7 +121,7 @@ public final class Etcd implements AutoCloseable {
     processes.forEach(Process::destroy);
     try {
       for (Process process : processes) {
-        if (!process.waitFor(STOP.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
           process.destroyForcibly().waitFor();
         }
       }
@@ -137,6 +137,6 @@ public final class Etcd implements AutoCloseable {
   public void close() {
     stop();
     ports.close();
-    Runtime.getRuntime().removeShutdownHook(atExit);
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 }

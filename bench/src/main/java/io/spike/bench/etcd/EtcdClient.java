@@ -57,12 +57,12 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Puts a value; throws when etcd does not acknowledge it. */
   public void put(byte[] key, byte[] value) throws IOException {
-    call(PUT, UnknownFieldSet.newBuilder().addField(KEY, bytes(key)).addField(PUT_VALUE, bytes(value)).build());
+    call(PUT, UnknownFieldSet.newBuilder().addField(KEY, bytesField(key)).addField(PUT_VALUE, bytesField(value)).build());
   }
 
   /** A linearizable read, which is etcd's default; throws when there is no such key. */
   public byte[] get(byte[] key) throws IOException {
-    UnknownFieldSet response = call(RANGE, UnknownFieldSet.newBuilder().addField(KEY, bytes(key)).build());
+    UnknownFieldSet response = call(RANGE, UnknownFieldSet.newBuilder().addField(KEY, bytesField(key)).build());
     for (ByteString found : response.getField(RANGE_KVS).getLengthDelimitedList()) {
       for (ByteString value : parse(found).getField(KV_VALUE).getLengthDelimitedList()) {
         return value.toByteArray();
@@ -76,7 +76,7 @@ public final class EtcdClient implements AutoCloseable {
     try {
       UnknownFieldSet status = call(STATUS, UnknownFieldSet.getDefaultInstance());
       UnknownFieldSet header = parse(status.getField(STATUS_HEADER).getLengthDelimitedList().getFirst());
-      return number(status, STATUS_LEADER) != 0 && number(status, STATUS_LEADER) == number(header, HEADER_MEMBER);
+      return varintField(status, STATUS_LEADER) != 0 && varintField(status, STATUS_LEADER) == varintField(header, HEADER_MEMBER);
     } catch (IOException _) {
       return false;
     }
@@ -93,11 +93,11 @@ public final class EtcdClient implements AutoCloseable {
     }
   }
 
-  private static long number(UnknownFieldSet message, int field) {
+  private static long varintField(UnknownFieldSet message, int field) {
     return message.getField(field).getVarintList().stream().findFirst().orElse(0L);
   }
 
-  private static Field bytes(byte[] content) {
+  private static Field bytesField(byte[] content) {
     return Field.newBuilder().addLengthDelimited(ByteString.copyFrom(content)).build();
   }
 
@@ -106,12 +106,12 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   private static MethodDescriptor<UnknownFieldSet, UnknownFieldSet> method(String name) {
-    return MethodDescriptor.<UnknownFieldSet, UnknownFieldSet>newBuilder(Fields.INSTANCE, Fields.INSTANCE)
+    return MethodDescriptor.<UnknownFieldSet, UnknownFieldSet>newBuilder(RawFieldMarshaller.INSTANCE, RawFieldMarshaller.INSTANCE)
         .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name).build();
   }
 
   /** Uses raw field numbers, to avoid generating code for three messages. */
-  private enum Fields implements MethodDescriptor.Marshaller<UnknownFieldSet> {
+  private enum RawFieldMarshaller implements MethodDescriptor.Marshaller<UnknownFieldSet> {
     INSTANCE;
 
     @Override

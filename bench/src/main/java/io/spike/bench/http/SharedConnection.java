@@ -72,18 +72,18 @@ public final class SharedConnection implements AutoCloseable {
     final CompletableFuture<byte @Nullable []> response = new CompletableFuture<>();
     final ByteArrayOutputStream content = new ByteArrayOutputStream();
     /** Empty for success. */
-    String refusal = "";
+    String errorMessage = "";
 
     Exchange(String target, byte[] body) {
       this.target = target;
       this.body = body;
     }
 
-    void end() {
-      if (refusal.isEmpty()) {
+    void complete() {
+      if (errorMessage.isEmpty()) {
         response.complete(content.toByteArray());
       } else {
-        fail(refusal);
+        fail(errorMessage);
       }
     }
 
@@ -94,19 +94,19 @@ public final class SharedConnection implements AutoCloseable {
 
   private final String authority;
   private final String idPrefix = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()) + "-";
-  private final AtomicLong requests = new AtomicLong();
-  private final Queue<Exchange> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean due = new AtomicBoolean();
+  private final AtomicLong requestCount = new AtomicLong();
+  private final Queue<Exchange> unsent = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean flushScheduled = new AtomicBoolean();
   private final Http2Connection connection = new DefaultHttp2Connection(false);
   private final Http2Connection.PropertyKey exchangeKey = connection.newKey();
   private final Http2ConnectionHandler handler;
   private final Channel channel;
-  private volatile boolean ending;
+  private volatile boolean closing;
 
   private SharedConnection(SSLContext context, URI address) throws IOException {
     this.authority = address.getAuthority();
-    connection.addListener(new Endings());
-    handler = new Http2ConnectionHandlerBuilder().connection(connection).frameListener(new Answers())
+    connection.addListener(new CloseListener());
+    handler = new Http2ConnectionHandlerBuilder().connection(connection).frameListener(new ResponseListener())
         .initialSettings(Http2Settings.defaultSettings().pushEnabled(false).initialWindowSize(WINDOW))
         .build();
     SslHandler tls = new SslHandler(engine(context));
@@ -123,7 +123,7 @@ public final class SharedConnection implements AutoCloseable {
       Throwable cause = connected.isSuccess() ? tls.handshakeFuture().cause() : connected.cause();
       throw new IOException(authority + " cannot be reached: " + cause.getMessage(), cause);
     }
-    channel.closeFuture().addListener(_ -> ending = true);
+    channel.closeFuture().addListener(_ -> closing = true);
   }
 
   /**
@@ -147,8 +147,8 @@ public final class SharedConnection implements AutoCloseable {
   }
 
   /** Whether new requests are rejected; in-flight ones continue. */
-  public boolean isEnding() {
-    return ending;
+  public boolean isClosing() {
+    return closing;
   }
 
   /**
@@ -160,9 +160,9 @@ public final class SharedConnection implements AutoCloseable {
    */
   public byte @Nullable [] post(String target, byte[] body) throws IOException {
     Exchange exchange = new Exchange(target, body);
-    waiting.add(exchange);
-    if (due.compareAndSet(false, true))
-      LOOP.execute(this::sendWaiting);
+    unsent.add(exchange);
+    if (flushScheduled.compareAndSet(false, true))
+      LOOP.execute(this::sendQueued);
     try {
       return exchange.response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
@@ -175,11 +175,11 @@ public final class SharedConnection implements AutoCloseable {
     }
   }
 
-  private void sendWaiting() {
-    due.set(false);
+  private void sendQueued() {
+    flushScheduled.set(false);
     ChannelHandlerContext context = channel.pipeline().context(handler);
-    for (Exchange next; (next = waiting.poll()) != null;) {
-      if (ending || context == null) {
+    for (Exchange next; (next = unsent.poll()) != null;) {
+      if (closing || context == null) {
         next.response.complete(null);
       } else {
         send(next, context);
@@ -194,7 +194,7 @@ public final class SharedConnection implements AutoCloseable {
     Http2Headers headers = new DefaultHttp2Headers(false).method("POST").scheme("https").authority(authority)
         .path(exchange.target).add("content-type", "application/json")
         .add("content-length", Integer.toString(exchange.body.length))
-        .add(ID_HEADER, idPrefix + requests.incrementAndGet());
+        .add(ID_HEADER, idPrefix + requestCount.incrementAndGet());
     handler.encoder().writeHeaders(context, id, headers, 0, false, context.newPromise());
     Http2Stream stream = connection.stream(id);
     if (stream == null) {
@@ -210,7 +210,7 @@ public final class SharedConnection implements AutoCloseable {
     return found == null ? null : found.getProperty(exchangeKey);
   }
 
-  private final class Answers extends Http2FrameAdapter {
+  private final class ResponseListener extends Http2FrameAdapter {
 
     @Override
     public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) throws Http2Exception {
@@ -219,26 +219,26 @@ public final class SharedConnection implements AutoCloseable {
 
     @Override
     public void onHeadersRead(ChannelHandlerContext context, int stream, Http2Headers headers, int padding,
-        boolean last) {
+        boolean endOfStream) {
       Exchange exchange = exchange(stream);
       if (exchange == null)
         return;
       if (!HttpResponseStatus.OK.codeAsText().contentEquals(headers.status())) {
         CharSequence message = headers.get(MESSAGE_HEADER);
-        exchange.refusal = "responded with status " + headers.status() + (message == null ? "" : ": " + message);
+        exchange.errorMessage = "responded with status " + headers.status() + (message == null ? "" : ": " + message);
       }
-      if (last)
-        exchange.end();
+      if (endOfStream)
+        exchange.complete();
     }
 
     @Override
     public void onHeadersRead(ChannelHandlerContext context, int stream, Http2Headers headers, int dependency,
-        short weight, boolean exclusive, int padding, boolean last) {
-      onHeadersRead(context, stream, headers, padding, last);
+        short weight, boolean exclusive, int padding, boolean endOfStream) {
+      onHeadersRead(context, stream, headers, padding, endOfStream);
     }
 
     @Override
-    public int onDataRead(ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean last)
+    public int onDataRead(ChannelHandlerContext context, int stream, ByteBuf data, int padding, boolean endOfStream)
         throws Http2Exception {
       int read = data.readableBytes() + padding;
       Exchange exchange = exchange(stream);
@@ -249,17 +249,17 @@ public final class SharedConnection implements AutoCloseable {
       } catch (IOException e) {
         throw Http2Exception.connectionError(Http2Error.INTERNAL_ERROR, e, "cannot buffer the response");
       }
-      if (last)
-        exchange.end();
+      if (endOfStream)
+        exchange.complete();
       return read;
     }
   }
 
-  private final class Endings extends Http2ConnectionAdapter {
+  private final class CloseListener extends Http2ConnectionAdapter {
 
     @Override
     public void onGoAwayReceived(int lastStream, long error, ByteBuf debug) {
-      ending = true;
+      closing = true;
     }
 
     @Override
@@ -278,7 +278,7 @@ public final class SharedConnection implements AutoCloseable {
   /** Lets in-flight requests finish. */
   @Override
   public void close() {
-    ending = true;
+    closing = true;
     channel.close();
   }
 }

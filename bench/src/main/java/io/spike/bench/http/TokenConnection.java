@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
 public final class TokenConnection implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 30_000;
-  private static final AtomicLong OPENED = new AtomicLong();
+  private static final AtomicLong CONNECTION_COUNT = new AtomicLong();
 
   private final SSLSocket socket;
   private final InputStream in;
@@ -47,7 +47,7 @@ public final class TokenConnection implements AutoCloseable {
       plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
       // A unique peer name prevents session resumption. A name without a dot is not sent as SNI.
-      SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, "new" + OPENED.incrementAndGet(), port,
+      SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, "new" + CONNECTION_COUNT.incrementAndGet(), port,
           true);
       SSLParameters parameters = new SSLParameters(new String[]{"TLS_AES_128_GCM_SHA256"}, new String[]{"TLSv1.3"});
       parameters.setNamedGroups(new String[]{"x25519"});
@@ -66,10 +66,10 @@ public final class TokenConnection implements AutoCloseable {
         : "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n";
     socket.getOutputStream()
         .write((method + " " + path + " HTTP/1.1\r\n" + commonHeaders + content + "\r\n" + body).getBytes(ISO_8859_1));
-    int status = Integer.parseInt(line().substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()));
+    int status = Integer.parseInt(readLine().substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length()));
     int length = 0;
     boolean chunked = false;
-    for (String line = line(); !line.isEmpty(); line = line()) {
+    for (String line = readLine(); !line.isEmpty(); line = readLine()) {
       String header = line.toLowerCase(Locale.ROOT);
       if (header.startsWith("content-length:")) {
         length = Integer.parseInt(header.substring("content-length:".length()).strip());
@@ -77,7 +77,7 @@ public final class TokenConnection implements AutoCloseable {
       chunked |= header.equals("transfer-encoding: chunked");
       reusable &= !header.equals("connection: close");
     }
-    return new Response(status, chunked ? chunks() : text(length));
+    return new Response(status, chunked ? readChunkedBody() : readText(length));
   }
 
   /** False once the server has announced that it closes the connection. */
@@ -85,18 +85,18 @@ public final class TokenConnection implements AutoCloseable {
     return reusable;
   }
 
-  private String chunks() throws IOException {
+  private String readChunkedBody() throws IOException {
     StringBuilder body = new StringBuilder();
     int size;
     do {
-      size = Integer.parseInt(line(), 16);
-      body.append(text(size));
-      line();
+      size = Integer.parseInt(readLine(), 16);
+      body.append(readText(size));
+      readLine();
     } while (size > 0);
     return body.toString();
   }
 
-  private String text(int length) throws IOException {
+  private String readText(int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
       throw new EOFException("the server closed the connection");
@@ -104,7 +104,7 @@ public final class TokenConnection implements AutoCloseable {
     return new String(bytes, ISO_8859_1);
   }
 
-  private String line() throws IOException {
+  private String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(64);
     for (int next; (next = in.read()) != '\n';) {
       if (next < 0) {

@@ -1,6 +1,6 @@
 package io.spike.bench.micro;
 
-import io.spike.bench.micro.Requests.Request;
+import io.spike.bench.micro.SampleRequests.Request;
 import io.spike.bench.policy.PolicyShape;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
@@ -25,18 +25,18 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class AuthorizerBenchmark {
 
-  private static final int SYSTEM = 0;
+  private static final int SYSTEM_TENANT = 0;
   private static final int POLICIES = 10;
 
   private final ActivePolicies policies = new ActivePolicies();
   private Authorizer authorizer = new Authorizer(Roles.from(Map.of()),
-      (caller, path, permission) -> policies.allowing(caller, path, SYSTEM, permission), _ -> Optional.of(SYSTEM));
-  private Requests requests = new Requests(POLICIES);
+      (caller, path, permission) -> policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, permission), _ -> Optional.of(SYSTEM_TENANT));
+  private SampleRequests requests = new SampleRequests(POLICIES);
   private SpiffeId superuser = new SpiffeId(Roles.DEFAULT_TRUST_ROOT, Role.SUPERUSER.path());
 
   @Setup
   public void begin() {
-    policies.set(SYSTEM, PolicyShape.ANCHORED.set(POLICIES));
+    policies.set(SYSTEM_TENANT, PolicyShape.ANCHORED.policySet(POLICIES));
     if (!(superuser() instanceof AuthorizationDecision.Allowed)) {
       throw new IllegalStateException("the superuser was not authorized");
     }

@@ -12,11 +12,11 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Encrypter;
+import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proposal.Mutation;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -35,7 +35,7 @@ public class EnvelopeBenchmark {
   private byte[] clusterId = Crypto.random(16);
   private RootKey root = new RootKey(InProcessStore.rootKey(), clusterId, EPOCH);
   private TenantKeys keys = tenantKeys();
-  private Encrypter.Bounds bounds = new Encrypter.Bounds(InProcessStore.START, 1, 1);
+  private ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(InProcessStore.START_NANOS, 1, 1);
   private List<Mutation> mutations = List.of(Samples.put(0));
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
@@ -61,7 +61,7 @@ public class EnvelopeBenchmark {
 
   @Benchmark
   public byte[] encrypt() {
-    return Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY, InProcessStore.CALLER, "request", bounds,
+    return ProposalEncrypter.encrypt(root, root::wrap, keys, EncryptionContext.EMPTY, InProcessStore.CALLER, "request", bounds,
         mutations);
   }
 

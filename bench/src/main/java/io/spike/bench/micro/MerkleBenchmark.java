@@ -22,8 +22,8 @@ public class MerkleBenchmark {
   private byte[] entry = {};
   private byte[] leaf = {};
   /** The last node of each level, which is all that an append needs. */
-  private final byte[][] edge = new byte[LEVELS][];
-  private MerkleTree tree = new MerkleTree((level, _) -> edge[level]);
+  private final byte[][] frontier = new byte[LEVELS][];
+  private MerkleTree tree = new MerkleTree((level, _) -> frontier[level]);
   private long size;
 
   /** Writes a sample entry. */
@@ -40,10 +40,10 @@ public class MerkleBenchmark {
 
   @Benchmark
   public List<Node> append() {
-    List<Node> complete = tree.append(size++, leaf);
-    for (Node node : complete) {
-      edge[node.level()] = node.hash();
+    List<Node> completedNodes = tree.append(size++, leaf);
+    for (Node node : completedNodes) {
+      frontier[node.level()] = node.hash();
     }
-    return complete;
+    return completedNodes;
   }
 }

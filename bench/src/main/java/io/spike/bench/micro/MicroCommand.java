@@ -1,11 +1,11 @@
 package io.spike.bench.micro;
 
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,26 +38,26 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * {@code spike bench micro}: time and allocation of single operations on one thread. JMH forks a JVM for each
  * benchmark, with this JVM's flags.
  */
-public final class MicroCommand extends BenchVerb {
+public final class MicroCommand extends BenchSubcommand {
 
   private static final int FAILED = 2;
   private static final int FORKS = 2;
-  private static final Effort THOROUGH = new Effort(3, TimeValue.seconds(1), 5, TimeValue.seconds(1));
-  private static final Effort QUICK = new Effort(1, TimeValue.milliseconds(100), 1, TimeValue.milliseconds(200));
+  private static final IterationPlan THOROUGH = new IterationPlan(3, TimeValue.seconds(1), 5, TimeValue.seconds(1));
+  private static final IterationPlan QUICK = new IterationPlan(1, TimeValue.milliseconds(100), 1, TimeValue.milliseconds(200));
 
-  private final WorkDirectory work;
+  private final WorkDirectory workDirectory;
 
   /** The number and duration of warm-up and measurement iterations per JVM. */
-  private record Effort(int warmUps, TimeValue warmUp, int measurements, TimeValue measurement) {}
+  private record IterationPlan(int warmUps, TimeValue warmUp, int measurements, TimeValue measurement) {}
 
   private String pattern = "";
   private @Nullable Integer forks;
   private boolean quick;
   private @Nullable Path json;
 
-  /** Forked JVMs keep their files in a directory from {@code work}. */
-  public MicroCommand(WorkDirectory work) {
-    this.work = work;
+  /** Forked JVMs keep their files in a directory from {@code workDirectory}. */
+  public MicroCommand(WorkDirectory workDirectory) {
+    this.workDirectory = workDirectory;
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class MicroCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     List<String> patterns = given.arguments(0, 1);
     pattern = patterns.isEmpty() ? "" : patterns.getFirst();
     forks = given.has("--forks") ? given.number("--forks") : null;
@@ -83,14 +83,14 @@ public final class MicroCommand extends BenchVerb {
 
   @Override
   public int call() throws IOException {
-    List<String> names = names();
+    List<String> names = matchingBenchmarks();
     List<RunResult> results = new ArrayList<>();
-    Path directory = work.begin();
+    Path directory = workDirectory.create();
     Path output = directory.resolve("output");
     PrintWriter err = err();
     try {
       for (String name : names) {
-        err.println("bench: micro, " + MicroTable.shortened(name));
+        err.println("bench: micro, " + MicroTable.shortName(name));
         results.addAll(new Runner(options(name, directory, output)).run());
       }
     } catch (RunnerException e) {
@@ -101,7 +101,7 @@ public final class MicroCommand extends BenchVerb {
       err.println("Error: a benchmark failed: " + e.getMessage());
       return FAILED;
     } finally {
-      work.end(directory);
+      workDirectory.delete(directory);
     }
     PrintWriter out = out();
     out.print(MicroTable.of(results));
@@ -115,7 +115,7 @@ public final class MicroCommand extends BenchVerb {
     return 0;
   }
 
-  private List<String> names() {
+  private List<String> matchingBenchmarks() {
     if (forks != null && forks < 0) {
       throw new IllegalArgumentException("--forks must be 0 or more, not " + forks);
     }
@@ -135,13 +135,13 @@ public final class MicroCommand extends BenchVerb {
   }
 
   private Options options(String name, Path directory, Path output) {
-    Effort effort = quick ? QUICK : THOROUGH;
+    IterationPlan plan = quick ? QUICK : THOROUGH;
     int jvms = forks != null ? forks : quick ? 1 : FORKS;
     return new OptionsBuilder().include("^" + Pattern.quote(name) + "$")
         .mode(Mode.AverageTime).timeUnit(TimeUnit.NANOSECONDS).addProfiler(GCProfiler.class)
         .forks(jvms).jvmArgsAppend("-Djava.io.tmpdir=" + directory)
-        .warmupIterations(effort.warmUps).warmupTime(effort.warmUp)
-        .measurementIterations(effort.measurements).measurementTime(effort.measurement)
+        .warmupIterations(plan.warmUps).warmupTime(plan.warmUp)
+        .measurementIterations(plan.measurements).measurementTime(plan.measurement)
         .output(output.toString()).shouldFailOnError(true).build();
   }
 }

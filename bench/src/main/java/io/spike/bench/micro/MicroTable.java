@@ -25,9 +25,9 @@ final class MicroTable {
   private static String row(RunResult run) {
     Result<?> time = run.getPrimaryResult();
     Result<?> allocated = run.getSecondaryResults().get(ALLOCATED);
-    return row(name(run.getParams()), time(time.getScore()),
+    return row(name(run.getParams()), formatTime(time.getScore()),
         // A single measurement has no error estimate.
-        Double.isNaN(time.getScoreError()) ? "-" : "± " + time(time.getScoreError()),
+        Double.isNaN(time.getScoreError()) ? "-" : "± " + formatTime(time.getScoreError()),
         allocated == null ? "-" : String.format(Locale.ROOT, "%.0f B", allocated.getScore()));
   }
 
@@ -37,15 +37,15 @@ final class MicroTable {
 
   private static String name(BenchmarkParams run) {
     return run.getParamsKeys().stream().map(key -> ", " + key + " " + run.getParam(key))
-        .collect(Collectors.joining("", shortened(run.getBenchmark()), ""));
+        .collect(Collectors.joining("", shortName(run.getBenchmark()), ""));
   }
 
   /** The class and method name without the package. */
-  static String shortened(String benchmark) {
+  static String shortName(String benchmark) {
     return benchmark.substring(benchmark.lastIndexOf('.', benchmark.lastIndexOf('.') - 1) + 1);
   }
 
-  private static String time(double nanos) {
+  private static String formatTime(double nanos) {
     return nanos < NANOS_PER_MICRO
         ? String.format(Locale.ROOT, "%.1f ns", nanos)
         : String.format(Locale.ROOT, "%.2f us", nanos / NANOS_PER_MICRO);

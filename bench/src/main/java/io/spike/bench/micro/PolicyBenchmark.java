@@ -1,6 +1,6 @@
 package io.spike.bench.micro;
 
-import io.spike.bench.micro.Requests.Request;
+import io.spike.bench.micro.SampleRequests.Request;
 import io.spike.bench.policy.PolicyShape;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class PolicyBenchmark {
 
-  private static final int SYSTEM = 0;
+  private static final int SYSTEM_TENANT = 0;
 
   /** Active policy count. */
   @Param({"10", "10000"})
@@ -31,25 +31,25 @@ public class PolicyBenchmark {
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private PolicySet set;
   @SuppressWarnings("NullAway.Init") // likewise
-  private Requests requests;
+  private SampleRequests requests;
 
   /** Loads the policies. */
   @Setup
   public void begin() {
-    set = PolicyShape.ANCHORED.set(policies);
-    cached.set(SYSTEM, set);
-    requests = new Requests(policies);
+    set = PolicyShape.ANCHORED.policySet(policies);
+    cached.set(SYSTEM_TENANT, set);
+    requests = new SampleRequests(policies);
   }
 
   @Benchmark
   public Optional<ActivePolicy> cold() {
     Request request = requests.next();
-    return set.allowing(request.caller(), request.path(), Permission.READ);
+    return set.findAllowingPolicy(request.caller(), request.path(), Permission.READ);
   }
 
   @Benchmark
   public Optional<ActivePolicy> remembered() {
     Request request = requests.next();
-    return cached.allowing(request.caller(), request.path(), SYSTEM, Permission.READ);
+    return cached.findAllowingPolicy(request.caller(), request.path(), SYSTEM_TENANT, Permission.READ);
   }
 }

@@ -35,12 +35,12 @@ public class ProofBenchmark {
     }
     MerkleTree tree = new MerkleTree((level, _) -> levels[level]);
     root = tree.root(size);
-    path = tree.inclusion(index, size);
+    path = tree.inclusionProof(index, size);
   }
 
   @Benchmark
   public boolean includes() {
-    if (!Proofs.includes(root, size, index, leaf, path)) {
+    if (!Proofs.verifyInclusion(root, size, index, leaf, path)) {
       throw new IllegalStateException("the proof of leaf " + index + " is invalid");
     }
     return true;

@@ -27,17 +27,17 @@ import org.openjdk.jmh.annotations.TearDown;
 @State(Scope.Benchmark)
 public class PutBenchmark {
 
-  private static final int BATCH = 32;
+  private static final int BATCH_SIZE = 32;
   private static final int BATCHES = 256;
   /** Enough to fill the deduplication window; after that, each entry evicts as many requests as it adds. */
-  private static final int UNMEASURED = 32;
-  private static final long WINDOW = 20L * 60 * 1_000_000_000;
-  private static final long BETWEEN_BATCHES = WINDOW / (UNMEASURED - 1);
+  private static final int WARM_UP_BATCHES = 32;
+  private static final long DEDUPLICATION_WINDOW_NANOS = 20L * 60 * 1_000_000_000;
+  private static final long BATCH_INTERVAL_NANOS = DEDUPLICATION_WINDOW_NANOS / (WARM_UP_BATCHES - 1);
   private static final int TENANT = 1;
 
   private final List<byte[]> batches = new ArrayList<>();
-  private List<byte[]> first = List.of();
-  private int next;
+  private List<byte[]> initialEntries = List.of();
+  private int nextBatch;
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Path directory;
@@ -49,36 +49,36 @@ public class PutBenchmark {
   public void begin() throws IOException {
     directory = Files.createTempDirectory("spike-puts-");
     inProcess = InProcessStore.begin(directory, TENANT + 1);
-    first = inProcess.first();
+    initialEntries = inProcess.initialEntries();
     for (int i = 0; i < BATCHES; i++) {
-      long clock = InProcessStore.START + i * BETWEEN_BATCHES;
-      int from = i * BATCH;
-      batches.add(BatchFrame.encode(clock, IntStream.range(from, from + BATCH)
+      long clock = InProcessStore.START_NANOS + i * BATCH_INTERVAL_NANOS;
+      int from = i * BATCH_SIZE;
+      batches.add(BatchFrame.encode(clock, IntStream.range(from, from + BATCH_SIZE)
           .mapToObj(number -> inProcess.encrypt(TENANT, "request-" + number, clock, Samples.put(number))).toList()));
     }
-    fillWindow();
+    fillDeduplicationWindow();
   }
 
   /** Starts a new store once all entries are applied. */
   @Setup(Level.Invocation)
-  public void refill() throws IOException {
-    if (next == BATCHES) {
+  public void resetStoreIfExhausted() throws IOException {
+    if (nextBatch == BATCHES) {
       end();
-      inProcess = InProcessStore.begin(directory, first);
-      fillWindow();
+      inProcess = InProcessStore.begin(directory, initialEntries);
+      fillDeduplicationWindow();
     }
   }
 
-  private void fillWindow() throws IOException {
-    for (next = 0; next < UNMEASURED; next++) {
-      inProcess.accept(batches.get(next));
+  private void fillDeduplicationWindow() throws IOException {
+    for (nextBatch = 0; nextBatch < WARM_UP_BATCHES; nextBatch++) {
+      inProcess.applyOrThrow(batches.get(nextBatch));
     }
   }
 
   @Benchmark
-  @OperationsPerInvocation(BATCH)
+  @OperationsPerInvocation(BATCH_SIZE)
   public byte[] put() throws IOException {
-    return inProcess.apply(batches.get(next++));
+    return inProcess.apply(batches.get(nextBatch++));
   }
 
   /** Removes the store; every put must be in it. */
@@ -87,7 +87,7 @@ public class PutBenchmark {
     long written = inProcess.store().state().sequence();
     inProcess.close();
     FileTrees.delete(directory);
-    if (written != first.size() + next * (long) BATCH) {
+    if (written != initialEntries.size() + nextBatch * (long) BATCH_SIZE) {
       throw new IllegalStateException("some writes were rejected: the log ends at entry " + written);
     }
   }

@@ -17,8 +17,8 @@ import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.InProcessApi;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
@@ -52,14 +52,14 @@ public class RouteBenchmark {
 
   private static final int SECRETS = 1 << 8;
   private static final int VERSIONS_KEPT = 10;
-  private static final int UNMEASURED = SECRETS * VERSIONS_KEPT;
-  private static final long WINDOW = 20L * 60 * 1_000_000_000;
+  private static final int WARM_UP_PUTS = SECRETS * VERSIONS_KEPT;
+  private static final long DEDUPLICATION_WINDOW_NANOS = 20L * 60 * 1_000_000_000;
   /** The unmeasured puts fill the deduplication window; later ones evict as many requests as they add. */
-  private static final long BETWEEN_PUTS = WINDOW / UNMEASURED;
+  private static final long PUT_INTERVAL_NANOS = DEDUPLICATION_WINDOW_NANOS / WARM_UP_PUTS;
   private static final int OK = 200;
 
-  private static final Map<String, String> PUT = Map.of();
-  private static final Map<String, String> GET = Map.of(Routes.ACTION, Routes.ACTION_GET);
+  private static final Map<String, String> PUT_QUERY = Map.of();
+  private static final Map<String, String> GET_QUERY = Map.of(Routes.ACTION, Routes.ACTION_GET);
 
   private final SpiffeId superuser = SpiffeId.parse(InProcessStore.CALLER.spiffeId());
   private final List<byte[]> puts = new ArrayList<>();
@@ -87,11 +87,11 @@ public class RouteBenchmark {
     }
     directory = Files.createTempDirectory("spike-routes-");
     inProcess = InProcessStore.begin(directory, 2);
-    clock = InProcessStore.START;
+    clock = InProcessStore.START_NANOS;
     EventStore store = inProcess.store();
     InstantSource time = () -> Instant.ofEpochSecond(0, clock);
-    Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), time);
-    Writer writer = new Writer(store, (proposal, _) -> decide(proposal), time);
+    LogReader reader = new LogReader(store, _ -> CompletableFuture.completedFuture(null), time);
+    LogWriter writer = new LogWriter(store, (proposal, _) -> applyProposal(proposal), time);
     Tenants tenants = new Tenants(store, reader, writer, false);
     MetadataReader metadata = new MetadataReader(store, time);
     api = new InProcessApi(
@@ -100,19 +100,19 @@ public class RouteBenchmark {
                 new SecretService(store, tenants, reader, writer, metadata, time, ValuesJson::names, VERSIONS_KEPT,
                     _ -> Optional.empty()),
                 new SecretImport(store, tenants, reader, writer, metadata, VERSIONS_KEPT))),
-        new Authorizer(Roles.from(Map.of()), store.policies()::allowing, store.tenants()::number),
+        new Authorizer(Roles.from(Map.of()), store.policies()::findAllowingPolicy, store.tenants()::number),
         new Audit((_, _, _) -> {}, _ -> {}),
         new AuditStream(line -> auditBytes += line.length, true), store::state);
-    for (int i = 0; i < UNMEASURED; i++) {
+    for (int i = 0; i < WARM_UP_PUTS; i++) {
       put();
     }
   }
 
-  private CompletableFuture<byte[]> decide(byte[] proposal) {
-    clock += BETWEEN_PUTS;
+  private CompletableFuture<byte[]> applyProposal(byte[] proposal) {
+    clock += PUT_INTERVAL_NANOS;
     try {
       byte[] outcomes = inProcess.apply(BatchFrame.encode(clock, List.of(proposal)));
-      return CompletableFuture.completedFuture(BatchFrame.outcomes(outcomes).getFirst());
+      return CompletableFuture.completedFuture(BatchFrame.decodeOutcomes(outcomes).getFirst());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -120,12 +120,12 @@ public class RouteBenchmark {
 
   @Benchmark
   public byte[] get() throws Failure {
-    return send(GET, gets);
+    return send(GET_QUERY, gets);
   }
 
   @Benchmark
   public byte[] put() throws Failure {
-    return send(PUT, puts);
+    return send(PUT_QUERY, puts);
   }
 
   private byte[] send(Map<String, String> query, List<byte[]> requests) throws Failure {

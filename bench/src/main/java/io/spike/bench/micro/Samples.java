@@ -12,8 +12,8 @@ final class Samples {
 
   /** Size of a value in its stored form. */
   private static final int VALUE_BYTES = 256;
-  private static final String BEFORE = "{\"password\":\"";
-  private static final String AFTER = "\"}";
+  private static final String JSON_PREFIX = "{\"password\":\"";
+  private static final String JSON_SUFFIX = "\"}";
   private static final int VERSIONS_KEPT = 10;
 
   private Samples() {}
@@ -21,13 +21,13 @@ final class Samples {
   /** The text of a secret whose stored form has 256 bytes. */
   static String password() {
     StringBuilder text = new StringBuilder();
-    new Random(1).ints(VALUE_BYTES - BEFORE.length() - AFTER.length(), 'a', 'z' + 1).forEach(text::appendCodePoint);
+    new Random(1).ints(VALUE_BYTES - JSON_PREFIX.length() - JSON_SUFFIX.length(), 'a', 'z' + 1).forEach(text::appendCodePoint);
     return text.toString();
   }
 
   /** A value of 256 bytes, as it is stored. */
   static byte[] value() {
-    return (BEFORE + password() + AFTER).getBytes(US_ASCII);
+    return (JSON_PREFIX + password() + JSON_SUFFIX).getBytes(US_ASCII);
   }
 
   /** The path of a secret inside its tenant. */

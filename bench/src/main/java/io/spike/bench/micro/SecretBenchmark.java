@@ -1,6 +1,6 @@
 package io.spike.bench.micro;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Decision;
 import io.spike.store.secret.Secret;
@@ -22,9 +22,9 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Benchmark)
 public class SecretBenchmark {
 
-  private static final int KEPT = 10;
+  private static final int MAX_VERSIONS = 10;
 
-  private final SecretCommand.WriteSecret command = new SecretCommand.WriteSecret(OptionalLong.empty(), KEPT);
+  private final SecretCommand.WriteSecret command = new SecretCommand.WriteSecret(OptionalLong.empty(), MAX_VERSIONS);
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Secret secret;
   @SuppressWarnings("NullAway.Init") // likewise
@@ -34,13 +34,13 @@ public class SecretBenchmark {
   @Setup
   public void begin() {
     Secret written = null;
-    for (int i = 0; i < KEPT; i++) {
-      written = next(written, accept(written));
+    for (int i = 0; i < MAX_VERSIONS; i++) {
+      written = applyDecision(written, decideWrite(written));
     }
-    secret = next(written, accept(written));
-    accepted = accept(secret);
-    if (secret.versions().size() != KEPT) {
-      throw new IllegalStateException("a secret keeps " + secret.versions().size() + " versions instead of " + KEPT);
+    secret = applyDecision(written, decideWrite(written));
+    accepted = decideWrite(secret);
+    if (secret.versions().size() != MAX_VERSIONS) {
+      throw new IllegalStateException("a secret keeps " + secret.versions().size() + " versions instead of " + MAX_VERSIONS);
     }
   }
 
@@ -51,17 +51,17 @@ public class SecretBenchmark {
 
   @Benchmark
   public Secret evolve() {
-    return next(secret, accepted);
+    return applyDecision(secret, accepted);
   }
 
-  private Decision.Accepted accept(@Nullable Secret state) {
+  private Decision.Accepted decideWrite(@Nullable Secret state) {
     return (Decision.Accepted) SecretDecider.write(state, command);
   }
 
-  private static Secret next(@Nullable Secret state, Decision.Accepted decision) {
+  private static Secret applyDecision(@Nullable Secret state, Decision.Accepted decision) {
     SecretEvent event = (SecretEvent) decision.event();
-    long last = state == null ? 0 : state.last();
-    Header header = new Header(1, last + 1, last, 1, event.kind(), Blinded.NONE, Blinded.NONE, Blinded.NONE, 0, 1,
+    long last = state == null ? 0 : state.lastSequence();
+    Header header = new Header(1, last + 1, last, 1, event.kind(), BlindedName.NONE, BlindedName.NONE, BlindedName.NONE, 0, 1,
         last + 1, 0, 0, 0, 0, 1, 1, decision.version(), decision.generation(), 0, List.of(), List.of());
     return Secret.evolve(state, header, event);
   }

@@ -20,10 +20,10 @@ record WrittenPut(byte[] proposal, byte[] entry) {
   static WrittenPut write() throws IOException {
     Path directory = Files.createTempDirectory("spike-put-");
     try (InProcessStore inProcess = InProcessStore.begin(directory, 2)) {
-      byte[] proposal = inProcess.encrypt(1, "request", InProcessStore.START, Samples.put(0));
-      inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(proposal)));
+      byte[] proposal = inProcess.encrypt(1, "request", InProcessStore.START_NANOS, Samples.put(0));
+      inProcess.applyOrThrow(BatchFrame.encode(InProcessStore.START_NANOS, List.of(proposal)));
       return new WrittenPut(proposal,
-          inProcess.store().log().stored(inProcess.store().state().sequence()).orElseThrow());
+          inProcess.store().log().entryBytes(inProcess.store().state().sequence()).orElseThrow());
     } finally {
       FileTrees.delete(directory);
     }

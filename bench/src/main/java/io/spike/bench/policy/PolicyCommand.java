@@ -1,10 +1,10 @@
 package io.spike.bench.policy;
 
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicySet;
@@ -18,12 +18,12 @@ import java.util.Random;
  * {@code spike bench policy}: the cost of an authorization decision, in this process on one thread. A hot decision is
  * cached; a cold one is not.
  */
-public final class PolicyCommand extends BenchVerb {
+public final class PolicyCommand extends BenchSubcommand {
 
   private static final int MAX_POLICIES = 1_000_000;
-  private static final int SYSTEM = 0;
+  private static final int SYSTEM_TENANT = 0;
 
-  private List<Integer> sizes = List.of();
+  private List<Integer> policyCounts = List.of();
   private int decisions;
 
   @Override
@@ -35,8 +35,8 @@ public final class PolicyCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
-    sizes = given.numbers("--policies");
+  public void readFlags(ParsedArguments given) throws CommandException {
+    policyCounts = given.numbers("--policies");
     decisions = given.number("--decisions");
   }
 
@@ -49,7 +49,7 @@ public final class PolicyCommand extends BenchVerb {
     print(out, "%-11s %9s %12s %12s %12s %12s %14s%n", "patterns", "policies", "compile", "index", "cold",
         "hot", "heap/policy");
     for (PolicyShape shape : PolicyShape.values()) {
-      for (int size : sizes) {
+      for (int size : policyCounts) {
         if (size < 1 || size > MAX_POLICIES) {
           throw new IllegalArgumentException("--policies must be 1 to " + MAX_POLICIES + ", not " + size);
         }
@@ -61,51 +61,51 @@ public final class PolicyCommand extends BenchVerb {
   }
 
   private void measure(PolicyShape shape, int size, PrintWriter out) {
-    decide(shape, size, new Random(1), shape.set(size));
-    long before = used();
+    timeUncachedDecisions(shape, size, new Random(1), shape.policySet(size));
+    long before = usedHeapBytes();
     long begin = System.nanoTime();
-    PolicySet set = shape.set(size);
-    long compiled = System.nanoTime();
+    PolicySet set = shape.policySet(size);
+    long compiledAt = System.nanoTime();
     // The first decision builds the index.
-    set.allowing("nobody", "nowhere", Permission.READ);
-    long indexed = System.nanoTime();
-    long heap = used() - before;
-    long[] cold = decide(shape, size, new Random(2), set);
-    long[] hot = again(shape, size, set);
+    set.findAllowingPolicy("nobody", "nowhere", Permission.READ);
+    long indexedAt = System.nanoTime();
+    long heap = usedHeapBytes() - before;
+    long[] cold = timeUncachedDecisions(shape, size, new Random(2), set);
+    long[] hot = timeCachedDecisions(shape, size, set);
     print(out, "%-11s %9d %9.1f ms %9.1f ms %9.1f us %9.2f us %12d B%n", shape.name().toLowerCase(Locale.ROOT), size,
-        (compiled - begin) / 1e6, (indexed - compiled) / 1e6, median(cold) / 1e3, median(hot) / 1e3,
+        (compiledAt - begin) / 1e6, (indexedAt - compiledAt) / 1e6, median(cold) / 1e3, median(hot) / 1e3,
         Math.max(0, heap / size));
-    print(out, "%-11s %9s %12s %12s %9.1f us %9.2f us   99th percentile%n", "", "", "", "", high(cold) / 1e3,
-        high(hot) / 1e3);
+    print(out, "%-11s %9s %12s %12s %9.1f us %9.2f us   99th percentile%n", "", "", "", "", p99(cold) / 1e3,
+        p99(hot) / 1e3);
   }
 
   /** Half are allowed; each uses a distinct path. */
-  private long[] decide(PolicyShape shape, int size, Random random, PolicySet set) {
+  private long[] timeUncachedDecisions(PolicyShape shape, int size, Random random, PolicySet set) {
     ActivePolicies policies = new ActivePolicies();
-    policies.set(SYSTEM, set);
+    policies.set(SYSTEM_TENANT, set);
     long[] nanos = new long[decisions];
     for (int i = 0; i < decisions; i++) {
       String caller = PolicyShape.caller(random, size, i % 2 == 0);
       String path = PolicyShape.path(caller, random);
       long begin = System.nanoTime();
-      boolean allowed = policies.allowing(caller, path, SYSTEM, Permission.READ).isPresent();
+      boolean allowed = policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, Permission.READ).isPresent();
       nanos[i] = System.nanoTime() - begin;
       check(shape, allowed, i % 2 == 0);
     }
     return nanos;
   }
 
-  private long[] again(PolicyShape shape, int size, PolicySet set) {
+  private long[] timeCachedDecisions(PolicyShape shape, int size, PolicySet set) {
     ActivePolicies policies = new ActivePolicies();
-    policies.set(SYSTEM, set);
+    policies.set(SYSTEM_TENANT, set);
     Random random = new Random(3);
     String caller = PolicyShape.caller(random, size, true);
     String path = PolicyShape.path(caller, random);
-    policies.allowing(caller, path, SYSTEM, Permission.READ);
+    policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, Permission.READ);
     long[] nanos = new long[decisions];
     for (int i = 0; i < decisions; i++) {
       long begin = System.nanoTime();
-      boolean allowed = policies.allowing(caller, path, SYSTEM, Permission.READ).isPresent();
+      boolean allowed = policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, Permission.READ).isPresent();
       nanos[i] = System.nanoTime() - begin;
       check(shape, allowed, true);
     }
@@ -119,20 +119,20 @@ public final class PolicyCommand extends BenchVerb {
   }
 
   private static long median(long[] nanos) {
-    return at(nanos, 0.5);
+    return percentile(nanos, 0.5);
   }
 
-  private static long high(long[] nanos) {
-    return at(nanos, 0.99);
+  private static long p99(long[] nanos) {
+    return percentile(nanos, 0.99);
   }
 
-  private static long at(long[] nanos, double share) {
+  private static long percentile(long[] nanos, double quantile) {
     long[] sorted = nanos.clone();
     Arrays.sort(sorted);
-    return sorted[(int) ((sorted.length - 1) * share)];
+    return sorted[(int) ((sorted.length - 1) * quantile)];
   }
 
-  private static long used() {
+  private static long usedHeapBytes() {
     System.gc();
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }

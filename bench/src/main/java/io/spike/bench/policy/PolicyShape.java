@@ -27,7 +27,7 @@ public enum PolicyShape {
   }
 
   /** A set of {@code size} system tenant policies. */
-  public PolicySet set(int size) {
+  public PolicySet policySet(int size) {
     return PolicySet.of("", IntStream.range(0, size).mapToObj(this::policy).toList());
   }
 
@@ -43,12 +43,12 @@ public enum PolicyShape {
    * A caller's SPIFFE ID.
    *
    * @param size the number of policies
-   * @param known whether a policy matches it
+   * @param matchesPolicy whether a policy matches it
    */
-  public static String caller(Random random, int size, boolean known) {
+  public static String caller(Random random, int size, boolean matchesPolicy) {
     int number = random.nextInt(size);
     String workload = "w" + number % POLICIES_PER_TENANT;
-    return "spiffe://example.org/tenant/t" + number / POLICIES_PER_TENANT + "/workload/" + (known ? workload : "other");
+    return "spiffe://example.org/tenant/t" + number / POLICIES_PER_TENANT + "/workload/" + (matchesPolicy ? workload : "other");
   }
 
   /** A random path in the tenant of {@code caller}, unlikely to be cached. */

@@ -1,11 +1,11 @@
 package io.spike.bench.replay;
 
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.bench.command.BenchVerb;
+import io.spike.bench.command.BenchSubcommand;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -23,21 +23,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * {@code spike bench replay}: a node's recovery without a network: Raft log replay, event log replay, snapshot and
  * unseal. Each phase runs in its own process on the local disk.
  */
-public final class ReplayCommand extends BenchVerb {
+public final class ReplayCommand extends BenchSubcommand {
 
   private static final int MAX_SECRETS = 50_000_000;
   private static final double GIB = 1 << 30;
 
-  private final WorkDirectory work;
+  private final WorkDirectory workDirectory;
   private int secrets;
   private int valueBytes;
   private int heap;
 
-  private Map<String, String> measured = Map.of();
+  private Map<String, String> lastMetrics = Map.of();
 
-  /** Measures in directories of {@code work}. */
-  public ReplayCommand(WorkDirectory work) {
-    this.work = work;
+  /** Measures in directories of {@code workDirectory}. */
+  public ReplayCommand(WorkDirectory workDirectory) {
+    this.workDirectory = workDirectory;
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class ReplayCommand extends BenchVerb {
   }
 
   @Override
-  public void read(Parsed given) throws CommandException {
+  public void readFlags(ParsedArguments given) throws CommandException {
     secrets = given.number("--secrets");
     valueBytes = given.number("--value-bytes");
     heap = given.number("--heap");
@@ -64,34 +64,34 @@ public final class ReplayCommand extends BenchVerb {
     if (valueBytes < 8 || valueBytes > 1 << 20) {
       throw new IllegalArgumentException("--value-bytes must be 8 to 1048576, not " + valueBytes);
     }
-    Path directory = work.begin();
-    Map<String, String> seen = new HashMap<>();
+    Path directory = workDirectory.create();
+    Map<String, String> metrics = new HashMap<>();
     try {
       for (String phase : List.of("write", "raft", "entries", "unseal")) {
         err().println("bench: replay, " + phase);
-        run(phase, directory, seen);
+        runPhase(phase, directory, metrics);
       }
     } finally {
-      work.end(directory);
+      workDirectory.delete(directory);
     }
-    measured = seen;
+    lastMetrics = metrics;
     PrintWriter out = out();
-    report(out, seen);
+    report(out, metrics);
     out.flush();
     return 0;
   }
 
   /** The last run's unseal time; empty if there was no unseal. */
-  public Optional<Duration> unseal() {
-    return Optional.ofNullable(measured.get("unseal-nanos")).map(nanos -> Duration.ofNanos(Long.parseLong(nanos)));
+  public Optional<Duration> unsealTime() {
+    return Optional.ofNullable(lastMetrics.get("unseal-nanos")).map(nanos -> Duration.ofNanos(Long.parseLong(nanos)));
   }
 
   /** Resident bytes of the process that held the unsealed store; 0 if none. */
-  public long resident() {
-    return number(measured, "rss-bytes");
+  public long residentBytes() {
+    return number(lastMetrics, "rss-bytes");
   }
 
-  private void run(String phase, Path directory, Map<String, String> seen) throws IOException, InterruptedException {
+  private void runPhase(String phase, Path directory, Map<String, String> metrics) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -107,54 +107,54 @@ public final class ReplayCommand extends BenchVerb {
     Process process = builder.start();
     try (var lines = process.inputReader(UTF_8)) {
       lines.lines().map(line -> line.split(" ", 2)).filter(line -> line.length == 2)
-          .forEach(line -> seen.put(line[0], line[1]));
+          .forEach(line -> metrics.put(line[0], line[1]));
     }
     if (process.waitFor() != 0) {
       throw new IOException("phase '" + phase + "' failed");
     }
   }
 
-  private void report(PrintWriter out, Map<String, String> seen) {
-    long entries = number(seen, "entries");
+  private void report(PrintWriter out, Map<String, String> metrics) {
+    long entries = number(metrics, "entries");
     print(out, "%d secrets of %d bytes in 16 tenants, %d entries, heap %d MiB%n%n", secrets, valueBytes, entries, heap);
     print(out, "%-52s %s%n", "Raft log replay (decide, 32 proposals per entry)",
-        rate(number(seen, "raft-entries"), seen, "raft"));
-    print(out, "%-52s %s%n", "event log replay (evolve, without payloads)", rate(entries, seen, "entries"));
+        rate(number(metrics, "raft-entries"), metrics, "raft"));
+    print(out, "%-52s %s%n", "event log replay (evolve, without payloads)", rate(entries, metrics, "entries"));
     print(out, "%-52s %.0f ms, after %.0f ms of background work%n", "snapshot: apply is paused for",
-        millis(seen, "snapshot-nanos"), millis(seen, "prepare-nanos"));
-    print(out, "%-52s %.0f ms%n", "open", millis(seen, "open-nanos"));
-    print(out, "%-52s %.2f s%n", "unseal", ReplayPhase.seconds(number(seen, "unseal-nanos")));
+        millis(metrics, "snapshot-nanos"), millis(metrics, "prepare-nanos"));
+    print(out, "%-52s %.0f ms%n", "open", millis(metrics, "open-nanos"));
+    print(out, "%-52s %.2f s%n", "unseal", ReplayPhase.seconds(number(metrics, "unseal-nanos")));
     print(out, "%-52s %.2f GiB resident, peak %.2f GiB%n", "memory of the unsealed process",
-        number(seen, "rss-bytes") / GIB, number(seen, "peak-bytes") / GIB);
+        number(metrics, "rss-bytes") / GIB, number(metrics, "peak-bytes") / GIB);
     print(out, "%-52s %.0f bytes of heap%n", "memory per secret",
-        (double) number(seen, "index-bytes") / secrets);
-    past(out, seen, "position", "read of a value, as of 1000 entries ago");
-    past(out, seen, "instant", "the same, as of a timestamp");
-    past(out, seen, "changed", "as of 1000 entries ago, of secrets written since");
-    past(out, seen, "changed-instant", "as of a timestamp, of secrets written since");
-    past(out, seen, "any-instant", "the same, with a different timestamp each time");
+        (double) number(metrics, "index-bytes") / secrets);
+    printHistoricalRead(out, metrics, "position", "read of a value, as of 1000 entries ago");
+    printHistoricalRead(out, metrics, "instant", "the same, as of a timestamp");
+    printHistoricalRead(out, metrics, "changed", "as of 1000 entries ago, of secrets written since");
+    printHistoricalRead(out, metrics, "changed-instant", "as of a timestamp, of secrets written since");
+    printHistoricalRead(out, metrics, "any-instant", "the same, with a different timestamp each time");
     print(out, "%-52s %.0f bytes in the store, %.0f in the Raft log%n", "disk space per entry",
-        (double) number(seen, "store-bytes") / entries, (double) number(seen, "raft-bytes") / entries);
+        (double) number(metrics, "store-bytes") / entries, (double) number(metrics, "raft-bytes") / entries);
   }
 
-  private static void past(PrintWriter out, Map<String, String> seen, String kind, String what) {
-    long live = number(seen, kind + "-live-nanos");
-    long past = number(seen, kind + "-past-nanos");
-    print(out, "%-52s %.1f us, live %.1f us: %.2f times%n", what, past / 1e3, live / 1e3, (double) past / live);
+  private static void printHistoricalRead(PrintWriter out, Map<String, String> metrics, String kind, String description) {
+    long live = number(metrics, kind + "-live-nanos");
+    long past = number(metrics, kind + "-past-nanos");
+    print(out, "%-52s %.1f us, live %.1f us: %.2f times%n", description, past / 1e3, live / 1e3, (double) past / live);
   }
 
-  private static String rate(long entries, Map<String, String> seen, String phase) {
+  private static String rate(long entries, Map<String, String> metrics, String phase) {
     return String.format(Locale.ROOT, "%.0f entries/s, %.0f per CPU second",
-        entries / ReplayPhase.seconds(number(seen, phase + "-nanos")),
-        entries / ReplayPhase.seconds(number(seen, phase + "-cpu-nanos")));
+        entries / ReplayPhase.seconds(number(metrics, phase + "-nanos")),
+        entries / ReplayPhase.seconds(number(metrics, phase + "-cpu-nanos")));
   }
 
-  private static double millis(Map<String, String> seen, String name) {
-    return number(seen, name) / 1e6;
+  private static double millis(Map<String, String> metrics, String name) {
+    return number(metrics, name) / 1e6;
   }
 
-  private static long number(Map<String, String> seen, String name) {
-    return Long.parseLong(seen.getOrDefault(name, "0"));
+  private static long number(Map<String, String> metrics, String name) {
+    return Long.parseLong(metrics.getOrDefault(name, "0"));
   }
 
   private static void print(PrintWriter out, String format, Object... arguments) {

@@ -24,9 +24,9 @@ public final class InProcessApi {
   private final AuditStream auditStream;
 
   /** Serves {@code api} like the {@link Router} of a node that is always ready and up to date. */
-  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream auditStream, Supplier<LogState> view) {
+  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream auditStream, Supplier<LogState> logState) {
     this.api = api;
-    this.pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer, audit, view, _ -> {}, Optional::empty);
+    this.pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer, audit, logState, _ -> {}, Optional::empty);
     this.auditStream = auditStream;
   }
 
@@ -39,17 +39,17 @@ public final class InProcessApi {
    * @throws Failure if the API has no such route
    */
   public HttpResponse post(String path, Map<String, String> query, byte[] body, SpiffeId peer) throws Failure {
-    Sent in = new Sent(path, query, body, peer);
+    BufferedRequest in = new BufferedRequest(path, query, body, peer);
     RequestId id = RequestId.of(Optional.empty());
     RequestContext context = new RequestContext(id);
     HttpResponse response = pipeline.run(api, api.find(in, Optional.empty()), in, id, Call.deadlineFromNow(), context);
-    auditStream.tell(context.line(NODE, in, api.target(in), response));
+    auditStream.tell(context.auditLine(NODE, in, api.auditTarget(in), response));
     return response;
   }
 
   /** A buffered request without headers. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Sent(String path, Map<String, String> query, byte[] body, SpiffeId peer) implements HttpRequest {
+  private record BufferedRequest(String path, Map<String, String> query, byte[] body, SpiffeId peer) implements HttpRequest {
 
     @Override
     public String method() {
@@ -62,12 +62,12 @@ public final class InProcessApi {
     }
 
     @Override
-    public StreamingBody arriving() {
+    public StreamingBody bodyStream() {
       throw new UnsupportedOperationException("streaming is not supported: the body is already buffered");
     }
 
     @Override
-    public boolean awaitsLeave() {
+    public boolean expectsContinue() {
       return false;
     }
 

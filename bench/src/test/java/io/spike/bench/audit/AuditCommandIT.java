@@ -23,15 +23,15 @@ class AuditCommandIT {
     StringWriter out = new StringWriter();
     AuditCommand command = new AuditCommand(new WorkDirectory() {
       @Override
-      public Path begin() throws java.io.IOException {
+      public Path create() throws java.io.IOException {
         return Files.createTempDirectory(temporary, "audit");
       }
 
       @Override
-      public void end(Path directory) {}
+      public void delete(Path directory) {}
     });
-    command.writeTo(new PrintWriter(out), new PrintWriter(out));
-    command.read(Parser.parse(command.command(), new String[]{"--records=4000", "--answers=100", "--secrets=10"}));
+    command.redirectOutput(new PrintWriter(out), new PrintWriter(out));
+    command.readFlags(Parser.parse(command.command(), new String[]{"--records=4000", "--answers=100", "--secrets=10"}));
     assertThat(command.call()).isZero();
     assertThat(out.toString()).contains("full ", "folded ", "bytes per record", "an identity's last hour",
         "who read a secret, ever", "index rebuilt");

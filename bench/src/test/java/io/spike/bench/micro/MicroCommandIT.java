@@ -41,7 +41,7 @@ class MicroCommandIT {
     Path json = directory.resolve("figures.json");
     MicroCommand micro = command("(append|includes|workload|decodeEntry|encrypt|parsePut|cold|evolve|put)$", "--quick",
         "--forks=0", "--json=" + json);
-    micro.writeTo(new PrintWriter(out), new PrintWriter(new StringWriter()));
+    micro.redirectOutput(new PrintWriter(out), new PrintWriter(new StringWriter()));
     assertThat(micro.call()).isZero();
     List<MatchResult> rows = ROW.matcher(out.toString()).results().toList();
     assertThat(rows).extracting(row -> row.group(1)).containsExactlyInAnyOrder("Authorizer", "Codec", "Envelope",
@@ -65,14 +65,14 @@ class MicroCommandIT {
   private MicroCommand command(String... arguments) throws CommandException {
     MicroCommand micro = new MicroCommand(new WorkDirectory() {
       @Override
-      public Path begin() {
+      public Path create() {
         return directory;
       }
 
       @Override
-      public void end(Path used) {}
+      public void delete(Path used) {}
     });
-    micro.read(Parser.parse(micro.command(), arguments));
+    micro.readFlags(Parser.parse(micro.command(), arguments));
     return micro;
   }
 }

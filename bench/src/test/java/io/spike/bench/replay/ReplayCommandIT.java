@@ -28,7 +28,7 @@ class ReplayCommandIT {
   void replayBenchmarkMeasuresEveryPhaseAndCleansUp() throws Exception {
     StringWriter out = new StringWriter();
     ReplayCommand replay = command("--secrets=300", "--value-bytes=64", "--heap=128");
-    replay.writeTo(new PrintWriter(out), new PrintWriter(new StringWriter()));
+    replay.redirectOutput(new PrintWriter(out), new PrintWriter(new StringWriter()));
     assertThat(replay.call()).isZero();
     assertThat(out.toString()).contains("300 secrets of 64 bytes in 16 tenants, 354 entries")
         .contains("Raft log replay (decide", "event log replay (evolve", "snapshot", "unseal", "resident",
@@ -50,12 +50,12 @@ class ReplayCommandIT {
   private ReplayCommand command(String... arguments) throws CommandException {
     ReplayCommand replay = new ReplayCommand(new WorkDirectory() {
       @Override
-      public Path begin() throws IOException {
+      public Path create() throws IOException {
         return Files.createDirectory(directory.resolve("replay"));
       }
 
       @Override
-      public void end(Path used) throws IOException {
+      public void delete(Path used) throws IOException {
         try (Stream<Path> files = Files.walk(used)) {
           for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
             Files.delete(file);
@@ -63,7 +63,7 @@ class ReplayCommandIT {
         }
       }
     });
-    replay.read(Parser.parse(replay.command(), arguments));
+    replay.readFlags(Parser.parse(replay.command(), arguments));
     return replay;
   }
 }

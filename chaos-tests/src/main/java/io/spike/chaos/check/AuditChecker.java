@@ -11,7 +11,7 @@ import io.spike.chaos.history.Event.Operation;
 import io.spike.chaos.history.Event.StoredVersion;
 import io.spike.chaos.history.History;
 import io.spike.chaos.history.Outcome;
-import io.spike.chaos.history.Recording;
+import io.spike.chaos.history.AuditModeTenant;
 import io.spike.chaos.history.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  */
 public final class AuditChecker implements Checker {
 
-  private static final String READ = "secret get";
+  private static final String READ_OPERATION = "secret get";
 
   @Override
   public List<String> check(History history) {
@@ -36,28 +36,28 @@ public final class AuditChecker implements Checker {
   }
 
   private static void checkWrites(History history, List<String> violations) {
-    Map<String, Long> records = history.of(Audited.class)
+    Map<String, Long> records = history.eventsOfType(Audited.class)
         .filter(record -> record.operation().equals("secret put") && record.outcome().isEmpty())
         .collect(groupingBy(record -> record.key() + "@" + record.version(), counting()));
-    history.of(StoredVersion.class).map(version -> version.key() + "@" + version.version())
+    history.eventsOfType(StoredVersion.class).map(version -> version.key() + "@" + version.version())
         .filter(version -> records.getOrDefault(version, 0L) != 1)
         .forEach(version -> violations
             .add("the write of " + version + " has " + records.getOrDefault(version, 0L) + " records"));
   }
 
   private static void checkReads(History history, List<String> violations) {
-    List<JournalLoss> losses = history.of(JournalLoss.class).toList();
+    List<JournalLoss> losses = history.eventsOfType(JournalLoss.class).toList();
     Predicate<Operation> mustBeRecorded = read -> read.is(Outcome.OK)
-        && (read.key().startsWith(Recording.STRICT.prefix()) || losses.stream().noneMatch(
+        && (read.key().startsWith(AuditModeTenant.STRICT.pathPrefix()) || losses.stream().noneMatch(
             loss -> loss.node().equals(read.node()) && read.end() >= loss.start() && read.call() <= loss.end()));
-    List<Audited> records = history.of(Audited.class).filter(record -> record.operation().equals(READ)
+    List<Audited> records = history.eventsOfType(Audited.class).filter(record -> record.operation().equals(READ_OPERATION)
         && record.outcome().isEmpty() && record.actor().contains("/workload/")).toList();
     Map<String, Long> byRequest = records.stream()
         .collect(groupingBy(record -> record.key() + " " + record.request(), summingLong(Audited::count)));
     Map<String, Long> byKey = records.stream().collect(groupingBy(Audited::key, summingLong(Audited::count)));
-    history.byKey(Workload.REGISTER).forEach((key, operations) -> {
+    history.operationsByKey(Workload.REGISTER).forEach((key, operations) -> {
       List<Operation> reads = operations.stream().filter(operation -> operation.is(Action.READ)).toList();
-      if (key.startsWith(Recording.FOLDED.prefix())) {
+      if (key.startsWith(AuditModeTenant.FOLDED.pathPrefix())) {
         long min = reads.stream().filter(mustBeRecorded).count();
         long max = reads.stream().filter(read -> read.is(Outcome.OK) || read.is(Outcome.UNKNOWN)).count();
         long recorded = byKey.getOrDefault(key, 0L);
@@ -77,9 +77,9 @@ public final class AuditChecker implements Checker {
 
   /** The policy workload stays below the rate at which denials are aggregated. */
   private static void checkDenials(History history, List<String> violations) {
-    Map<String, Long> records = history.of(Audited.class).filter(record -> record.outcome().equals("denied"))
+    Map<String, Long> records = history.eventsOfType(Audited.class).filter(record -> record.outcome().equals("denied"))
         .collect(groupingBy(Audited::key, summingLong(Audited::count)));
-    history.byKey(Workload.POLICY).forEach((key, operations) -> {
+    history.operationsByKey(Workload.POLICY).forEach((key, operations) -> {
       long denied = operations.stream().map(Operation::result)
           .filter(result -> result.status() == 401 || result.status() == 403).count();
       long recorded = records.getOrDefault(key, 0L);

@@ -17,10 +17,10 @@ public final class ConvergenceChecker implements Checker {
 
   @Override
   public List<String> check(History history) {
-    Map<String, Map<String, String>> newest = new TreeMap<>();
-    history.of(StoredVersion.class).sorted(Comparator.comparingLong(StoredVersion::version))
-        .forEach(version -> newest.put(version.key(), version.data()));
-    List<Replica> replicas = history.of(Replica.class).toList();
+    Map<String, Map<String, String>> latestData = new TreeMap<>();
+    history.eventsOfType(StoredVersion.class).sorted(Comparator.comparingLong(StoredVersion::version))
+        .forEach(version -> latestData.put(version.key(), version.data()));
+    List<Replica> replicas = history.eventsOfType(Replica.class).toList();
     List<String> violations = new ArrayList<>();
     for (Replica replica : replicas) {
       Replica first = replicas.getFirst();
@@ -28,8 +28,8 @@ public final class ConvergenceChecker implements Checker {
         violations.add("%s has the tree head '%s', and %s '%s'".formatted(replica.node(), replica.treeHead(),
             first.node(), first.treeHead()));
       }
-      if (!replica.registers().equals(newest)) {
-        violations.add("%s serves %s instead of %s".formatted(replica.node(), replica.registers(), newest));
+      if (!replica.registers().equals(latestData)) {
+        violations.add("%s serves %s instead of %s".formatted(replica.node(), replica.registers(), latestData));
       }
     }
     return violations;

@@ -24,44 +24,44 @@ public record CoverageChecker(int faults, int leaderChanges) implements Checker 
   @Override
   public List<String> check(History history) {
     List<String> missing = new ArrayList<>();
-    require(history.of(Event.FaultWindow.class).count(), faults, "faults", missing);
+    require(history.eventsOfType(Event.FaultWindow.class).count(), faults, "faults", missing);
     require(history.leaderChanges(), leaderChanges, "leader changes", missing);
     missing.addAll(missingRequests(history, faults));
-    require(history.of(Event.WatchClosed.class).count(), 1, "watches", missing);
-    require(history.of(Event.Replica.class).count(), 3, "compared replicas", missing);
+    require(history.eventsOfType(Event.WatchClosed.class).count(), 1, "watches", missing);
+    require(history.eventsOfType(Event.Replica.class).count(), 3, "compared replicas", missing);
     return missing;
   }
 
   /** The kinds of request that have not succeeded often enough yet. */
   public static List<String> missingRequests(History history, int faults) {
     List<String> missing = new ArrayList<>();
-    require(succeeded(history, operation -> operation.is(Workload.REGISTER)),
+    require(countSucceeded(history, operation -> operation.is(Workload.REGISTER)),
         (long) REGISTER_OPERATIONS_PER_FAULT * faults, "successful operations on registers", missing);
     for (Api api : Api.values()) {
       for (Action action : List.of(Action.READ, Action.PUT, Action.CAS, Action.PATCH)) {
-        require(succeeded(history, operation -> operation.is(Workload.REGISTER) && operation.is(action)
+        require(countSucceeded(history, operation -> operation.is(Workload.REGISTER) && operation.is(action)
             && operation.request().api() == api), 1, "successful " + api + " " + action + " operations", missing);
       }
     }
-    require(succeeded(history, operation -> operation.is(Action.LIST)), 1, "successful lists", missing);
+    require(countSucceeded(history, operation -> operation.is(Action.LIST)), 1, "successful lists", missing);
     for (Workload workload : List.of(Workload.DESTROY, Workload.POLICY, Workload.TOKEN, Workload.SUSPENSION)) {
-      require(succeeded(history, operation -> operation.is(workload) && operation.is(Action.READ)), 1,
+      require(countSucceeded(history, operation -> operation.is(workload) && operation.is(Action.READ)), 1,
           "successful reads in the " + workload + " workload", missing);
       require(
-          succeeded(history,
+          countSucceeded(history,
               operation -> operation.is(workload) && (operation.is(Action.REVOKE) || operation.is(Action.DESTROY))),
           1, "revocations in the " + workload + " workload", missing);
     }
     return missing;
   }
 
-  private static long succeeded(History history, Predicate<Operation> filter) {
+  private static long countSucceeded(History history, Predicate<Operation> filter) {
     return history.operations().filter(operation -> operation.is(Outcome.OK)).filter(filter).count();
   }
 
-  private static void require(long actual, long minimum, String what, List<String> missing) {
+  private static void require(long actual, long minimum, String description, List<String> missing) {
     if (actual < minimum) {
-      missing.add("%d %s, fewer than the required %d".formatted(actual, what, minimum));
+      missing.add("%d %s, fewer than the required %d".formatted(actual, description, minimum));
     }
   }
 }

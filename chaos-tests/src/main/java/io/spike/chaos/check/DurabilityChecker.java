@@ -16,8 +16,8 @@ public final class DurabilityChecker implements Checker {
 
   @Override
   public List<String> check(History history) {
-    Map<String, List<StoredVersion>> stored = byWriter(history);
-    return writes(history).stream().filter(write -> write.is(Outcome.OK))
+    Map<String, List<StoredVersion>> stored = storedVersionsByRequestId(history);
+    return registerWrites(history).stream().filter(write -> write.is(Outcome.OK))
         .filter(write -> stored.getOrDefault(write.request().id(), List.of()).stream()
             .noneMatch(version -> version.key().equals(write.key()) && version.version() == write.result().version()
                 && version.data().entrySet().containsAll(write.request().data().entrySet())))
@@ -25,16 +25,16 @@ public final class DurabilityChecker implements Checker {
   }
 
   public static long acknowledgedWrites(History history) {
-    return writes(history).stream().filter(write -> write.is(Outcome.OK)).count();
+    return registerWrites(history).stream().filter(write -> write.is(Outcome.OK)).count();
   }
 
-  static List<Operation> writes(History history) {
+  static List<Operation> registerWrites(History history) {
     return history.operations()
         .filter(operation -> operation.is(Workload.REGISTER) && operation.request().action().createsVersion()).toList();
   }
 
-  static Map<String, List<StoredVersion>> byWriter(History history) {
-    return history.of(StoredVersion.class)
-        .collect(groupingBy(version -> version.data().getOrDefault(Request.WRITER, "")));
+  static Map<String, List<StoredVersion>> storedVersionsByRequestId(History history) {
+    return history.eventsOfType(StoredVersion.class)
+        .collect(groupingBy(version -> version.data().getOrDefault(Request.REQUEST_ID_FIELD, "")));
   }
 }

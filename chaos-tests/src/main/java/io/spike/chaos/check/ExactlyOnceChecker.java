@@ -14,9 +14,9 @@ public final class ExactlyOnceChecker implements Checker {
 
   @Override
   public List<String> check(History history) {
-    Map<String, List<StoredVersion>> stored = new HashMap<>(DurabilityChecker.byWriter(history));
+    Map<String, List<StoredVersion>> stored = new HashMap<>(DurabilityChecker.storedVersionsByRequestId(history));
     List<String> violations = new ArrayList<>();
-    for (Operation write : DurabilityChecker.writes(history)) {
+    for (Operation write : DurabilityChecker.registerWrites(history)) {
       List<StoredVersion> versions = stored.remove(write.request().id());
       int allowed = write.is(Outcome.OK) || write.is(Outcome.UNKNOWN) ? 1 : 0;
       if (versions != null && versions.size() > allowed) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * Checks that each register's operations take effect in one order that agrees with real time.
  *
  * <p>This needs no backtracking. Version numbers order the writes, and all other operations leave the state unchanged,
- * so it is safe to take those as early as possible. {@link Porcupine} repeats the check with a general search.
+ * so it is safe to take those as early as possible. {@link PorcupineChecker} repeats the check with a general search.
  */
 public final class LinearizabilityChecker implements Checker {
 
@@ -20,20 +20,20 @@ public final class LinearizabilityChecker implements Checker {
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
     Register.steps(history)
-        .forEach((key, steps) -> violation(steps).ifPresent(reason -> violations.add(key + ": " + reason)));
+        .forEach((key, steps) -> findViolation(steps).ifPresent(reason -> violations.add(key + ": " + reason)));
     return violations;
   }
 
-  static Optional<String> violation(List<Step> steps) {
+  static Optional<String> findViolation(List<Step> steps) {
     List<Step> pending = new ArrayList<>(steps);
     pending.sort(Comparator.comparingLong(Step::call));
     Register state = Register.EMPTY;
     while (!pending.isEmpty()) {
       // No operation can take effect after another that was called after it ended.
-      Step due = pending.stream().min(Comparator.comparingLong(Step::end)).orElseThrow();
+      Step earliestEnding = pending.stream().min(Comparator.comparingLong(Step::end)).orElseThrow();
       int chosen = -1;
       Register next = null;
-      for (int i = 0; i < pending.size() && pending.get(i).call() <= due.end() && !state.equals(next); i++) {
+      for (int i = 0; i < pending.size() && pending.get(i).call() <= earliestEnding.end() && !state.equals(next); i++) {
         Register result = state.apply(pending.get(i));
         if (result != null) {
           chosen = i;
@@ -42,8 +42,8 @@ public final class LinearizabilityChecker implements Checker {
       }
       if (next == null) {
         return Optional.of("%s (request %s, ended at %s, %s, version %d, data %s) cannot follow version %d with %s"
-            .formatted(due.action(), due.id(), due.end() == Long.MAX_VALUE ? "an unknown time" : Seconds.of(due.end()),
-                due.ok() ? "succeeded" : "rejected", due.version(), due.data(), state.version(), state.data()));
+            .formatted(earliestEnding.action(), earliestEnding.id(), earliestEnding.end() == Long.MAX_VALUE ? "an unknown time" : Seconds.format(earliestEnding.end()),
+                earliestEnding.ok() ? "succeeded" : "rejected", earliestEnding.version(), earliestEnding.data(), state.version(), state.data()));
       }
       pending.remove(chosen);
       state = next;

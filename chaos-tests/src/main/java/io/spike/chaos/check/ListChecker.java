@@ -20,7 +20,7 @@ public final class ListChecker implements Checker {
 
   @Override
   public List<String> check(History history) {
-    Map<String, List<Operation>> byKey = history.byKey(Workload.DESTROY);
+    Map<String, List<Operation>> byKey = history.operationsByKey(Workload.DESTROY);
     List<String> violations = new ArrayList<>();
     history.operations()
         .filter(list -> list.is(Action.LIST) && (list.is(Outcome.OK) || list.result().status() == 404))
@@ -37,19 +37,19 @@ public final class ListChecker implements Checker {
     return violations;
   }
 
-  private static boolean isPossible(boolean listed, Operation list, List<Operation> onKey) {
+  private static boolean isPossible(boolean listed, Operation list, List<Operation> operationsOnKey) {
     boolean hidesDestroyed = list.request().api() == Api.NATIVE;
     return listed
-        ? mayPrecede(Action.PUT, list, onKey) && !(hidesDestroyed && precedes(Action.DESTROY, list, onKey))
-        : !precedes(Action.PUT, list, onKey) || (hidesDestroyed && mayPrecede(Action.DESTROY, list, onKey));
+        ? mayPrecede(Action.PUT, list, operationsOnKey) && !(hidesDestroyed && precedes(Action.DESTROY, list, operationsOnKey))
+        : !precedes(Action.PUT, list, operationsOnKey) || (hidesDestroyed && mayPrecede(Action.DESTROY, list, operationsOnKey));
   }
 
-  private static boolean precedes(Action action, Operation list, List<Operation> onKey) {
-    return onKey.stream().anyMatch(other -> other.is(action) && other.is(Outcome.OK) && other.end() < list.call());
+  private static boolean precedes(Action action, Operation list, List<Operation> operationsOnKey) {
+    return operationsOnKey.stream().anyMatch(other -> other.is(action) && other.is(Outcome.OK) && other.end() < list.call());
   }
 
-  private static boolean mayPrecede(Action action, Operation list, List<Operation> onKey) {
-    return onKey.stream().anyMatch(
+  private static boolean mayPrecede(Action action, Operation list, List<Operation> operationsOnKey) {
+    return operationsOnKey.stream().anyMatch(
         other -> other.is(action) && (other.is(Outcome.OK) || other.is(Outcome.UNKNOWN)) && other.call() < list.end());
   }
 }

@@ -18,10 +18,10 @@ import java.util.List;
 public final class ProgressChecker implements Checker {
 
   /** Covers the start of three JVMs after a total failure, on a busy machine. */
-  public static final Duration LIMIT = Duration.ofSeconds(30);
+  public static final Duration MAX_WRITE_STALL = Duration.ofSeconds(30);
 
   /** An interval without an acknowledged write, outside the faults that cause an outage. */
-  public record Pause(long start, long end) {
+  public record WriteStall(long start, long end) {
 
     public long length() {
       return end - start;
@@ -31,33 +31,33 @@ public final class ProgressChecker implements Checker {
   @Override
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
-    pauses(history).stream().filter(pause -> pause.length() > LIMIT.toNanos()).forEach(pause -> violations
-        .add("no write was acknowledged from " + Seconds.of(pause.start()) + " to " + Seconds.of(pause.end())));
-    history.of(Recovery.class).filter(recovery -> !recovery.problem().isEmpty()).forEach(recovery -> violations
-        .add("the cluster had not recovered at " + Seconds.of(recovery.end()) + ": " + recovery.problem()));
-    history.of(Exit.class).filter(exit -> !exit.expected()).forEach(exit -> violations
-        .add("%s exited with code %d before %s".formatted(exit.server(), exit.code(), Seconds.of(exit.time()))));
+    writeStalls(history).stream().filter(pause -> pause.length() > MAX_WRITE_STALL.toNanos()).forEach(pause -> violations
+        .add("no write was acknowledged from " + Seconds.format(pause.start()) + " to " + Seconds.format(pause.end())));
+    history.eventsOfType(Recovery.class).filter(recovery -> !recovery.problem().isEmpty()).forEach(recovery -> violations
+        .add("the cluster had not recovered at " + Seconds.format(recovery.end()) + ": " + recovery.problem()));
+    history.eventsOfType(Exit.class).filter(exit -> !exit.expected()).forEach(exit -> violations
+        .add("%s exited with code %d before %s".formatted(exit.server(), exit.code(), Seconds.format(exit.time()))));
     return violations;
   }
 
-  public static List<Pause> pauses(History history) {
-    List<Operation> writes = DurabilityChecker.writes(history);
-    List<FaultWindow> outages = history.of(FaultWindow.class).filter(FaultWindow::outage).toList();
+  public static List<WriteStall> writeStalls(History history) {
+    List<Operation> writes = DurabilityChecker.registerWrites(history);
+    List<FaultWindow> outages = history.eventsOfType(FaultWindow.class).filter(FaultWindow::outage).toList();
     List<Long> ends = new ArrayList<>();
     writes.stream().filter(write -> write.is(Outcome.OK)).map(Operation::end).sorted().forEach(ends::add);
     long lastCall = writes.stream().mapToLong(Operation::call).max().orElse(0);
     ends.add(lastCall);
-    List<Pause> pauses = new ArrayList<>();
+    List<WriteStall> pauses = new ArrayList<>();
     long previous = writes.stream().mapToLong(Operation::call).min().orElse(0);
     for (long end : ends) {
       long start = previous;
       for (FaultWindow outage : outages) {
         if (outage.start() < end && outage.end() > start) {
-          pauses.add(new Pause(start, Math.max(start, outage.start())));
+          pauses.add(new WriteStall(start, Math.max(start, outage.start())));
           start = Math.min(end, outage.end());
         }
       }
-      pauses.add(new Pause(start, Math.max(start, end)));
+      pauses.add(new WriteStall(start, Math.max(start, end)));
       previous = end;
     }
     return pauses;

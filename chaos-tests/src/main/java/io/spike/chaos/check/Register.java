@@ -58,26 +58,26 @@ record Register(long version, Map<String, String> data) {
    */
   static Map<String, List<Step>> steps(History history) {
     Map<String, Long> stored = new HashMap<>();
-    history.of(StoredVersion.class)
-        .forEach(version -> stored.putIfAbsent(version.data().getOrDefault(Request.WRITER, ""), version.version()));
+    history.eventsOfType(StoredVersion.class)
+        .forEach(version -> stored.putIfAbsent(version.data().getOrDefault(Request.REQUEST_ID_FIELD, ""), version.version()));
     Map<String, List<Step>> steps = new TreeMap<>();
-    history.byKey(Workload.REGISTER).forEach((key, operations) -> {
-      List<Step> known = new ArrayList<>();
+    history.operationsByKey(Workload.REGISTER).forEach((key, operations) -> {
+      List<Step> knownSteps = new ArrayList<>();
       for (Operation operation : operations) {
         Long version = stored.get(operation.request().id());
-        if (operation.is(Outcome.OK) || isObservation(operation)) {
-          known.add(step(operation, operation.end(), operation.is(Outcome.OK), operation.result().version()));
+        if (operation.is(Outcome.OK) || isInformativeRejection(operation)) {
+          knownSteps.add(step(operation, operation.end(), operation.is(Outcome.OK), operation.result().version()));
         } else if (operation.is(Outcome.UNKNOWN) && version != null) {
-          known.add(step(operation, Long.MAX_VALUE, true, version));
+          knownSteps.add(step(operation, Long.MAX_VALUE, true, version));
         }
       }
-      steps.put(key, known);
+      steps.put(key, knownSteps);
     });
     return steps;
   }
 
   /** Whether a rejection says something about the register. Vault reports a failed check-and-set as 400. */
-  static boolean isObservation(Operation operation) {
+  static boolean isInformativeRejection(Operation operation) {
     int status = operation.result().status();
     return operation.is(Outcome.REJECTED) && switch (operation.request().action()) {
       case READ, PATCH -> status == 404;

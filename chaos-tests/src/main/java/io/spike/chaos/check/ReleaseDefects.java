@@ -13,17 +13,17 @@ public final class ReleaseDefects {
 
   private static final String RELEASE = "4454067";
 
-  private final boolean apply;
+  private final boolean tolerateDefects;
 
   /** @param upgradedFrom the commit that an upgrade starts from; nothing is tolerated for another release */
   public ReleaseDefects(String upgradedFrom) {
-    apply = upgradedFrom.equals(RELEASE);
+    tolerateDefects = upgradedFrom.equals(RELEASE);
   }
 
   /** A read can be older than an earlier read. It must still reflect every acknowledged write. */
   public Checker withUnorderedReads(Checker checker) {
-    return adjust(checker, (operation, upgraded) -> Stream.of(operation.is(Action.READ)
-        ? new Operation(operation.call(), Math.max(operation.end(), upgraded), operation.node(), operation.request(),
+    return adjust(checker, (operation, upgradeEndTime) -> Stream.of(operation.is(Action.READ)
+        ? new Operation(operation.call(), Math.max(operation.end(), upgradeEndTime), operation.node(), operation.request(),
             operation.result())
         : operation));
   }
@@ -45,15 +45,15 @@ public final class ReleaseDefects {
   }
 
   private Checker adjust(Checker checker, BiFunction<Operation, Long, Stream<Event>> change) {
-    if (!apply) {
+    if (!tolerateDefects) {
       return checker;
     }
     return history -> {
-      long upgraded = history.of(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
+      long upgradeEndTime = history.eventsOfType(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
           .mapToLong(Event.FaultWindow::end).max().orElse(0);
       return checker.check(new History(history.events().stream()
-          .flatMap(event -> event instanceof Operation operation && operation.call() < upgraded
-              ? change.apply(operation, upgraded)
+          .flatMap(event -> event instanceof Operation operation && operation.call() < upgradeEndTime
+              ? change.apply(operation, upgradeEndTime)
               : Stream.of(event))
           .toList()));
     };

@@ -23,25 +23,25 @@ public record RevocationChecker(Action removal, List<Workload> workloads) implem
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
     for (Workload workload : workloads) {
-      history.byKey(workload).values().forEach(operations -> check(operations, violations));
+      history.operationsByKey(workload).values().forEach(operations -> check(operations, violations));
     }
     return violations;
   }
 
   private void check(List<Operation> operations, List<String> violations) {
-    for (Operation removed : operations) {
-      if (removed.is(removal) && removed.is(Outcome.OK)) {
-        long granted = operations.stream().filter(grant -> grant.is(Action.GRANT) && mayFollow(grant, removed))
+    for (Operation revocation : operations) {
+      if (revocation.is(removal) && revocation.is(Outcome.OK)) {
+        long nextGrantTime = operations.stream().filter(grant -> grant.is(Action.GRANT) && mayFollow(grant, revocation))
             .mapToLong(Operation::call).min().orElse(Long.MAX_VALUE);
         operations.stream()
             .filter(use -> (use.is(Action.READ) || use.is(Action.PUT)) && use.is(Outcome.OK)
-                && use.call() > removed.end() && use.end() < granted)
-            .forEach(use -> violations.add(use + " succeeded after " + removed));
+                && use.call() > revocation.end() && use.end() < nextGrantTime)
+            .forEach(use -> violations.add(use + " succeeded after " + revocation));
       }
     }
   }
 
-  private static boolean mayFollow(Operation grant, Operation removed) {
-    return grant.is(Outcome.UNKNOWN) || (grant.is(Outcome.OK) && grant.end() > removed.call());
+  private static boolean mayFollow(Operation grant, Operation revocation) {
+    return grant.is(Outcome.UNKNOWN) || (grant.is(Outcome.OK) && grant.end() > revocation.call());
   }
 }

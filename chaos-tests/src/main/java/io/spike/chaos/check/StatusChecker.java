@@ -23,7 +23,7 @@ public final class StatusChecker implements Checker {
     }
     return switch (operation.request().workload()) {
       // After an attempt with an unknown outcome, a patch can still find that the secret does not exist.
-      case REGISTER -> Register.isObservation(operation) || (operation.is(Action.PATCH) && status == 404);
+      case REGISTER -> Register.isInformativeRejection(operation) || (operation.is(Action.PATCH) && status == 404);
       case DESTROY -> status == 404;
       case POLICY -> status == 404 || status == 401 || status == 403;
       case TOKEN -> status == 404 || status == 403;

@@ -15,14 +15,14 @@ public final class WatchChecker implements Checker {
   @Override
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
-    history.of(WatchClosed.class).forEach(watch -> check(history, watch.prefix(), violations));
+    history.eventsOfType(WatchClosed.class).forEach(watch -> check(history, watch.prefix(), violations));
     return violations;
   }
 
   private static void check(History history, String prefix, List<String> violations) {
     Map<String, Long> seen = new HashMap<>();
     long position = 0;
-    for (Watched event : history.of(Watched.class).filter(event -> event.prefix().equals(prefix)).toList()) {
+    for (Watched event : history.eventsOfType(Watched.class).filter(event -> event.prefix().equals(prefix)).toList()) {
       long previous = seen.getOrDefault(event.key(), 0L);
       if (event.version() != previous + 1 || event.position() <= position) {
         violations.add("%s followed version %d and position %d".formatted(event, previous, position));
@@ -31,7 +31,7 @@ public final class WatchChecker implements Checker {
       position = event.position();
     }
     Map<String, Long> stored = new HashMap<>();
-    history.of(StoredVersion.class).filter(version -> version.key().startsWith(prefix))
+    history.eventsOfType(StoredVersion.class).filter(version -> version.key().startsWith(prefix))
         .forEach(version -> stored.merge(version.key(), version.version(), Math::max));
     if (!seen.equals(stored)) {
       violations.add("the watch on '%s' ended at versions %s, but the store has %s".formatted(prefix, seen, stored));

@@ -7,7 +7,7 @@ import java.time.Duration;
 public final class Await {
 
   /** After a snapshot install, a node first erases destroyed values from its files, which can take a minute. */
-  public static final Duration LIMIT = Duration.ofMinutes(2);
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
   @FunctionalInterface
@@ -30,8 +30,8 @@ public final class Await {
   }
 
   public static void until(String description, Condition condition) throws IOException, InterruptedException {
-    if (!within(LIMIT, condition)) {
-      throw new IOException("timed out after " + LIMIT.toSeconds() + " s waiting until " + description);
+    if (!within(DEFAULT_TIMEOUT, condition)) {
+      throw new IOException("timed out after " + DEFAULT_TIMEOUT.toSeconds() + " s waiting until " + description);
     }
   }
 }

@@ -28,7 +28,7 @@ public final class Cluster {
   private final Recorder recorder;
   private final Path logs;
   private final Network network = new Network();
-  private final Traffic traffic = new Traffic();
+  private final TrafficGate traffic = new TrafficGate();
   private final Identities identities;
   private final List<Server> servers = new CopyOnWriteArrayList<>();
   private final List<Server> keepers = new CopyOnWriteArrayList<>();
@@ -53,18 +53,18 @@ public final class Cluster {
     }
     start(servers);
     Files.writeString(logs.resolve("bootstrap.log"),
-        spike("/spike/bootstrap", List.of("bootstrap", "--timeout", "2m")));
+        runCli("/spike/bootstrap", List.of("bootstrap", "--timeout", "2m")));
   }
 
   /** Runs the CLI against this cluster with the SPIFFE ID path {@code identity}, and returns its output. */
-  public String spike(String identity, List<String> arguments) throws IOException, InterruptedException {
+  public String runCli(String identity, List<String> arguments) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory(DIRECTORY, "cli");
     Files.createDirectory(directory.resolve("tmp"));
     writeHosts(directory);
     try (DevSocket socket = identities.listen(directory.resolve("api.sock"), identity)) {
       ProcessBuilder command = new ProcessBuilder(
           Stream.concat(Stream.of(spec.launcher().toString()), arguments.stream()).toList());
-      command.environment().putAll(Settings.common(directory, socket.endpoint()));
+      command.environment().putAll(Settings.commonEnvironment(directory, socket.endpoint()));
       command.environment()
           .putAll(Map.of("SPIKE_ADDR", Settings.urls(nodes), "SPIKE_NEXUS_KEEPER_PEERS", Settings.urls(keepers)));
       return Shell.run(command);
@@ -97,7 +97,7 @@ public final class Cluster {
     return network;
   }
 
-  public Traffic traffic() {
+  public TrafficGate traffic() {
     return traffic;
   }
 
@@ -115,7 +115,7 @@ public final class Cluster {
   /** Stops using a node. Its files stay until the end of the run. */
   public synchronized void retire(Server node) throws IOException, InterruptedException {
     nodes = nodesOtherThan(node);
-    node.release();
+    node.killAndReleaseAddress();
   }
 
   private Server create(String role) throws IOException, InterruptedException {
@@ -128,7 +128,7 @@ public final class Cluster {
   }
 
   /** Points the server's name to a new address, which it uses from its next start. */
-  public synchronized void move(Server server) throws IOException {
+  public synchronized void assignNewAddress(Server server) throws IOException {
     server.moveTo(network.newAddress());
     publishAddresses();
   }
@@ -151,8 +151,8 @@ public final class Cluster {
 
   public void start(Server server) throws IOException, InterruptedException {
     Map<String, String> settings = keepers.contains(server)
-        ? Settings.keeper(server)
-        : Settings.nexus(server, nodes, keepers, spec);
+        ? Settings.keeperEnvironment(server)
+        : Settings.nexusEnvironment(server, nodes, keepers, spec);
     server.start(backend, new Backend.Launch(server.name(), server.address(), server.launcher(), server.role(),
         settings, server.directory(), logs.resolve(server + ".log")));
   }
@@ -168,7 +168,7 @@ public final class Cluster {
 
   /** Kills all servers and keeps their files. */
   public void kill() throws IOException, InterruptedException {
-    Parallel.forEach(servers, Server::release);
+    Parallel.forEach(servers, Server::killAndReleaseAddress);
   }
 
   public void remove() throws IOException, InterruptedException {

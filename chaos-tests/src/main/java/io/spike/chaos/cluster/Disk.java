@@ -35,7 +35,7 @@ public final class Disk {
         done""", root);
   }
 
-  public void free() throws IOException, InterruptedException {
+  public void releaseFilledSpace() throws IOException, InterruptedException {
     Shell.run("find", root, "-maxdepth", 1, "-name", "ballast.*", "-delete");
   }
 

@@ -18,8 +18,8 @@ public final class Monitor {
 
   private static final Duration INTERVAL = Duration.ofMillis(300);
   private static final Call HEALTH = Call.get("/health").withTimeout(Duration.ofMillis(500));
-  private static final int LEADER = 200;
-  private static final int FOLLOWER = 429;
+  private static final int LEADER_STATUS = 200;
+  private static final int FOLLOWER_STATUS = 429;
 
   private final Cluster cluster;
   private final Recorder recorder;
@@ -36,7 +36,7 @@ public final class Monitor {
   }
 
   private void poll() {
-    Server elected = null;
+    Server lastElected = null;
     try {
       while (true) {
         leaders.retainAll(cluster.nodes());
@@ -46,14 +46,14 @@ public final class Monitor {
             // A partitioned leader that missed one poll would otherwise count as elected again.
             continue;
           }
-          if (status != LEADER) {
+          if (status != LEADER_STATUS) {
             leaders.remove(node);
           } else if (!leaders.contains(node)) {
             leaders.add(node);
-            if (!node.equals(elected)) {
-              recorder.add(new Event.Elected(recorder.now(), node.name()));
+            if (!node.equals(lastElected)) {
+              recorder.add(new Event.Elected(recorder.elapsedNanos(), node.name()));
             }
-            elected = node;
+            lastElected = node;
           }
         }
         Thread.sleep(INTERVAL);
@@ -64,26 +64,26 @@ public final class Monitor {
   }
 
   private int status(Server node) throws InterruptedException {
-    return client.send(node.health(), HEALTH).status();
+    return client.send(node.healthUri(), HEALTH).status();
   }
 
   /** Whether the node's health port is open, as it is from early in its start. */
-  public boolean responds(Server node) throws InterruptedException {
+  public boolean isResponding(Server node) throws InterruptedException {
     return status(node) != 0;
   }
 
   public boolean isServing(Server node) throws InterruptedException {
     int status = status(node);
-    return status == LEADER || status == FOLLOWER;
+    return status == LEADER_STATUS || status == FOLLOWER_STATUS;
   }
 
   public boolean isReady(Server server) throws InterruptedException {
-    return client.send(server.health(), Call.get("/ready")).isOk();
+    return client.send(server.healthUri(), Call.get("/ready")).isOk();
   }
 
   /** The node's wall clock, rounded down to seconds. */
   public Instant clock(Server node) throws IOException, InterruptedException {
-    Response response = client.send(node.health(), Call.get("/health"));
+    Response response = client.send(node.healthUri(), Call.get("/health"));
     return DateTimeFormatter.RFC_1123_DATE_TIME.parse(
         response.header("Date").orElseThrow(() -> new IOException(node + " sent no date: " + response.error())),
         Instant::from);
@@ -98,7 +98,7 @@ public final class Monitor {
 
   /** The value of a metric without labels, or -1 if the node does not report it. */
   public double metric(Server node, String name) throws InterruptedException {
-    Response metrics = client.send(node.health(), Call.get("/metrics"));
+    Response metrics = client.send(node.healthUri(), Call.get("/metrics"));
     return metrics.text().lines().filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length()))).findFirst().orElse(-1);
   }

@@ -7,25 +7,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Runs each server as a process in its own network namespace. A killed server's address keeps refusing connections. */
 public final class NamespaceBackend implements Backend {
 
-  private final AtomicInteger started = new AtomicInteger();
+  private final AtomicInteger startCount = new AtomicInteger();
 
   public NamespaceBackend() throws IOException, InterruptedException {
     // Without a fixed MAC address, a bridge takes the lowest of its ports', which changes as servers restart.
-    Shell.line("ip link add " + Network.BRIDGE + " address " + mac(Network.GATEWAY) + " up type bridge");
-    Shell.line("ip address add " + Network.GATEWAY + "/24 dev " + Network.BRIDGE);
+    Shell.runLine("ip link add " + Network.BRIDGE + " address " + mac(Network.GATEWAY) + " up type bridge");
+    Shell.runLine("ip address add " + Network.GATEWAY + "/24 dev " + Network.BRIDGE);
   }
 
   @Override
   public Instance start(Launch launch) throws IOException, InterruptedException {
-    String name = "host" + started.incrementAndGet();
+    String name = "host" + startCount.incrementAndGet();
     // Unlike 'ip netns exec', nsenter creates no mount namespace, which would keep the other servers' disks mounted.
-    String enter = "--net=/run/netns/" + name;
-    Shell.line("ip netns add " + name);
-    Shell.line("ip link add %s up master %s type veth peer name eth0 address %s netns %s".formatted(name,
+    String namespaceFlag = "--net=/run/netns/" + name;
+    Shell.runLine("ip netns add " + name);
+    Shell.runLine("ip link add %s up master %s type veth peer name eth0 address %s netns %s".formatted(name,
         Network.BRIDGE, mac(launch.address()), name));
-    Shell.run("nsenter", enter, "sh", "-ec",
+    Shell.run("nsenter", namespaceFlag, "sh", "-ec",
         "ip link set lo up; ip address add " + launch.address() + "/24 dev eth0; ip link set eth0 up");
-    ProcessBuilder command = new ProcessBuilder(Shell.words("nsenter", enter, launch.launcher(), launch.role()))
+    ProcessBuilder command = new ProcessBuilder(Shell.toArguments("nsenter", namespaceFlag, launch.launcher(), launch.role()))
         .redirectErrorStream(true).redirectOutput(Redirect.appendTo(launch.log().toFile()));
     command.environment().putAll(launch.environment());
     Process process = command.start();
@@ -42,8 +42,8 @@ public final class NamespaceBackend implements Backend {
 
       @Override
       public void remove() throws IOException, InterruptedException {
-        Shell.line("ip link delete " + name);
-        Shell.line("ip netns delete " + name);
+        Shell.runLine("ip link delete " + name);
+        Shell.runLine("ip netns delete " + name);
       }
     };
   }

@@ -33,16 +33,16 @@ public final class Network {
 
   /** Drops all packets between {@code server} and {@code others}. */
   public void partition(Server server, List<Server> others) throws IOException, InterruptedException {
-    drop(between(List.of(server), others), between(others, List.of(server)));
+    drop(matchPacketsBetween(List.of(server), others), matchPacketsBetween(others, List.of(server)));
   }
 
   /** Blocks the Raft connections that {@code from} opens to {@code to}. Those in the other direction keep working. */
   public void blockOneWay(List<Server> from, List<Server> to) throws IOException, InterruptedException {
-    drop(between(from, to) + " tcp dport " + Server.RAFT_PORT);
+    drop(matchPacketsBetween(from, to) + " tcp dport " + Server.RAFT_PORT);
   }
 
-  public void lose(List<Server> servers, int percent) throws IOException, InterruptedException {
-    drop(between(servers, servers) + " numgen random mod 100 < " + percent);
+  public void dropRandomPackets(List<Server> servers, int percent) throws IOException, InterruptedException {
+    drop(matchPacketsBetween(servers, servers) + " numgen random mod 100 < " + percent);
   }
 
   /** Removes all rules, and returns the number of packets that they dropped. */
@@ -60,11 +60,11 @@ public final class Network {
     Shell.run("nft", rules);
   }
 
-  private static String between(List<Server> from, List<Server> to) {
-    return "ip saddr " + set(from) + " ip daddr " + set(to);
+  private static String matchPacketsBetween(List<Server> from, List<Server> to) {
+    return "ip saddr " + addressSet(from) + " ip daddr " + addressSet(to);
   }
 
-  private static String set(List<Server> servers) {
+  private static String addressSet(List<Server> servers) {
     return "{ " + String.join(", ", servers.stream().map(Server::address).toList()) + " }";
   }
 }

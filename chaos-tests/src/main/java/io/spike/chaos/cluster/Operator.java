@@ -37,9 +37,9 @@ public final class Operator {
 
   private Response send(String role, Call call) throws IOException, InterruptedException {
     Call repeatable = call.withRequestId(UUID.randomUUID().toString()).withTimeout(TIMEOUT);
-    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
+    long deadline = System.nanoTime() + Await.DEFAULT_TIMEOUT.toNanos();
     while (true) {
-      Response response = cluster.identities().client(role).send(cluster.node(attempts.getAndIncrement()).api(),
+      Response response = cluster.identities().client(role).send(cluster.node(attempts.getAndIncrement()).apiUri(),
           repeatable);
       if (response.isOk() || response.outcome() == Outcome.REJECTED) {
         return response;
@@ -52,11 +52,11 @@ public final class Operator {
   }
 
   /** Like {@link #send}, but throws if the request is rejected. */
-  public Response require(Call call) throws IOException, InterruptedException {
-    return require(SUPERUSER, call);
+  public Response sendOrThrow(Call call) throws IOException, InterruptedException {
+    return sendOrThrow(SUPERUSER, call);
   }
 
-  private Response require(String role, Call call) throws IOException, InterruptedException {
+  private Response sendOrThrow(String role, Call call) throws IOException, InterruptedException {
     Response response = send(role, call);
     if (!response.isOk()) {
       throw failure(call, response);
@@ -69,51 +69,51 @@ public final class Operator {
   }
 
   public JsonNode status() throws IOException, InterruptedException {
-    return require(Call.get("/v1/cluster")).json();
+    return sendOrThrow(Call.get("/v1/cluster")).json();
   }
 
   /** Why the cluster is not fully healthy, or an empty list. */
-  public List<String> problems() throws InterruptedException {
+  public List<String> healthProblems() throws InterruptedException {
     List<String> problems = new ArrayList<>();
     Client client = cluster.identities().client(SUPERUSER);
     for (Server node : cluster.nodes()) {
-      Response read = client.send(node.api(), LINEARIZABLE_READ);
+      Response read = client.send(node.apiUri(), LINEARIZABLE_READ);
       if (!read.isOk()) {
         return List.of(node + " does not serve reads: " + read.error());
       }
     }
     Server node = cluster.node(attempts.getAndIncrement());
-    Response status = client.send(node.api(), Call.get("/v1/cluster"));
-    Response members = client.send(node.api(), Call.get("/v1/cluster/members"));
+    Response status = client.send(node.apiUri(), Call.get("/v1/cluster"));
+    Response members = client.send(node.apiUri(), Call.get("/v1/cluster/members"));
     if (!status.isOk() || !members.isOk()) {
       return List.of(node + " does not report the status: " + (status.isOk() ? members : status).error());
     }
-    addUnless(status.json().path("keepers"), "holds-shard", problems);
-    addUnless(members.json().path("members"), "voter", problems);
+    addServersNotInState(status.json().path("keepers"), "holds-shard", problems);
+    addServersNotInState(members.json().path("members"), "voter", problems);
     if (members.json().path("members").size() != cluster.nodes().size()) {
       problems.add("the members are not " + cluster.nodes() + ": " + members.text());
     }
     return problems;
   }
 
-  private static void addUnless(JsonNode servers, String state, List<String> problems) {
+  private static void addServersNotInState(JsonNode servers, String state, List<String> problems) {
     servers.valueStream().filter(server -> !server.path("state").asString("").equals(state))
         .forEach(server -> problems.add(server.toString()));
   }
 
   /** The first page of log entries of one kind, and the newest sequence number. */
   public JsonNode readLog(String kind, long from) throws IOException, InterruptedException {
-    return require(Call.post("/v1/audit/log", Map.of("from", from, "kind", kind))).json();
+    return sendOrThrow(Call.post("/v1/audit/log", Map.of("from", from, "kind", kind))).json();
   }
 
   /** Exports the recovery shards. Required after bootstrap, and to complete a root key rotation. */
   public void exportShards() throws IOException, InterruptedException {
-    JsonNode exported = require("/spike/pilot/role/recover", Call.post("/v1/operator/recover", Map.of())).json();
+    JsonNode exported = sendOrThrow("/spike/pilot/role/recover", Call.post("/v1/operator/recover", Map.of())).json();
     shards = Map.of("1", exported.path("shards").path("1"), "3", exported.path("shards").path("3"));
   }
 
   /** Unseals the cluster with the exported shards. */
-  public void restore() throws IOException, InterruptedException {
+  public void unsealWithRecoveryShards() throws IOException, InterruptedException {
     // The leader collects the shards, so they are submitted again if it changes meanwhile.
     Await.until("the recovery shards have unsealed the cluster", () -> {
       for (Map.Entry<String, JsonNode> shard : shards.entrySet()) {

@@ -18,11 +18,11 @@ public final class PacketDelay {
   private static final int IDLE_MILLIS = 50;
 
   private static final class Frame {
-    private final long due;
+    private final long dueNanos;
     private final byte[] bytes;
 
-    Frame(long due, byte[] bytes) {
-      this.due = due;
+    Frame(long dueNanos, byte[] bytes) {
+      this.dueNanos = dueNanos;
       this.bytes = bytes;
     }
   }
@@ -31,14 +31,14 @@ public final class PacketDelay {
   private final Tap tap = new Tap(DEVICE);
   private final Thread forwarder;
   private volatile boolean stopping;
-  private long forwarded;
+  private long forwardedCount;
 
   /** Delays each packet by {@code mean}, plus or minus a tenth. */
   public PacketDelay(List<Server> servers, Duration mean, long seed) throws IOException, InterruptedException {
-    Shell.line("ip link set " + DEVICE + " master " + Network.BRIDGE);
+    Shell.runLine("ip link set " + DEVICE + " master " + Network.BRIDGE);
     // The bridge must not conclude that the servers have moved to this port.
-    Shell.line("bridge link set dev " + DEVICE + " learning off flood off mcast_flood off");
-    Shell.line("ip link set " + DEVICE + " up");
+    Shell.runLine("bridge link set dev " + DEVICE + " learning off flood off mcast_flood off");
+    Shell.runLine("ip link set " + DEVICE + " up");
     forwarder = Thread.ofPlatform().daemon().name(DEVICE).start(() -> forward(mean.toNanos(), new Random(seed)));
     try {
       redirect(servers);
@@ -52,24 +52,24 @@ public final class PacketDelay {
     for (Server from : servers) {
       String port = from.bridgePort();
       ports.add(port);
-      Shell.line("tc qdisc add dev " + port + " ingress");
+      Shell.runLine("tc qdisc add dev " + port + " ingress");
       for (Server to : servers) {
-        Shell.line("tc filter add dev %s ingress protocol ip u32 match ip dst %s action mirred egress redirect dev %s"
+        Shell.runLine("tc filter add dev %s ingress protocol ip u32 match ip dst %s action mirred egress redirect dev %s"
             .formatted(port, to.address(), DEVICE));
       }
     }
   }
 
   private void forward(long mean, Random random) {
-    PriorityQueue<Frame> queue = new PriorityQueue<>(Comparator.comparingLong(frame -> frame.due));
+    PriorityQueue<Frame> queue = new PriorityQueue<>(Comparator.comparingLong(frame -> frame.dueNanos));
     while (!stopping || !queue.isEmpty()) {
-      long wait = queue.isEmpty() ? IDLE_MILLIS : Math.ceilDiv(queue.element().due - System.nanoTime(), 1_000_000);
+      long wait = queue.isEmpty() ? IDLE_MILLIS : Math.ceilDiv(queue.element().dueNanos - System.nanoTime(), 1_000_000);
       byte[] bytes = tap.read(Math.clamp(wait, 0, IDLE_MILLIS));
       if (bytes.length > 0 && !stopping) {
         queue.add(new Frame(System.nanoTime() + random.nextLong(mean - mean / 10, mean + mean / 10), bytes));
       }
-      while (!queue.isEmpty() && queue.element().due <= System.nanoTime()) {
-        forwarded += tap.write(queue.remove().bytes) ? 1 : 0;
+      while (!queue.isEmpty() && queue.element().dueNanos <= System.nanoTime()) {
+        forwardedCount += tap.write(queue.remove().bytes) ? 1 : 0;
       }
     }
   }
@@ -83,6 +83,6 @@ public final class PacketDelay {
     stopping = true;
     forwarder.join();
     tap.close();
-    return forwarded;
+    return forwardedCount;
   }
 }

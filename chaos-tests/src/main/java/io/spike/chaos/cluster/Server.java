@@ -38,7 +38,7 @@ public final class Server {
   private volatile Path launcher;
   private volatile @Nullable Instance instance;
   private volatile boolean mayExit;
-  private final AtomicInteger unnoticedDamage = new AtomicInteger();
+  private final AtomicInteger undetectedCorruptions = new AtomicInteger();
   /** Whether the harness has ended the last process, or has recorded its exit. */
   private volatile boolean exitKnown;
 
@@ -76,15 +76,15 @@ public final class Server {
     this.address = address;
   }
 
-  public URI api() {
+  public URI apiUri() {
     return URI.create("https://" + address + ":" + API_PORT);
   }
 
-  public URI tokenListener() {
+  public URI tokenListenerUri() {
     return URI.create("https://" + address + ":" + TOKEN_PORT);
   }
 
-  URI health() {
+  URI healthUri() {
     return URI.create("http://" + address + ":" + HEALTH_PORT);
   }
 
@@ -113,7 +113,7 @@ public final class Server {
   }
 
   /** Selects the build for the next start. */
-  public void install(Path launcher) {
+  public void setLauncher(Path launcher) {
     this.launcher = launcher;
   }
 
@@ -134,7 +134,7 @@ public final class Server {
 
   /** Allows one exit at any later time: a node notices damage only when it reads the file. */
   public void markDamaged() {
-    unnoticedDamage.incrementAndGet();
+    undetectedCorruptions.incrementAndGet();
   }
 
   public boolean isRunning() {
@@ -149,13 +149,13 @@ public final class Server {
       return false;
     }
     exitKnown = true;
-    boolean expected = mayExit || unnoticedDamage.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
-    recorder.add(new Event.Exit(recorder.now(), name, current.awaitExit(), expected));
+    boolean expected = mayExit || undetectedCorruptions.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+    recorder.add(new Event.Exit(recorder.elapsedNanos(), name, current.awaitExit(), expected));
     return true;
   }
 
   void start(Backend backend, Backend.Launch launch) throws IOException, InterruptedException {
-    release();
+    killAndReleaseAddress();
     instance = backend.start(launch);
     exitKnown = false;
   }
@@ -185,21 +185,21 @@ public final class Server {
 
   /** Disconnects the server until its next start, so that not even a TCP reset reaches its peers. */
   public void unplug() throws IOException, InterruptedException {
-    Shell.line("ip link set " + bridgePort() + " down");
+    Shell.runLine("ip link set " + bridgePort() + " down");
   }
 
   String bridgePort() throws IOException, InterruptedException {
-    Matcher index = PEER_INDEX.matcher(Shell.line("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
+    Matcher index = PEER_INDEX.matcher(Shell.runLine("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
     if (!index.find()) {
       throw new IOException(name + " has no network interface");
     }
     String prefix = index.group(1) + ": ";
-    return Shell.line("ip -o link").lines().filter(link -> link.startsWith(prefix))
+    return Shell.runLine("ip -o link").lines().filter(link -> link.startsWith(prefix))
         .map(link -> link.substring(prefix.length(), link.indexOf('@'))).findFirst().orElseThrow();
   }
 
   /** Kills the server and releases its address. */
-  void release() throws IOException, InterruptedException {
+  void killAndReleaseAddress() throws IOException, InterruptedException {
     kill();
     Instance current = instance;
     instance = null;
@@ -209,7 +209,7 @@ public final class Server {
   }
 
   void remove() throws IOException, InterruptedException {
-    release();
+    killAndReleaseAddress();
     if (disk != null) {
       disk.remove();
     }

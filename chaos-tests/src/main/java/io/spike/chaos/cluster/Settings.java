@@ -16,7 +16,7 @@ public final class Settings {
 
   private Settings() {}
 
-  static Map<String, String> common(Path directory, String workloadApi) {
+  static Map<String, String> commonEnvironment(Path directory, String workloadApi) {
     // Names are resolved from a file, so that a server can change its address without DNS. The optimizing compiler
     // would take most of a short-lived server's CPU time.
     return new HashMap<>(Map.of("SPIFFE_ENDPOINT_SOCKET", workloadApi, "SPIKE_BUILD", "never", "SPIKE_JVM_OPTIONS",
@@ -24,16 +24,16 @@ public final class Settings {
             .formatted(directory)));
   }
 
-  static Map<String, String> keeper(Server keeper) {
-    Map<String, String> settings = common(keeper.directory(), keeper.workloadApi());
+  static Map<String, String> keeperEnvironment(Server keeper) {
+    Map<String, String> settings = commonEnvironment(keeper.directory(), keeper.workloadApi());
     settings.put("SPIKE_KEEPER_TLS_PORT", ":" + Server.API_PORT);
     settings.put("SPIKE_KEEPER_HEALTH_PORT", "0.0.0.0:" + Server.HEALTH_PORT);
     return settings;
   }
 
-  static Map<String, String> nexus(Server node, List<Server> nodes, List<Server> keepers, ClusterSpec spec)
+  static Map<String, String> nexusEnvironment(Server node, List<Server> nodes, List<Server> keepers, ClusterSpec spec)
       throws IOException {
-    Map<String, String> settings = common(node.directory(), node.workloadApi());
+    Map<String, String> settings = commonEnvironment(node.directory(), node.workloadApi());
     settings.put("SPIKE_NEXUS_NODE", node.name());
     settings.put("SPIKE_NEXUS_MEMBERS", nodes.stream()
         .map(member -> "%1$s@%1$s:%2$d=%3$s".formatted(member, Server.RAFT_PORT, url(member))).collect(joining(",")));
@@ -52,12 +52,12 @@ public final class Settings {
     settings.put("SPIKE_NEXUS_ERASURE_INTERVAL", compaction.erasureSeconds() + "s");
     settings.put("SPIKE_NEXUS_SCRUB_INTERVAL", "20s");
     if (spec.fakeClocks()) {
-      settings.putAll(fakeClock(node));
+      settings.putAll(fakeClockEnvironment(node));
     }
     return settings;
   }
 
-  private static Map<String, String> fakeClock(Server node) throws IOException {
+  private static Map<String, String> fakeClockEnvironment(Server node) throws IOException {
     Path library = node.directory().resolve(LIBFAKETIME.getFileName());
     if (!Files.exists(library)) {
       Files.copy(LIBFAKETIME, library);

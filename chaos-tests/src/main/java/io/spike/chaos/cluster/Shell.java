@@ -13,7 +13,7 @@ public final class Shell {
 
   /** Returns the program's output, or throws with it if the program fails. */
   public static String run(Object... command) throws IOException, InterruptedException {
-    return run(new ProcessBuilder(words(command)));
+    return run(new ProcessBuilder(toArguments(command)));
   }
 
   public static String run(ProcessBuilder command) throws IOException, InterruptedException {
@@ -28,11 +28,11 @@ public final class Shell {
   }
 
   /** Runs a command line whose arguments contain no spaces. */
-  static String line(String command) throws IOException, InterruptedException {
+  static String runLine(String command) throws IOException, InterruptedException {
     return run(new ProcessBuilder(command.split(" ", -1)));
   }
 
-  public static List<String> words(Object... command) {
+  public static List<String> toArguments(Object... command) {
     return Arrays.stream(command).map(String::valueOf).toList();
   }
 }

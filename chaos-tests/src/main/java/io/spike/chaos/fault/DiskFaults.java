@@ -15,36 +15,36 @@ import java.util.stream.Stream;
 final class DiskFaults {
 
   /** How long an audit record may stay unflushed: the documented 50 ms, plus a margin for a busy CPU. */
-  private static final Duration UNFLUSHED = Duration.ofSeconds(1);
+  private static final Duration MAX_AUDIT_FLUSH_DELAY = Duration.ofSeconds(1);
   /** Access records reach the log within a second, if the node has a leader; plus a margin. */
-  static final Duration NOT_IN_LOG = Duration.ofSeconds(3);
+  static final Duration MAX_AUDIT_REPLICATION_DELAY = Duration.ofSeconds(3);
   /** The node may delete files just after its disk was filled. */
-  private static final long NEARLY_FULL = 32 << 20;
-  private static final List<String> DAMAGEABLE = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",
+  private static final long NEARLY_FULL_FREE_BYTES = 32 << 20;
+  private static final List<String> CORRUPTIBLE_FILE_PATTERNS = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",
       "raft/.*/sm/snapshot.*/.*", "store/.*\\.sst", "store/(MANIFEST-.*|CURRENT)", "audit/.*(\\.sst|MANIFEST-.*)");
 
   private DiskFaults() {}
 
-  static void fill(Step step) throws IOException, InterruptedException {
+  static void fill(FaultInjection step) throws IOException, InterruptedException {
     Server node = step.leaderOrFollower();
     node.setMayExit(true);
     node.disk().fill();
     long free = Files.getFileStore(node.disk().data()).getUsableSpace();
-    Step.requireEffect(free < NEARLY_FULL, free + " bytes are still free");
-    step.hold();
-    node.disk().free();
+    FaultInjection.requireEffect(free < NEARLY_FULL_FREE_BYTES, free + " bytes are still free");
+    step.holdFault();
+    node.disk().releaseFilledSpace();
   }
 
   /** Damages a stopped node. The node may notice much later, when it reads the file, and then exits to repair it. */
-  static void flipBit(Step step) throws IOException, InterruptedException {
+  static void flipBit(FaultInjection step) throws IOException, InterruptedException {
     Server node = step.leaderOrFollower();
     node.kill();
     node.markDamaged();
     Path data = node.disk().data();
-    int first = step.random().nextInt(DAMAGEABLE.size());
+    int first = step.random().nextInt(CORRUPTIBLE_FILE_PATTERNS.size());
     List<Path> files = List.of();
-    for (int i = 0; i < DAMAGEABLE.size() && files.isEmpty(); i++) {
-      files = files(data, DAMAGEABLE.get((first + i) % DAMAGEABLE.size()));
+    for (int i = 0; i < CORRUPTIBLE_FILE_PATTERNS.size() && files.isEmpty(); i++) {
+      files = files(data, CORRUPTIBLE_FILE_PATTERNS.get((first + i) % CORRUPTIBLE_FILE_PATTERNS.size()));
     }
     Path file = files.get(step.random().nextInt(files.size()));
     step.addDetail(data.relativize(file) + " at byte " + flipBit(file, step.random().nextDouble()));
@@ -67,39 +67,39 @@ final class DiskFaults {
     }
     long bit = (long) (fraction * length * Byte.SIZE);
     int offset = (int) (bit / Byte.SIZE);
-    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rwd")) {
-      open.seek(offset);
-      open.write(content[offset] ^ (1 << (bit % Byte.SIZE)));
+    try (RandomAccessFile openFile = new RandomAccessFile(file.toFile(), "rwd")) {
+      openFile.seek(offset);
+      openFile.write(content[offset] ^ (1 << (bit % Byte.SIZE)));
     }
     return offset;
   }
 
-  static void replace(Step step) throws IOException, InterruptedException {
+  static void replaceWithEmptyDisk(FaultInjection step) throws IOException, InterruptedException {
     Server node = step.leaderOrFollower();
     node.kill();
-    step.journalLost(node, NOT_IN_LOG);
+    step.allowAuditRecordLoss(node, MAX_AUDIT_REPLICATION_DELAY);
     Shell.run("rm", "-r", node.disk().data());
     step.cluster().start(node);
   }
 
-  static void cutLeadersPower(Step step) throws IOException, InterruptedException {
+  static void cutLeadersPower(FaultInjection step) throws IOException, InterruptedException {
     List<Server> leader = List.of(step.leader());
     cutPower(step, leader);
-    step.hold();
+    step.holdFault();
     step.cluster().start(leader);
   }
 
   /** The Keepers keep running, as they would at another site. */
-  static void cutAllPower(Step step) throws IOException, InterruptedException {
-    step.outage();
+  static void cutAllPower(FaultInjection step) throws IOException, InterruptedException {
+    step.markAsOutage();
     cutPower(step, step.cluster().nodes());
     step.cluster().start(step.cluster().nodes());
   }
 
-  static void cutPower(Step step, List<Server> nodes) throws IOException, InterruptedException {
+  static void cutPower(FaultInjection step, List<Server> nodes) throws IOException, InterruptedException {
     Parallel.forEach(nodes, node -> {
       node.signal("STOP");
-      step.journalLost(node, UNFLUSHED);
+      step.allowAuditRecordLoss(node, MAX_AUDIT_FLUSH_DELAY);
       node.disk().cutPower();
       node.unplug();
       node.kill();

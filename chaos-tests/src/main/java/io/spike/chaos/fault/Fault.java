@@ -16,14 +16,14 @@ public enum Fault {
 
   ISOLATE_LEADER(step -> NetworkFaults.isolate(step, step.leader())),
   ISOLATE_FOLLOWER(step -> NetworkFaults.isolate(step, step.follower())),
-  BRIDGE(NetworkFaults::bridge),
+  BRIDGE(NetworkFaults::partitionLeaderFromOneFollower),
   ONE_WAY_FROM_LEADER(NetworkFaults::oneWayFromLeader),
   ONE_WAY_TO_LEADER(NetworkFaults::oneWayToLeader),
   FLAPPING(NetworkFaults::flap),
-  PACKET_LOSS(NetworkFaults::lose),
-  PACKET_DELAY(NetworkFaults::delay),
-  MOVE_LEADER(step -> NetworkFaults.vanishAndMove(step, step.leader())),
-  MOVE_FOLLOWER(step -> NetworkFaults.vanishAndMove(step, step.follower())),
+  PACKET_LOSS(NetworkFaults::losePackets),
+  PACKET_DELAY(NetworkFaults::delayPackets),
+  MOVE_LEADER(step -> NetworkFaults.restartAtNewAddress(step, step.leader())),
+  MOVE_FOLLOWER(step -> NetworkFaults.restartAtNewAddress(step, step.follower())),
 
   LEADER_CLOCK_AHEAD(step -> ClockFaults.jump(step, step.leader(), 1)),
   LEADER_CLOCK_BEHIND(step -> ClockFaults.jump(step, step.leader(), -1)),
@@ -31,17 +31,17 @@ public enum Fault {
 
   DISK_FULL(DiskFaults::fill),
   BIT_FLIP(DiskFaults::flipBit),
-  DISK_REPLACED(DiskFaults::replace),
+  DISK_REPLACED(DiskFaults::replaceWithEmptyDisk),
   LOSE_DISKS(LostDisks::inject),
   POWER_LOSS_LEADER(DiskFaults::cutLeadersPower),
   POWER_LOSS_ALL(DiskFaults::cutAllPower),
 
   KEEPER_DOWN(KeeperFaults::restartNodeWithoutOneKeeper),
-  KEEPERS_LOST(KeeperFaults::loseAll),
+  KEEPERS_LOST(KeeperFaults::killAllKeepers),
   TOTAL_OUTAGE(KeeperFaults::totalOutage),
 
-  LEADER_SVID_EXPIRES(step -> IdentityFaults.expire(step, step.leader())),
-  FOLLOWER_SVID_EXPIRES(step -> IdentityFaults.expire(step, step.follower())),
+  LEADER_SVID_EXPIRES(step -> IdentityFaults.expireCertificate(step, step.leader())),
+  FOLLOWER_SVID_EXPIRES(step -> IdentityFaults.expireCertificate(step, step.follower())),
   CA_ROTATION(IdentityFaults::rotateAuthority),
 
   ROOT_KEY_ROTATION(Maintenance::rotateRootKey),
@@ -58,7 +58,7 @@ public enum Fault {
 
   @FunctionalInterface
   interface Injection {
-    void run(Step step) throws IOException, InterruptedException;
+    void run(FaultInjection step) throws IOException, InterruptedException;
   }
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
@@ -68,7 +68,7 @@ public enum Fault {
     this.injection = injection;
   }
 
-  void inject(Step step) throws IOException, InterruptedException {
+  void inject(FaultInjection step) throws IOException, InterruptedException {
     injection.run(step);
   }
 

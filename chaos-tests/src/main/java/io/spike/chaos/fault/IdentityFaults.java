@@ -12,18 +12,18 @@ final class IdentityFaults {
   private IdentityFaults() {}
 
   /** The node's SPIRE agent is down until its SVID, which must be short-lived, has expired. */
-  static void expire(Step step, Server node) throws IOException, InterruptedException {
+  static void expireCertificate(FaultInjection step, Server node) throws IOException, InterruptedException {
     node.stopWorkloadApi();
     Await.until("the SVID of " + node + " has expired", () -> {
       double expiry = step.environment().monitor().metric(node, "spike_svid_expiry_seconds");
       return expiry > 0 && expiry < Instant.now().getEpochSecond();
     });
-    step.hold();
+    step.holdFault();
     node.startWorkloadApi();
   }
 
   /** In the order that SPIRE uses: publish the new CA, sign with it, remove the old one. */
-  static void rotateAuthority(Step step) throws InterruptedException {
+  static void rotateAuthority(FaultInjection step) throws InterruptedException {
     DevAuthority authority = step.cluster().identities().authority();
     authority.prepareAuthority();
     Thread.sleep(step.duration().dividedBy(2));

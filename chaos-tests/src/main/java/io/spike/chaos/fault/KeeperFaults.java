@@ -11,8 +11,8 @@ final class KeeperFaults {
   private KeeperFaults() {}
 
   /** The node must unseal from the remaining two. */
-  static void restartNodeWithoutOneKeeper(Step step) throws IOException, InterruptedException {
-    Server keeper = step.oneOf(step.cluster().keepers());
+  static void restartNodeWithoutOneKeeper(FaultInjection step) throws IOException, InterruptedException {
+    Server keeper = step.pickTarget(step.cluster().keepers());
     keeper.kill();
     Server node = step.leaderOrFollower();
     node.kill();
@@ -22,23 +22,23 @@ final class KeeperFaults {
   }
 
   /** The leader restarts meanwhile, and stays sealed until the next leader has refilled the Keepers. */
-  static void loseAll(Step step) throws IOException, InterruptedException {
+  static void killAllKeepers(FaultInjection step) throws IOException, InterruptedException {
     List<Server> keepers = step.cluster().keepers();
     Parallel.forEach(keepers, Server::kill);
     Server leader = step.leader();
     leader.kill();
     step.cluster().start(leader);
-    step.hold();
+    step.holdFault();
     step.cluster().start(keepers);
   }
 
   /** Every machine loses power, so only the recovery shards can unseal the cluster. */
-  static void totalOutage(Step step) throws IOException, InterruptedException {
-    step.outage();
+  static void totalOutage(FaultInjection step) throws IOException, InterruptedException {
+    step.markAsOutage();
     DiskFaults.cutPower(step, step.cluster().nodes());
     Parallel.forEach(step.cluster().keepers(), Server::kill);
     step.cluster().start(step.cluster().keepers());
     step.cluster().start(step.cluster().nodes());
-    step.operator().restore();
+    step.operator().unsealWithRecoveryShards();
   }
 }

@@ -25,35 +25,35 @@ import java.util.Map;
 final class LostDisks {
 
   /** A node that is waiting to rejoin never finishes starting. */
-  private static final Duration STARTUP = Duration.ofSeconds(6);
+  private static final Duration STARTUP_WAIT = Duration.ofSeconds(6);
   /** Long enough for an election. */
   private static final int MAX_GAP_MILLIS = 3000;
   private static final int MIN_WRITES = 10;
-  private static final Duration DIAGNOSIS = Duration.ofMinutes(1);
+  private static final Duration QUORUM_LOSS_REPORT_TIMEOUT = Duration.ofMinutes(1);
 
-  private final Step step;
+  private final FaultInjection step;
   private final Cluster cluster;
-  private final List<Server> lost;
+  private final List<Server> wipedNodes;
   private final List<Server> survivors;
 
-  private LostDisks(Step step) {
+  private LostDisks(FaultInjection step) {
     this.step = step;
     cluster = step.cluster();
     List<Server> nodes = shuffled(cluster.nodes());
     int count = 1 + step.random().nextInt(nodes.size());
-    lost = nodes.subList(0, count);
+    wipedNodes = nodes.subList(0, count);
     survivors = nodes.subList(count, nodes.size());
   }
 
-  static void inject(Step step) throws IOException, InterruptedException {
+  static void inject(FaultInjection step) throws IOException, InterruptedException {
     Await.until("the clients have written something that could be lost",
         () -> DurabilityChecker.acknowledgedWrites(step.environment().recorder().history()) >= MIN_WRITES);
-    step.outage();
+    step.markAsOutage();
     LostDisks fault = new LostDisks(step);
-    step.addDetail("lost " + fault.lost);
+    step.addDetail("lost " + fault.wipedNodes);
     if (fault.survivors.isEmpty()) {
       fault.loseAll();
-    } else if (fault.survivors.size() < fault.lost.size()) {
+    } else if (fault.survivors.size() < fault.wipedNodes.size()) {
       fault.loseMajority();
     } else {
       fault.loseMinority();
@@ -67,13 +67,13 @@ final class LostDisks {
   }
 
   private void loseMajority() throws IOException, InterruptedException {
-    Map<Server, Long> held = new HashMap<>();
+    Map<Server, Long> lastSequenceBySurvivor = new HashMap<>();
     try (var _ = Restores.quiesce(step)) {
       for (Server node : survivors) {
         Await.until(node + " has applied everything", () -> {
           Response read = send(node, Operator.LINEARIZABLE_READ);
           if (read.isOk()) {
-            held.put(node, Position.parse(read.position()).sequence());
+            lastSequenceBySurvivor.put(node, Position.parse(read.position()).sequence());
           }
           return read.isOk();
         });
@@ -82,26 +82,26 @@ final class LostDisks {
     }
     startInRandomOrder();
     Server survivor = survivors.getFirst();
-    if (!Await.within(DIAGNOSIS, () -> status(survivor).contains("no quorum can form"))) {
+    if (!Await.within(QUORUM_LOSS_REPORT_TIMEOUT, () -> status(survivor).contains("no quorum can form"))) {
       record(new Event.WrongStatus(step.now(), survivor.name(), "does not report the lost quorum"));
     }
     Parallel.forEach(cluster.nodes(), Server::kill);
 
-    Path newest = null;
-    long newestSequence = 0;
-    for (Map.Entry<Server, Long> copy : held.entrySet()) {
+    Path latestExport = null;
+    long latestSequence = 0;
+    for (Map.Entry<Server, Long> copy : lastSequenceBySurvivor.entrySet()) {
       Path file = Cluster.DIRECTORY.resolve(copy.getKey() + "-" + step.now() + ".backup");
-      long found = export(copy.getKey(), file);
-      record(new Event.Copy(copy.getKey().name(), copy.getValue(), found));
-      if (found > newestSequence) {
-        newest = file;
-        newestSequence = found;
+      long exportedSequence = export(copy.getKey(), file);
+      record(new Event.Copy(copy.getKey().name(), copy.getValue(), exportedSequence));
+      if (exportedSequence > latestSequence) {
+        latestExport = file;
+        latestSequence = exportedSequence;
       }
     }
-    if (newest == null) {
+    if (latestExport == null) {
       throw new IOException("no survivor could be exported");
     }
-    Restores.restore(step, newest, "--unsigned");
+    Restores.restore(step, latestExport, "--unsigned");
   }
 
   private void loseAll() throws IOException, InterruptedException {
@@ -118,9 +118,9 @@ final class LostDisks {
   private void killAndErase() throws IOException, InterruptedException {
     Parallel.forEach(cluster.nodes(), node -> {
       node.kill();
-      if (lost.contains(node)) {
+      if (wipedNodes.contains(node)) {
         // The fault comes right after the start, when a cluster can lack a leader for longer than records usually wait.
-        step.journalLost(node, Duration.ofNanos(step.now()));
+        step.allowAuditRecordLoss(node, Duration.ofNanos(step.now()));
         Shell.run("rm", "-r", node.disk().data());
       }
     });
@@ -146,8 +146,8 @@ final class LostDisks {
     step.addDetail("start " + nodes);
     cluster.start(nodes);
     Parallel.forEach(nodes, node -> {
-      Await.until(node + " is listening", () -> step.environment().monitor().responds(node) || !node.isRunning());
-      Await.within(STARTUP, () -> !status(node).isEmpty());
+      Await.until(node + " is listening", () -> step.environment().monitor().isResponding(node) || !node.isRunning());
+      Await.within(STARTUP_WAIT, () -> !status(node).isEmpty());
     });
     Thread.sleep(step.random().nextInt(MAX_GAP_MILLIS));
     Parallel.forEach(cluster.nodes().stream().filter(Server::isRunning).toList(), node -> {
@@ -165,7 +165,7 @@ final class LostDisks {
       step.addDetail(String.valueOf(e.getMessage()));
       return 0;
     }
-    return Restores.position(step, file).sequence();
+    return Restores.backupPosition(step, file).sequence();
   }
 
   /** Empty if the node does not report one. */
@@ -175,7 +175,7 @@ final class LostDisks {
   }
 
   private Response send(Server node, Call call) throws InterruptedException {
-    return cluster.identities().client(Operator.SUPERUSER).send(node.api(), call);
+    return cluster.identities().client(Operator.SUPERUSER).send(node.apiUri(), call);
   }
 
   private void record(Event event) {

@@ -4,7 +4,7 @@ import io.spike.chaos.cluster.Await;
 import io.spike.chaos.cluster.Monitor;
 import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Server;
-import io.spike.chaos.history.Recording;
+import io.spike.chaos.history.AuditModeTenant;
 import io.spike.chaos.http.Call;
 import io.spike.chaos.http.Response;
 import java.io.IOException;
@@ -18,10 +18,10 @@ final class Maintenance {
 
   private Maintenance() {}
 
-  static void rotateRootKey(Step step) throws IOException, InterruptedException {
+  static void rotateRootKey(FaultInjection step) throws IOException, InterruptedException {
     Operator operator = step.operator();
     long before = operator.status().path("rootKey").path("epoch").asLong();
-    operator.require(Call.post("/v1/operator/rotate", Map.of("key", "root")));
+    operator.sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "root")));
     Await.until("the root key rotation has completed", () -> {
       JsonNode key = operator.status().path("rootKey");
       if (key.path("recovery").asLong() < key.path("epoch").asLong()) {
@@ -32,29 +32,29 @@ final class Maintenance {
   }
 
   /** Re-encryption continues in the background, and so overlaps the next fault. */
-  static void rotateTenantKeys(Step step) throws IOException, InterruptedException {
-    for (Recording recording : Recording.values()) {
-      step.operator().require(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
+  static void rotateTenantKeys(FaultInjection step) throws IOException, InterruptedException {
+    for (AuditModeTenant recording : AuditModeTenant.values()) {
+      step.operator().sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
     }
   }
 
-  static void replaceMember(Step step) throws IOException, InterruptedException {
+  static void replaceMember(FaultInjection step) throws IOException, InterruptedException {
     Server old = step.leaderOrFollower();
     Server added = step.cluster().addNode();
     step.addDetail(added.name());
     step.cluster().start(added);
-    change(step, "add", added, "voter");
+    changeMembership(step, "add", added, "voter");
     old.setMayExit(true);
-    change(step, "remove", old, "");
+    changeMembership(step, "remove", old, "");
     Await.until("the removed " + old + " has exited", () -> !old.isRunning());
     step.cluster().retire(old);
   }
 
   /** Repeats the change while the leader is not ready for it, until the node has {@code state}; empty for none. */
-  private static void change(Step step, String action, Server node, String state)
+  private static void changeMembership(FaultInjection step, String action, Server node, String state)
       throws IOException, InterruptedException {
     Await.until("'members " + action + " " + node + "' has completed", () -> {
-      Response members = step.operator().require(Call.get("/v1/cluster/members"));
+      Response members = step.operator().sendOrThrow(Call.get("/v1/cluster/members"));
       if (state.equals(members.json().path("members").valueStream()
           .filter(member -> member.path("name").asString().equals(node.name()))
           .map(member -> member.path("state").asString()).findFirst().orElse(""))) {
@@ -70,14 +70,14 @@ final class Maintenance {
   }
 
   /** A follower stays down until the leader has purged the entries that it needs. */
-  static void installSnapshot(Step step) throws IOException, InterruptedException {
+  static void installSnapshot(FaultInjection step) throws IOException, InterruptedException {
     Monitor monitor = step.environment().monitor();
     Server node = step.follower();
     node.kill();
     Server peer = step.cluster().nodesOtherThan(node).getFirst();
-    double purged = monitor.metric(peer, "spike_raft_applied_index")
+    double purgeThresholdIndex = monitor.metric(peer, "spike_raft_applied_index")
         + 4 * step.cluster().spec().compaction().snapshotEntries();
-    Await.until("the Raft log has been purged", () -> monitor.metric(peer, "spike_raft_applied_index") > purged);
+    Await.until("the Raft log has been purged", () -> monitor.metric(peer, "spike_raft_applied_index") > purgeThresholdIndex);
     step.cluster().start(node);
     Await.until(node + " has installed a snapshot",
         () -> monitor.metric(node, "spike_raft_snapshots_installed_total") > 0);

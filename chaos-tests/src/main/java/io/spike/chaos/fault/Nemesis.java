@@ -13,8 +13,8 @@ import java.util.List;
 public final class Nemesis {
 
   /** The second of two overlapping faults starts around the election that the first causes. */
-  private static final Duration STAGGER = Duration.ofMillis(2500);
-  private static final Duration SLOW = Duration.ofSeconds(35);
+  private static final Duration OVERLAP_DELAY = Duration.ofMillis(2500);
+  private static final Duration THREAD_DUMP_AFTER = Duration.ofSeconds(35);
 
   private final Environment environment;
 
@@ -28,32 +28,32 @@ public final class Nemesis {
       List<Fault> faults = entry.faults();
       Parallel.forEach(faults, fault -> {
         int order = faults.indexOf(fault);
-        Thread.sleep(STAGGER.multipliedBy(order));
-        new Step(environment, entry.duration(), entry.seed() + order, faults.size() > 1).run(fault);
+        Thread.sleep(OVERLAP_DELAY.multipliedBy(order));
+        new FaultInjection(environment, entry.duration(), entry.seed() + order, faults.size() > 1).run(fault);
       });
       awaitRecovery();
     }
   }
 
   public void awaitRecovery() throws IOException, InterruptedException {
-    long start = environment.recorder().now();
+    long start = environment.recorder().elapsedNanos();
     List<String> problems = new ArrayList<>();
     Await.Condition healthy = () -> {
       environment.cluster().restartExited();
       problems.clear();
-      return !problems.addAll(environment.operator().problems());
+      return !problems.addAll(environment.operator().healthProblems());
     };
-    boolean recovered = Await.within(SLOW, healthy);
+    boolean recovered = Await.within(THREAD_DUMP_AFTER, healthy);
     if (!recovered) {
       // The JVM writes a thread dump to its log.
       Parallel.forEach(environment.cluster().nodes().stream().filter(Server::isRunning).toList(),
           node -> node.signal("QUIT"));
-      recovered = Await.within(Await.LIMIT.minus(SLOW), healthy);
+      recovered = Await.within(Await.DEFAULT_TIMEOUT.minus(THREAD_DUMP_AFTER), healthy);
     }
-    environment.recorder().add(new Event.Recovery(start, environment.recorder().now(), String.join("; ", problems)));
+    environment.recorder().add(new Event.Recovery(start, environment.recorder().elapsedNanos(), String.join("; ", problems)));
     environment.cluster().nodes().forEach(node -> node.setMayExit(false));
     if (!recovered) {
-      throw new IOException("the cluster did not recover within " + Await.LIMIT.toSeconds() + " s");
+      throw new IOException("the cluster did not recover within " + Await.DEFAULT_TIMEOUT.toSeconds() + " s");
     }
   }
 }

@@ -14,32 +14,32 @@ final class NetworkFaults {
 
   private NetworkFaults() {}
 
-  static void isolate(Step step, Server node) throws IOException, InterruptedException {
+  static void isolate(FaultInjection step, Server node) throws IOException, InterruptedException {
     step.cluster().network().partition(node, step.cluster().nodesOtherThan(node));
     holdAndHeal(step);
   }
 
   /** The leader and one follower cannot reach each other; the third node reaches both. */
-  static void bridge(Step step) throws IOException, InterruptedException {
+  static void partitionLeaderFromOneFollower(FaultInjection step) throws IOException, InterruptedException {
     Server leader = step.leader();
-    step.cluster().network().partition(leader, List.of(step.oneOf(step.cluster().nodesOtherThan(leader))));
+    step.cluster().network().partition(leader, List.of(step.pickTarget(step.cluster().nodesOtherThan(leader))));
     holdAndHeal(step);
   }
 
-  static void oneWayFromLeader(Step step) throws IOException, InterruptedException {
+  static void oneWayFromLeader(FaultInjection step) throws IOException, InterruptedException {
     Server leader = step.leader();
     step.cluster().network().blockOneWay(List.of(leader), step.cluster().nodesOtherThan(leader));
     holdAndHeal(step);
   }
 
-  static void oneWayToLeader(Step step) throws IOException, InterruptedException {
+  static void oneWayToLeader(FaultInjection step) throws IOException, InterruptedException {
     Server leader = step.leader();
     step.cluster().network().blockOneWay(step.cluster().nodesOtherThan(leader), List.of(leader));
     holdAndHeal(step);
   }
 
   /** Isolates the first leader repeatedly, for periods on both sides of the election timeout. */
-  static void flap(Step step) throws IOException, InterruptedException {
+  static void flap(FaultInjection step) throws IOException, InterruptedException {
     Server node = step.leader();
     Network network = step.cluster().network();
     long dropped = 0;
@@ -49,35 +49,35 @@ final class NetworkFaults {
       dropped += network.heal();
       Thread.sleep(step.random().nextInt(200, 1000));
     }
-    Step.requireEffect(dropped > 0, "no packet was dropped");
+    FaultInjection.requireEffect(dropped > 0, "no packet was dropped");
   }
 
-  static void lose(Step step) throws IOException, InterruptedException {
+  static void losePackets(FaultInjection step) throws IOException, InterruptedException {
     int percent = step.random().nextInt(5, 26);
     step.addDetail(percent + "%");
-    step.cluster().network().lose(step.cluster().nodes(), percent);
+    step.cluster().network().dropRandomPackets(step.cluster().nodes(), percent);
     holdAndHeal(step);
   }
 
-  static void delay(Step step) throws IOException, InterruptedException {
+  static void delayPackets(FaultInjection step) throws IOException, InterruptedException {
     Duration mean = Duration.ofMillis(step.random().nextInt(20, 200));
     step.addDetail(mean.toMillis() + " ms");
     PacketDelay delay = new PacketDelay(step.cluster().nodes(), mean, step.random().nextLong());
-    step.hold();
-    Step.requireEffect(delay.stop() > 0, "no packet was delayed");
+    step.holdFault();
+    FaultInjection.requireEffect(delay.stop() > 0, "no packet was delayed");
   }
 
   /** The host disappears without closing its connections, and returns with its disk at another address. */
-  static void vanishAndMove(Step step, Server node) throws IOException, InterruptedException {
+  static void restartAtNewAddress(FaultInjection step, Server node) throws IOException, InterruptedException {
     node.unplug();
     node.kill();
-    step.hold();
-    step.cluster().move(node);
+    step.holdFault();
+    step.cluster().assignNewAddress(node);
     step.cluster().start(node);
   }
 
-  private static void holdAndHeal(Step step) throws IOException, InterruptedException {
-    step.hold();
-    Step.requireEffect(step.cluster().network().heal() > 0, "no packet was dropped");
+  private static void holdAndHeal(FaultInjection step) throws IOException, InterruptedException {
+    step.holdFault();
+    FaultInjection.requireEffect(step.cluster().network().heal() > 0, "no packet was dropped");
   }
 }

@@ -10,29 +10,29 @@ final class ProcessFaults {
 
   private ProcessFaults() {}
 
-  static void kill(Step step, Server node) throws IOException, InterruptedException {
+  static void kill(FaultInjection step, Server node) throws IOException, InterruptedException {
     node.kill();
-    step.hold();
+    step.holdFault();
     step.cluster().start(node);
   }
 
-  static void killAll(Step step) throws IOException, InterruptedException {
-    step.outage();
+  static void killAll(FaultInjection step) throws IOException, InterruptedException {
+    step.markAsOutage();
     List<Server> nodes = step.cluster().nodes();
     Parallel.forEach(nodes, Server::kill);
     step.cluster().start(nodes);
   }
 
-  static void stopLeader(Step step) throws IOException, InterruptedException {
+  static void stopLeader(FaultInjection step) throws IOException, InterruptedException {
     Server leader = step.leader();
     leader.stop();
     step.cluster().start(leader);
   }
 
-  static void pause(Step step, Server node) throws IOException, InterruptedException {
+  static void pause(FaultInjection step, Server node) throws IOException, InterruptedException {
     node.signal("STOP");
-    step.hold();
-    Step.requireEffect(!step.environment().monitor().isServing(node), node + " responded while it was paused");
+    step.holdFault();
+    FaultInjection.requireEffect(!step.environment().monitor().isServing(node), node + " responded while it was paused");
     node.signal("CONT");
   }
 }

@@ -7,7 +7,7 @@ import io.spike.chaos.cluster.Operator;
 import io.spike.chaos.cluster.Parallel;
 import io.spike.chaos.cluster.Server;
 import io.spike.chaos.cluster.Shell;
-import io.spike.chaos.cluster.Traffic;
+import io.spike.chaos.cluster.TrafficGate;
 import io.spike.chaos.http.Call;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,33 +23,33 @@ final class Restores {
   private Restores() {}
 
   /** The file stays with the cluster's files, so that it is searched for plaintext too. */
-  static Path backUp(Step step) throws IOException, InterruptedException {
-    Position before = Position.parse(step.operator().require(Operator.LINEARIZABLE_READ).position());
+  static Path backUp(FaultInjection step) throws IOException, InterruptedException {
+    Position before = Position.parse(step.operator().sendOrThrow(Operator.LINEARIZABLE_READ).position());
     Path file = Files.write(Cluster.DIRECTORY.resolve(before + ".backup"),
-        step.operator().require(Call.post("/v1/operator/backup/save", Map.of())
+        step.operator().sendOrThrow(Call.post("/v1/operator/backup/save", Map.of())
             .withHeader("Content-Type", "application/octet-stream")).body());
-    Position saved = position(step, file);
+    Position saved = backupPosition(step, file);
     if (saved.sequence() < before.sequence()) {
       throw new IOException("the backup ends at " + saved + ", but " + before + " was acknowledged before it started");
     }
     return file;
   }
 
-  static Position position(Step step, Path backup) throws IOException, InterruptedException {
+  static Position backupPosition(FaultInjection step, Path backup) throws IOException, InterruptedException {
     JsonNode report = JsonMapper.shared()
         .readTree(Shell.run(step.environment().launcher(), "operator", "backup", "inspect", "-f", "json", backup));
     return Position.parse(report.path("position").asString());
   }
 
   /** Holds back the clients until their access records are in the log. A copy that is made then lacks nothing that is checked. */
-  static Traffic.Pause quiesce(Step step) throws InterruptedException {
-    Traffic.Pause pause = step.cluster().traffic().pause();
-    Thread.sleep(DiskFaults.NOT_IN_LOG);
+  static TrafficGate.Pause quiesce(FaultInjection step) throws InterruptedException {
+    TrafficGate.Pause pause = step.cluster().traffic().pause();
+    Thread.sleep(DiskFaults.MAX_AUDIT_REPLICATION_DELAY);
     return pause;
   }
 
-  static void restoreBackup(Step step) throws IOException, InterruptedException {
-    step.outage();
+  static void restoreBackup(FaultInjection step) throws IOException, InterruptedException {
+    step.markAsOutage();
     Path backup;
     try (var _ = quiesce(step)) {
       backup = backUp(step);
@@ -63,7 +63,7 @@ final class Restores {
    *
    * @param flags for {@code spike operator backup restore}
    */
-  static void restore(Step step, Path backup, String... flags) throws IOException, InterruptedException {
+  static void restore(FaultInjection step, Path backup, String... flags) throws IOException, InterruptedException {
     Cluster cluster = step.cluster();
     Parallel.forEach(cluster.keepers(), Server::kill);
     for (Server node : cluster.nodes()) {
@@ -72,8 +72,8 @@ final class Restores {
     cluster.start(cluster.keepers());
     cluster.start(cluster.nodes());
     Await.until("the empty nodes have a leader", () -> step.operator().status().hasNonNull("leader"));
-    cluster.spike("/spike/pilot/role/restore", Stream.concat(
+    cluster.runCli("/spike/pilot/role/restore", Stream.concat(
         Stream.of("operator", "backup", "restore", backup.toString()), Stream.of(flags)).toList());
-    step.operator().restore();
+    step.operator().unsealWithRecoveryShards();
   }
 }

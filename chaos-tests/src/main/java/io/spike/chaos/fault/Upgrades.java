@@ -9,39 +9,39 @@ import java.util.List;
 /** The rolling upgrade of docs/install.md, from a cluster that started with a released build. */
 final class Upgrades {
 
-  private static final String RAISED = "FeatureLevelRaised";
+  private static final String FEATURE_LEVEL_RAISED_EVENT = "FeatureLevelRaised";
 
   private Upgrades() {}
 
-  static void upgradeNode(Step step) throws IOException, InterruptedException {
-    List<Server> old = nodes(step, false);
-    long start = step.operator().readLog(RAISED, 1).path("newest").asLong();
-    restart(step, step.oneOf(old), step.environment().launcher());
-    if (old.size() == 1) {
+  static void upgradeNode(FaultInjection step) throws IOException, InterruptedException {
+    List<Server> oldVersionNodes = nodes(step, false);
+    long start = step.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, 1).path("newest").asLong();
+    restart(step, step.pickTarget(oldVersionNodes), step.environment().launcher());
+    if (oldVersionNodes.size() == 1) {
       Await.until("the feature level has been raised",
-          () -> !step.operator().readLog(RAISED, start).path("entries").isEmpty());
+          () -> !step.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, start).path("entries").isEmpty());
     }
   }
 
-  static void rollBackNode(Step step) throws IOException, InterruptedException {
-    restart(step, step.oneOf(nodes(step, true)), nodes(step, false).getFirst().launcher());
+  static void rollBackNode(FaultInjection step) throws IOException, InterruptedException {
+    restart(step, step.pickTarget(nodes(step, true)), nodes(step, false).getFirst().launcher());
   }
 
-  static void upgradeKeepers(Step step) throws IOException, InterruptedException {
+  static void upgradeKeepers(FaultInjection step) throws IOException, InterruptedException {
     for (Server keeper : step.cluster().keepers()) {
       restart(step, keeper, step.environment().launcher());
       Await.until(keeper + " holds its shard", () -> step.environment().monitor().isReady(keeper));
     }
   }
 
-  private static List<Server> nodes(Step step, boolean upgraded) {
+  private static List<Server> nodes(FaultInjection step, boolean upgraded) {
     return step.cluster().nodes().stream()
         .filter(node -> node.launcher().equals(step.environment().launcher()) == upgraded).toList();
   }
 
-  private static void restart(Step step, Server server, Path launcher) throws IOException, InterruptedException {
+  private static void restart(FaultInjection step, Server server, Path launcher) throws IOException, InterruptedException {
     server.stop();
-    server.install(launcher);
+    server.setLauncher(launcher);
     step.cluster().start(server);
   }
 }

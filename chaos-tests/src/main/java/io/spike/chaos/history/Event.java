@@ -36,7 +36,7 @@ public sealed interface Event {
     @Override
     public String toString() {
       return "%s %s %s (request %s) on %s from %s to %s".formatted(request.api(), request.action(), key(), request.id(),
-          node, Seconds.of(call), Seconds.of(end));
+          node, Seconds.format(call), Seconds.format(end));
     }
   }
 

@@ -12,19 +12,19 @@ import java.util.stream.Stream;
 /** Everything that a fault test recorded, such as requests, faults and elections, in the order in which it ended. */
 public record History(List<Event> events) {
 
-  public <E extends Event> Stream<E> of(Class<E> type) {
+  public <E extends Event> Stream<E> eventsOfType(Class<E> type) {
     return events.stream().filter(type::isInstance).map(type::cast);
   }
 
   public Stream<Operation> operations() {
-    return of(Operation.class);
+    return eventsOfType(Operation.class);
   }
 
   public long leaderChanges() {
-    return Math.max(0, of(Event.Elected.class).count() - 1);
+    return Math.max(0, eventsOfType(Event.Elected.class).count() - 1);
   }
 
-  public Map<String, List<Operation>> byKey(Workload workload) {
+  public Map<String, List<Operation>> operationsByKey(Workload workload) {
     return operations().filter(operation -> operation.is(workload))
         .collect(groupingBy(Operation::key, TreeMap::new, toList()));
   }

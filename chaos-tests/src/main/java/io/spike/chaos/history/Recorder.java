@@ -15,18 +15,18 @@ import tools.jackson.databind.json.JsonMapper;
 /** Collects a history, and writes each event to a file at once, so that an aborted run keeps it. Thread-safe. */
 public final class Recorder implements AutoCloseable {
 
-  private final long origin = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private final List<Event> events = new ArrayList<>();
   private final Writer file;
-  private long newestAcknowledgedWrite;
+  private long latestAcknowledgedWriteStart;
 
   public Recorder(Path file) throws IOException {
     this.file = Files.newBufferedWriter(file);
     add(new Event.Started(Instant.now().toString()));
   }
 
-  public long now() {
-    return System.nanoTime() - origin;
+  public long elapsedNanos() {
+    return System.nanoTime() - startNanos;
   }
 
   public void add(Event event) {
@@ -35,7 +35,7 @@ public final class Recorder implements AutoCloseable {
       events.add(event);
       if (event instanceof Operation operation && operation.is(Outcome.OK)
           && operation.request().action().createsVersion()) {
-        newestAcknowledgedWrite = Math.max(newestAcknowledgedWrite, operation.call());
+        latestAcknowledgedWriteStart = Math.max(latestAcknowledgedWriteStart, operation.call());
       }
       try {
         file.append(line).append('\n').flush();
@@ -47,7 +47,7 @@ public final class Recorder implements AutoCloseable {
 
   /** Whether a write that was sent after {@code time} has been acknowledged. */
   public synchronized boolean hasProgressSince(long time) {
-    return newestAcknowledgedWrite > time;
+    return latestAcknowledgedWriteStart > time;
   }
 
   public synchronized History history() {

@@ -14,5 +14,5 @@ public record Request(Workload workload, Action action, Api api, String key, Str
     Map<String, String> data) {
 
   /** The field that holds the ID of the request that wrote a version. */
-  public static final String WRITER = "writer";
+  public static final String REQUEST_ID_FIELD = "writer";
 }

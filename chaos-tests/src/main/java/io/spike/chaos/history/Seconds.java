@@ -7,7 +7,7 @@ public final class Seconds {
 
   private Seconds() {}
 
-  public static String of(long nanos) {
+  public static String format(long nanos) {
     return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 }

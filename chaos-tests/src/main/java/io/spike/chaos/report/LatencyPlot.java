@@ -24,7 +24,7 @@ public final class LatencyPlot {
   private static final int PIXELS_PER_SECOND = 4;
   /** The logarithmic axis runs from 1 ms to 10^DECADES ms. */
   private static final double DECADES = 4.3;
-  private static final List<String> LATENCIES = List.of("1 ms", "10 ms", "100 ms", "1 s", "10 s");
+  private static final List<String> AXIS_LABELS = List.of("1 ms", "10 ms", "100 ms", "1 s", "10 s");
 
   private final StringBuilder svg = new StringBuilder();
   private final List<Operation> operations;
@@ -45,32 +45,32 @@ public final class LatencyPlot {
         LEFT + plot.width + 80, BOTTOM + 56);
     plot.add("<rect width='100%%' height='100%%' fill='white'/><text x='%d' y='20' font-size='14'>%s</text>", LEFT,
         title);
-    history.of(FaultWindow.class).forEach(plot::fault);
-    plot.axes();
-    history.of(Elected.class).skip(1).forEach(elected -> plot
+    history.eventsOfType(FaultWindow.class).forEach(plot::drawFault);
+    plot.drawAxes();
+    history.eventsOfType(Elected.class).skip(1).forEach(elected -> plot
         .add("<path d='M%d %dv%d' stroke='#333' stroke-dasharray='2 4'/>", plot.x(elected.time()), TOP, HEIGHT));
     Predicate<Operation> responded = operation -> operation.is(Outcome.OK) || operation.is(Outcome.REJECTED);
     Predicate<Operation> write = operation -> operation.request().action().createsVersion();
-    plot.series(0, "read", "#0072b2", responded.and(write.negate()));
-    plot.series(1, "write", "#009e73", responded.and(write));
-    plot.series(2, "503 or no response", "#d55e00", responded.negate());
+    plot.drawSeries(0, "read", "#0072b2", responded.and(write.negate()));
+    plot.drawSeries(1, "write", "#009e73", responded.and(write));
+    plot.drawSeries(2, "503 or no response", "#d55e00", responded.negate());
     plot.add("<path d='M%d %dv12' stroke='#333' stroke-dasharray='2 2'/><text x='%d' y='%d'>new leader</text></svg>",
         LEFT + 460, BOTTOM + 34, LEFT + 470, BOTTOM + 44);
     return plot.svg.toString();
   }
 
-  private void fault(FaultWindow fault) {
+  private void drawFault(FaultWindow fault) {
     int x = x(fault.start());
     add("<rect x='%d' y='%d' width='%d' height='%d' fill='#000' opacity='.08'/>", x, TOP,
         Math.max(2, x(fault.end()) - x), HEIGHT);
     add("<text transform='translate(%d %d) rotate(-45)'>%s</text>", x + 6, TOP - 4, fault.fault());
   }
 
-  private void axes() {
-    for (int decade = 0; decade < LATENCIES.size(); decade++) {
+  private void drawAxes() {
+    for (int decade = 0; decade < AXIS_LABELS.size(); decade++) {
       int y = y(Math.pow(10, decade));
       add("<path d='M%d %dh%d' stroke='#ccc'/><text x='%d' y='%d' text-anchor='end'>%s</text>", LEFT, y, width,
-          LEFT - 6, y + 4, LATENCIES.get(decade));
+          LEFT - 6, y + 4, AXIS_LABELS.get(decade));
     }
     long interval = (seconds > 120 ? 30 : 10) * SECOND;
     for (long time = Math.ceilDiv(start, interval) * interval; x(time) <= LEFT + width; time += interval) {
@@ -78,7 +78,7 @@ public final class LatencyPlot {
     }
   }
 
-  private void series(int index, String label, String color, Predicate<Operation> filter) {
+  private void drawSeries(int index, String label, String color, Predicate<Operation> filter) {
     // Points that fall on the same pixel are drawn once, which keeps the file small.
     String points = operations.stream().filter(filter)
         .map(operation -> "M" + x(operation.call()) + " " + y((operation.end() - operation.call()) / 1e6) + "h0")

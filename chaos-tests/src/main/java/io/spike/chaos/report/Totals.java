@@ -12,11 +12,11 @@ import java.util.Locale;
 /**
  * Summary statistics of one or several fault test runs.
  *
- * @param underLoad from the first request to the last request on a register
- * @param longestPause between acknowledged writes, not counting outages
+ * @param timeUnderLoad from the first request to the last request on a register
+ * @param maxWriteStall between acknowledged writes, not counting outages
  */
-public record Totals(Duration underLoad, long operations, long succeeded, long unknown, long faults, long leaderChanges,
-    Duration longestPause) {
+public record Totals(Duration timeUnderLoad, long operations, long succeeded, long unknown, long faults, long leaderChanges,
+    Duration maxWriteStall) {
 
   public static final Totals ZERO = new Totals(Duration.ZERO, 0, 0, 0, 0, 0, Duration.ZERO);
 
@@ -27,21 +27,21 @@ public record Totals(Duration underLoad, long operations, long succeeded, long u
     return new Totals(Duration.ofNanos(start == 0 ? 0 : Math.max(0, end - start)), history.operations().count(),
         history.operations().filter(operation -> operation.is(Outcome.OK)).count(),
         history.operations().filter(operation -> operation.is(Outcome.UNKNOWN)).count(),
-        history.of(Event.FaultWindow.class).count(), history.leaderChanges(), Duration
+        history.eventsOfType(Event.FaultWindow.class).count(), history.leaderChanges(), Duration
             .ofNanos(
-                ProgressChecker.pauses(history).stream().mapToLong(ProgressChecker.Pause::length).max().orElse(0)));
+                ProgressChecker.writeStalls(history).stream().mapToLong(ProgressChecker.WriteStall::length).max().orElse(0)));
   }
 
   public Totals plus(Totals other) {
-    return new Totals(underLoad.plus(other.underLoad), operations + other.operations, succeeded + other.succeeded,
+    return new Totals(timeUnderLoad.plus(other.timeUnderLoad), operations + other.operations, succeeded + other.succeeded,
         unknown + other.unknown, faults + other.faults, leaderChanges + other.leaderChanges,
-        longestPause.compareTo(other.longestPause) > 0 ? longestPause : other.longestPause);
+        maxWriteStall.compareTo(other.maxWriteStall) > 0 ? maxWriteStall : other.maxWriteStall);
   }
 
   @Override
   public String toString() {
     return String.format(Locale.ROOT,
         "%d s under load, %d operations (%d succeeded, %d unknown), %d faults, %d leader changes, longest pause %.1f s",
-        underLoad.toSeconds(), operations, succeeded, unknown, faults, leaderChanges, longestPause.toMillis() / 1e3);
+        timeUnderLoad.toSeconds(), operations, succeeded, unknown, faults, leaderChanges, maxWriteStall.toMillis() / 1e3);
   }
 }

@@ -9,7 +9,7 @@ public record Verdict(Totals totals, SequencedMap<String, List<String>> violatio
   private static final int SHOWN_PER_CHECKER = 10;
 
   /** The names of the checkers that found a violation. */
-  public List<String> failed() {
+  public List<String> failedCheckers() {
     return violations.keySet().stream().filter(name -> !violations.getOrDefault(name, List.of()).isEmpty()).toList();
   }
 

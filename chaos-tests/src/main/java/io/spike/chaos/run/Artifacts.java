@@ -1,6 +1,6 @@
 package io.spike.chaos.run;
 
-import io.spike.chaos.check.Porcupine;
+import io.spike.chaos.check.PorcupineChecker;
 import io.spike.chaos.cluster.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ record Artifacts(Path root) {
   }
 
   void build(Options options) throws IOException, InterruptedException {
-    Porcupine.build(root, porcupine());
+    PorcupineChecker.build(root, porcupine());
     if (options.docker() && (!Files.exists(image()) || Files.getLastModifiedTime(image())
         .compareTo(Files.getLastModifiedTime(root.resolve("cli/target/dist/built"))) < 0)) {
       System.out.println("building the image");

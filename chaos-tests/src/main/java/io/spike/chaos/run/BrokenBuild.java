@@ -42,7 +42,7 @@ final class BrokenBuild {
         copy.toString()).directory(root.toFile()));
     // The cache holds the original classes.
     Files.deleteIfExists(copy.resolve("cli/target/dist/server.aot"));
-    defect.plant(new BrokenBuild(root, copy));
+    defect.injectInto(new BrokenBuild(root, copy));
     return copy.resolve("spike");
   }
 

@@ -34,11 +34,11 @@ enum Defect {
    * read the final state.
    */
   boolean isCaughtBy(Verdict verdict) {
-    return verdict.failed().contains(checker)
-        || (this == SKIP_FSYNC && verdict.totals().faults() > 0 && verdict.failed().contains("completion"));
+    return verdict.failedCheckers().contains(checker)
+        || (this == SKIP_FSYNC && verdict.totals().faults() > 0 && verdict.failedCheckers().contains("completion"));
   }
 
-  void plant(BrokenBuild build) throws IOException {
+  void injectInto(BrokenBuild build) throws IOException {
     switch (this) {
       case SKIP_FSYNC -> build.flushOnlyOnClose("ratis-server",
           "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel");
@@ -54,6 +54,6 @@ enum Defect {
 
   @Override
   public String toString() {
-    return Options.word(this);
+    return Options.toKebabCase(this);
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 public final class Main {
 
   private static final int FAILED = 1;
-  private static final int UNUSABLE = 2;
+  private static final int USAGE_OR_SETUP_ERROR = 2;
 
   private Main() {}
 
@@ -31,7 +31,7 @@ public final class Main {
       options = Options.parse(arguments, artifacts.root());
     } catch (IllegalArgumentException e) {
       System.err.println("chaos: " + e.getMessage() + "; run 'scripts/chaos.sh --help' for usage");
-      return UNUSABLE;
+      return USAGE_OR_SETUP_ERROR;
     }
     try {
       if (!Sandbox.isInside()) {
@@ -47,7 +47,7 @@ public final class Main {
       return new Suite(options, artifacts, backend).execute() ? 0 : FAILED;
     } catch (IOException e) {
       System.err.println("chaos: " + e.getMessage());
-      return UNUSABLE;
+      return USAGE_OR_SETUP_ERROR;
     }
   }
 

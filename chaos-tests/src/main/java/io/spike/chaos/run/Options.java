@@ -21,11 +21,11 @@ import java.util.function.Function;
  * @param release the commit that the upgrade scenario starts from
  * @param testRelease whether to test that release instead of this checkout
  * @param rate requests per second
- * @param soak how long to keep a cluster under load; zero to run each scenario once
+ * @param soakDuration how long to keep a cluster under load; zero to run each scenario once
  */
 record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, long seed, int runs, int rounds,
     int rate,
-    String release, boolean testRelease, Duration soak, Path output) {
+    String release, boolean testRelease, Duration soakDuration, Path output) {
 
   /** The released commits, oldest first, that have all the routes that the workloads use. */
   private static final List<String> RELEASES = List.of("4454067", "7814bfe");
@@ -33,7 +33,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
   private static final int MAX_ROUNDS = 20;
   private static final int MAX_HOURS = 1000;
   private static final int SOAK_ROUNDS = 3;
-  private static final int RATE = 80;
+  private static final int DEFAULT_RATE = 80;
   private static final int MIN_RATE = 20;
   /** Above this, a caller's denials would be aggregated, which the audit checker does not model. */
   private static final int MAX_RATE = 300;
@@ -62,7 +62,7 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
         %s
         Exit codes: 0 passed, 1 a run failed or a broken build was not caught, 2 invalid options or a missing prerequisite.
         """
-        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, RATE, String.join(" or ", RELEASES),
+        .formatted(MAX_ROUNDS, SOAK_ROUNDS, MIN_RATE, MAX_RATE, DEFAULT_RATE, String.join(" or ", RELEASES),
             table(Scenario.values(),
                 scenario -> scenario.faults().stream().distinct().map(String::valueOf).collect(joining(" "))),
             table(Defect.values(), defect -> "caught by " + defect.checker() + " in " + defect.scenario()));
@@ -82,13 +82,13 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
     int runs = 1;
     int rounds = 0;
     String release = RELEASES.getLast();
-    int rate = RATE;
-    Duration soak = Duration.ZERO;
+    int rate = DEFAULT_RATE;
+    Duration soakDuration = Duration.ZERO;
     Path output = root.resolve("target/chaos/runs");
-    Set<String> given = new HashSet<>();
+    Set<String> seenOptions = new HashSet<>();
     for (Iterator<String> words = arguments.iterator(); words.hasNext();) {
       String option = words.next();
-      if (!given.add(option)) {
+      if (!seenOptions.add(option)) {
         throw new IllegalArgumentException(option + " is given more than once");
       }
       switch (option) {
@@ -102,24 +102,24 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
           release = choose(option, value(option, words), RELEASES.toArray(String[]::new));
         case "--rounds" -> rounds = number(option, value(option, words), Integer::valueOf, 1, MAX_ROUNDS);
         case "--rate" -> rate = number(option, value(option, words), Integer::valueOf, MIN_RATE, MAX_RATE);
-        case "--hours" -> soak = Duration
+        case "--hours" -> soakDuration = Duration
             .ofSeconds(Math.round(3600 * number(option, value(option, words), Double::valueOf, 0.01, MAX_HOURS)));
         case "--output" -> output = Path.of(value(option, words)).toAbsolutePath();
         default -> throw new IllegalArgumentException("unknown option '" + option + "'");
       }
     }
-    if (!defects.isEmpty() && (docker || !scenarios.isEmpty() || !soak.isZero())) {
+    if (!defects.isEmpty() && (docker || !scenarios.isEmpty() || !soakDuration.isZero())) {
       throw new IllegalArgumentException("--broken cannot be combined with --backend docker, --scenario or --hours");
     }
     if (docker && scenarios.contains(Scenario.UPGRADE)) {
       throw new IllegalArgumentException("the upgrade scenario needs --backend netns, because no release has an image");
     }
-    if (given.contains("--runs") && (!soak.isZero() || !defects.isEmpty())) {
+    if (seenOptions.contains("--runs") && (!soakDuration.isZero() || !defects.isEmpty())) {
       throw new IllegalArgumentException("--runs cannot be combined with --hours or --broken");
     }
-    boolean testRelease = given.contains("--release");
+    boolean testRelease = seenOptions.contains("--release");
     if (testRelease && (docker || scenarios.isEmpty() || scenarios.contains(Scenario.UPGRADE)
-        || given.contains("--upgrade-from"))) {
+        || seenOptions.contains("--upgrade-from"))) {
       throw new IllegalArgumentException("--release needs --backend netns, and a --scenario other than upgrade");
     }
     if (scenarios.isEmpty() && defects.isEmpty()) {
@@ -130,14 +130,14 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
       }
     }
     return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed, runs,
-        rounds > 0 ? rounds : soak.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soak, output);
+        rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soakDuration, output);
   }
 
   String backend() {
     return docker ? "docker" : "netns";
   }
 
-  static String word(Enum<?> constant) {
+  static String toKebabCase(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 

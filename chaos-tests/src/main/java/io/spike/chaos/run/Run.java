@@ -6,13 +6,13 @@ import io.spike.chaos.check.AuditChecker;
 import io.spike.chaos.check.CanaryChecker;
 import io.spike.chaos.check.Checker;
 import io.spike.chaos.check.ConvergenceChecker;
-import io.spike.chaos.check.CopyChecker;
+import io.spike.chaos.check.SurvivingDataChecker;
 import io.spike.chaos.check.CoverageChecker;
 import io.spike.chaos.check.DurabilityChecker;
 import io.spike.chaos.check.ExactlyOnceChecker;
 import io.spike.chaos.check.LinearizabilityChecker;
 import io.spike.chaos.check.ListChecker;
-import io.spike.chaos.check.Porcupine;
+import io.spike.chaos.check.PorcupineChecker;
 import io.spike.chaos.check.ProgressChecker;
 import io.spike.chaos.check.ReleaseDefects;
 import io.spike.chaos.check.RevocationChecker;
@@ -52,7 +52,7 @@ final class Run {
   private final int rate;
   private final Schedule schedule;
   private final Path directory;
-  private final ReleaseDefects known;
+  private final ReleaseDefects knownDefects;
   private final String canary = "canary-" + UUID.randomUUID();
 
   Run(Artifacts artifacts, Scenario scenario, long seed, Options options, Path directory) {
@@ -62,7 +62,7 @@ final class Run {
     this.schedule = scenario.schedule(seed, options.rounds());
     this.rate = options.rate();
     this.directory = directory;
-    this.known = new ReleaseDefects(options.release());
+    this.knownDefects = new ReleaseDefects(options.release());
   }
 
   /** @param launcher the build that the servers start with */
@@ -70,15 +70,15 @@ final class Run {
     Files.writeString(directory.resolve("schedule.txt"),
         schedule.entries().stream().map(entry -> entry + "\n").collect(joining()));
     try (Recorder recorder = new Recorder(directory.resolve("history.jsonl"))) {
-      Cluster cluster = new Cluster(backend, scenario.cluster(launcher, seed), recorder, directory.resolve("logs"));
+      Cluster cluster = new Cluster(backend, scenario.clusterSpec(launcher, seed), recorder, directory.resolve("logs"));
       try {
-        List<String> errors = exercise(cluster, recorder);
+        List<String> errors = runLoadAndFaults(cluster, recorder);
         cluster.kill();
         History history = recorder.history();
         Files.writeString(directory.resolve("latency.svg"),
             LatencyPlot.draw(history, "Latency in the " + scenario + " scenario, seed " + seed));
         Verdict verdict = new Verdict(Totals.of(history), check(history, errors));
-        if (!verdict.failed().isEmpty()) {
+        if (!verdict.failedCheckers().isEmpty()) {
           Shell.run("tar", "-C", Cluster.DIRECTORY, "-czf", directory.resolve("data.tar.gz"), "--exclude=*.img",
               "--exclude=*.sock", "--exclude=./*/tmp", "--exclude=ballast.*", ".");
         }
@@ -90,7 +90,7 @@ final class Run {
   }
 
   /** Returns why the run did not complete, or an empty list. */
-  private List<String> exercise(Cluster cluster, Recorder recorder) throws InterruptedException {
+  private List<String> runLoadAndFaults(Cluster cluster, Recorder recorder) throws InterruptedException {
     Operator operator = new Operator(cluster);
     Monitor monitor = new Monitor(cluster, recorder);
     Nemesis nemesis = new Nemesis(new Environment(cluster, monitor, operator, recorder, artifacts.launcher()));
@@ -113,7 +113,7 @@ final class Run {
         load.startDestroying(random);
       }
       // A short schedule at a low rate can end before the slower workloads have completed a cycle.
-      Await.within(ProgressChecker.LIMIT,
+      Await.within(ProgressChecker.MAX_WRITE_STALL,
           () -> CoverageChecker.missingRequests(recorder.history(), schedule.faultCount()).isEmpty());
       load.stop();
       nemesis.awaitRecovery();
@@ -130,17 +130,17 @@ final class Run {
       throws IOException, InterruptedException {
     SequencedMap<String, Checker> checkers = new LinkedHashMap<>();
     checkers.put("completion", _ -> errors);
-    checkers.put("copies", new CopyChecker());
+    checkers.put("copies", new SurvivingDataChecker());
     checkers.put("progress", new ProgressChecker());
-    checkers.put("status-codes", known.withoutWrongStatuses(new StatusChecker()));
+    checkers.put("status-codes", knownDefects.withoutWrongStatuses(new StatusChecker()));
     checkers.put("revocation", RevocationChecker.REVOKED);
     checkers.put("destruction", RevocationChecker.DESTROYED);
     checkers.put("lists", new ListChecker());
     checkers.put("plaintext", new CanaryChecker(canary, List.of(Cluster.DIRECTORY, directory.resolve("logs"))));
     // The others need the final state.
     if (errors.isEmpty()) {
-      checkers.put("linearizability", known.withUnorderedReads(new LinearizabilityChecker()));
-      checkers.put("porcupine", known.withoutReads(new Porcupine(artifacts.porcupine(), directory)));
+      checkers.put("linearizability", knownDefects.withUnorderedReads(new LinearizabilityChecker()));
+      checkers.put("porcupine", knownDefects.withoutReads(new PorcupineChecker(artifacts.porcupine(), directory)));
       checkers.put("durability", new DurabilityChecker());
       checkers.put("exactly-once", new ExactlyOnceChecker());
       checkers.put("audit", new AuditChecker());

@@ -17,11 +17,11 @@ import java.util.List;
  */
 final class Sandbox {
 
-  private static final String INSIDE = "spike.chaos.sandboxed";
-  private static final List<String> PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft", "mkfs.ext4",
+  private static final String SANDBOXED_PROPERTY = "spike.chaos.sandboxed";
+  private static final List<String> REQUIRED_PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft", "mkfs.ext4",
       "xfs_io", "fallocate", "go");
   /** The shell stays as PID 1 to reap orphans. */
-  private static final String INIT = """
+  private static final String INIT_SCRIPT = """
       mount -t tmpfs -o mode=755 chaos /run
       mount -t tmpfs chaos /dev/shm
       ip link set lo up
@@ -31,14 +31,14 @@ final class Sandbox {
   private Sandbox() {}
 
   static boolean isInside() {
-    return Boolean.getBoolean(INSIDE);
+    return Boolean.getBoolean(SANDBOXED_PROPERTY);
   }
 
   static void checkPrerequisites(Options options) throws IOException, InterruptedException {
     if (!Shell.run("id", "-u").equals("0")) {
       throw new IOException("root is required to create namespaces and mount disks; use sudo");
     }
-    List<String> missing = new ArrayList<>(PROGRAMS);
+    List<String> missing = new ArrayList<>(REQUIRED_PROGRAMS);
     if (options.docker()) {
       missing.add("dockerd");
     }
@@ -54,9 +54,9 @@ final class Sandbox {
 
   /** Runs {@link Main} again inside, and returns its exit code. */
   static int enter(List<String> arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(Shell.words("setpriv", "--pdeathsig", "KILL", "unshare", "--net", "--mount",
-        "--pid", "--mount-proc", "--kill-child", "bash", "-ec", INIT, "sandbox",
-        Path.of(System.getProperty("java.home"), "bin", "java"), "-D" + INSIDE + "=true", "-cp",
+    List<String> command = new ArrayList<>(Shell.toArguments("setpriv", "--pdeathsig", "KILL", "unshare", "--net", "--mount",
+        "--pid", "--mount-proc", "--kill-child", "bash", "-ec", INIT_SCRIPT, "sandbox",
+        Path.of(System.getProperty("java.home"), "bin", "java"), "-D" + SANDBOXED_PROPERTY + "=true", "-cp",
         System.getProperty("java.class.path")));
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.add(Main.class.getName());

@@ -69,7 +69,7 @@ enum Scenario {
     };
   }
 
-  ClusterSpec cluster(Path launcher, long seed) {
+  ClusterSpec clusterSpec(Path launcher, long seed) {
     return new ClusterSpec(launcher, this == LOST_DISKS && seed % 2 == 1 ? 5 : 3,
         this == IDENTITY ? SHORT_SVID_LIFETIME : SVID_LIFETIME, needsFakeClocks(),
         this == BLACKOUT || !hasSnapshots(seed)
@@ -98,6 +98,6 @@ enum Scenario {
 
   @Override
   public String toString() {
-    return Options.word(this);
+    return Options.toKebabCase(this);
   }
 }

@@ -16,8 +16,8 @@ final class Suite {
   private final Artifacts artifacts;
   private final Backend backend;
   private Totals totals = Totals.ZERO;
-  private int passed;
-  private int failed;
+  private int passedRuns;
+  private int failedRuns;
 
   Suite(Options options, Artifacts artifacts, Backend backend) {
     this.options = options;
@@ -32,36 +32,36 @@ final class Suite {
     }
     List<Scenario> scenarios = options.scenarios();
     // A soak ends at its first failure, because a cluster that cannot start would never accumulate time under load.
-    for (int i = 0; options.soak().isZero()
+    for (int i = 0; options.soakDuration().isZero()
         ? i < scenarios.size() * options.runs()
-        : failed == 0 && totals.underLoad().compareTo(options.soak()) < 0; i++) {
+        : failedRuns == 0 && totals.timeUnderLoad().compareTo(options.soakDuration()) < 0; i++) {
       run(scenarios.get(i % scenarios.size()), options.seed() + i / scenarios.size());
     }
     System.out.println("total on " + options.backend() + ": " + totals);
-    System.out.println(passed + " passed, " + failed + " failed");
-    return failed == 0;
+    System.out.println(passedRuns + " passed, " + failedRuns + " failed");
+    return failedRuns == 0;
   }
 
   private void run(Scenario scenario, long seed) throws IOException, InterruptedException {
-    Path directory = directory(scenario + "-" + options.backend() + "-" + seed);
-    boolean released = options.testRelease() || scenario == Scenario.UPGRADE;
+    Path directory = createRunDirectory(scenario + "-" + options.backend() + "-" + seed);
+    boolean usesReleasedBuild = options.testRelease() || scenario == Scenario.UPGRADE;
     Verdict verdict = new Run(artifacts, scenario, seed, options, directory).execute(backend,
-        released ? artifacts.releasedLauncher(options.release()) : artifacts.launcher());
-    report(verdict, verdict.failed().isEmpty(), scenario.toString(),
+        usesReleasedBuild ? artifacts.releasedLauncher(options.release()) : artifacts.launcher());
+    report(verdict, verdict.failedCheckers().isEmpty(), scenario.toString(),
         "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed)
-            + (released ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release() : ""),
+            + (usesReleasedBuild ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release() : ""),
         directory);
   }
 
   private void runBroken(Defect defect) throws IOException, InterruptedException {
-    Path directory = directory(defect + "-" + options.seed());
+    Path directory = createRunDirectory(defect + "-" + options.seed());
     Path build = Path.of("/run/broken");
     Verdict verdict = new Run(artifacts, defect.scenario(), options.seed(), options, directory).execute(backend,
         BrokenBuild.create(artifacts.root(), defect, build));
     Shell.run("rm", "-r", build);
     boolean caught = defect.isCaughtBy(verdict);
     report(verdict, caught,
-        defect + (caught ? " was caught by " + verdict.failed() : " was not caught by " + defect.checker()),
+        defect + (caught ? " was caught by " + verdict.failedCheckers() : " was not caught by " + defect.checker()),
         "--broken %s --seed %d".formatted(defect, options.seed()), directory);
   }
 
@@ -71,16 +71,16 @@ final class Suite {
     Files.writeString(directory.resolve("verdict.txt"), text);
     totals = totals.plus(verdict.totals());
     if (ok) {
-      passed++;
+      passedRuns++;
       System.out.println("ok   " + title + ": " + verdict.totals());
     } else {
-      failed++;
+      failedRuns++;
       System.out.print("FAIL " + title + "; see " + directory + "\n" + text.indent(5));
     }
   }
 
   /** Repeating a seed keeps the evidence of the earlier run. */
-  private Path directory(String name) throws IOException {
+  private Path createRunDirectory(String name) throws IOException {
     Path directory = options.output().resolve(name);
     for (int repetition = 2; Files.exists(directory); repetition++) {
       directory = options.output().resolve(name + "." + repetition);

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 final class FinalState {
 
-  private static final Duration CONVERGENCE = Duration.ofSeconds(30);
+  private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Cluster cluster;
   private final Operator operator;
@@ -42,14 +42,14 @@ final class FinalState {
     this.recorder = recorder;
     this.secrets = secrets;
     client = cluster.identities().client(Operator.SUPERUSER);
-    keys = recorder.history().byKey(Workload.REGISTER).keySet();
+    keys = recorder.history().operationsByKey(Workload.REGISTER).keySet();
   }
 
   void recordVersions() throws IOException, InterruptedException {
     Parallel.forEach(keys, key -> {
-      long newest = operator.send(Call.post("/v1/secrets/details", Map.of("path", key))).json().path("currentVersion")
+      long currentVersion = operator.send(Call.post("/v1/secrets/details", Map.of("path", key))).json().path("currentVersion")
           .asLong(0);
-      for (long version = 1; version <= newest; version++) {
+      for (long version = 1; version <= currentVersion; version++) {
         recorder.add(
             new Event.StoredVersion(key, version, secrets.data(operator.send(SecretCalls.read(key, version)).json())));
       }
@@ -57,20 +57,20 @@ final class FinalState {
   }
 
   void recordReplicas() throws IOException, InterruptedException {
-    Map<Server, String> heads = new HashMap<>();
-    Await.within(CONVERGENCE, () -> {
+    Map<Server, String> treeHeads = new HashMap<>();
+    Await.within(CONVERGENCE_TIMEOUT, () -> {
       for (Server node : cluster.nodes()) {
-        Response head = client.send(node.api(), Call.get("/v1/audit/checkpoint"));
+        Response head = client.send(node.apiUri(), Call.get("/v1/audit/checkpoint"));
         // The origin, size and root hash; the signatures follow. An error never equals another node's.
-        heads.put(node, head.isOk() ? head.text().lines().limit(3).collect(joining(" ")) : node + ": " + head.error());
+        treeHeads.put(node, head.isOk() ? head.text().lines().limit(3).collect(joining(" ")) : node + ": " + head.error());
       }
-      return Set.copyOf(heads.values()).size() == 1;
+      return Set.copyOf(treeHeads.values()).size() == 1;
     });
-    for (Map.Entry<Server, String> head : heads.entrySet()) {
+    for (Map.Entry<Server, String> head : treeHeads.entrySet()) {
       Map<String, Map<String, String>> registers = new TreeMap<>();
       for (String key : keys) {
-        Response read = client.send(head.getKey().api(),
-            SecretCalls.read(key, 0).withHeader(Headers.CONSISTENCY, "local").withTimeout(CONVERGENCE));
+        Response read = client.send(head.getKey().apiUri(),
+            SecretCalls.read(key, 0).withHeader(Headers.CONSISTENCY, "local").withTimeout(CONVERGENCE_TIMEOUT));
         if (read.isOk()) {
           registers.put(key, secrets.data(read.json()));
         }

@@ -25,7 +25,7 @@ final class SecretCalls {
   }
 
   /** @param path {@code tenants/NAME/...} */
-  Call call(Request request, String path) {
+  Call toHttpCall(Request request, String path) {
     Map<String, String> values = new HashMap<>(request.data());
     values.put(CANARY, canary);
     return request.api() == Api.NATIVE ? nativeCall(request, path, values) : vaultCall(request, path, values);
@@ -68,7 +68,7 @@ final class SecretCalls {
     return "/v1/" + segments[1] + "/secret/" + endpoint + "/" + segments[2];
   }
 
-  Result result(Request request, Response response) {
+  Result toResult(Request request, Response response) {
     if (!response.isOk()) {
       return Result.failure(response.outcome(), response.status(), response.error());
     }

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Watches the test's secrets under a prefix, records each change, and resumes on a random node every few seconds. */
 final class Watcher implements Activity {
 
-  private static final int POSITION_LOST = 410;
+  private static final int HTTP_GONE = 410;
 
   private final Cluster cluster;
   private final Recorder recorder;
@@ -53,14 +53,14 @@ final class Watcher implements Activity {
   @Override
   public void runOnce(Random random) throws InterruptedException {
     try {
-      HttpResponse<InputStream> response = client.stream(cluster.node(random.nextInt()).api(),
+      HttpResponse<InputStream> response = client.stream(cluster.node(random.nextInt()).apiUri(),
           Call.get("/v1/watch?path=" + prefix + "&from=" + position));
       try (InputStream body = response.body()) {
         if (response.statusCode() == 200) {
           CompletableFuture.delayedExecutor(random.nextInt(1000, 5000), TimeUnit.MILLISECONDS)
               .execute(() -> close(body));
           read(new BufferedReader(new InputStreamReader(body, UTF_8)));
-        } else if (response.statusCode() == POSITION_LOST) {
+        } else if (response.statusCode() == HTTP_GONE) {
           // A restored backup has every change, but may end before the last heartbeat.
           position = lastChange;
         }
@@ -76,7 +76,7 @@ final class Watcher implements Activity {
       JsonNode change = JsonMapper.shared().readTree(line);
       Position next = Position.parse(change.path("position").asString());
       String path = change.path("path").asString("");
-      if (path.contains("/" + Registers.FOLDER)) {
+      if (path.contains("/" + RegisterWorkload.FOLDER)) {
         change.path("versions")
             .forEach(version -> recorder.add(new Event.Watched(prefix, next.sequence(), path, version.asLong())));
       }

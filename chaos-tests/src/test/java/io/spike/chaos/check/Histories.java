@@ -51,7 +51,7 @@ final class Histories {
   }
 
   static Map<String, String> data(String writer) {
-    return Map.of(Request.WRITER, writer);
+    return Map.of(Request.REQUEST_ID_FIELD, writer);
   }
 
   private static Operation operation(long time, Request request, Result result) {

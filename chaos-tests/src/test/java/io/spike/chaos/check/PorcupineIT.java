@@ -27,7 +27,7 @@ class PorcupineIT {
   void ownLinearizabilityCheckerAgreesWithPorcupineOnRandomHistories(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("go", "go", "version");
     Path program = directory.resolve("porcupine");
-    Porcupine.build(Spike.root(), program);
+    PorcupineChecker.build(Spike.root(), program);
     Random random = new Random(1);
     Map<String, List<Step>> registers = new TreeMap<>();
     for (int i = 0; i < HISTORIES; i++) {
@@ -37,11 +37,11 @@ class PorcupineIT {
     }
 
     List<String> rejected = registers.entrySet().stream()
-        .filter(register -> LinearizabilityChecker.violation(register.getValue()).isPresent()).map(Map.Entry::getKey)
+        .filter(register -> LinearizabilityChecker.findViolation(register.getValue()).isPresent()).map(Map.Entry::getKey)
         .toList();
 
     assertThat(rejected).allMatch(key -> key.startsWith("damaged")).hasSizeBetween(HISTORIES / 4, HISTORIES - 1);
-    assertThat(new Porcupine(program, directory).check(registers)).allMatch(line -> line.contains("not linearizable"))
+    assertThat(new PorcupineChecker(program, directory).check(registers)).allMatch(line -> line.contains("not linearizable"))
         .map(line -> line.substring(0, line.indexOf(':'))).containsExactlyInAnyOrderElementsOf(rejected);
   }
 

@@ -8,7 +8,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
@@ -24,8 +24,8 @@ public final class AuditConsistency extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return Cosigning.addTo(Evidence.withLogKey(Command.named("consistency", "<checkpoint>",
+  protected Command declareCommand() {
+    return WitnessCosigner.addTo(ProofFiles.withLogKey(Command.named("consistency", "<checkpoint>",
         "Verify that the log is append-only since an earlier checkpoint.",
         "Reads a checkpoint saved from 'spike audit checkpoint' or from this command, and prints the "
             + "latest one.\n" + "Exits with 8 if the log was truncated or forked." + "\n\nExample:"
@@ -33,32 +33,32 @@ public final class AuditConsistency extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String file = parsed.arguments(1, 1).getFirst();
-    VerifierKey key = Evidence.logKey(parsed, "consistency");
-    String text = new String(Evidence.read(file), UTF_8);
+    VerifierKey key = ProofFiles.logKey(parsed, "consistency");
+    String text = new String(ProofFiles.read(file), UTF_8);
     if (!TreeHead.isWritten(text))
       throw CommandException
           .usage("the file '" + file + "' is not a checkpoint; save one with 'spike audit checkpoint'.");
-    TreeHead older = head(text, key, "the file '" + file + "'");
-    Cosigning witness = Cosigning.of(parsed, console);
+    TreeHead earlierHead = verifyCheckpoint(text, key, "the file '" + file + "'");
+    WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
     return client -> {
-      ConsistencyProof proof = witness.cosign(client, () -> client.consistency(older.size()),
+      ConsistencyProof proof = cosigner.cosign(client, () -> client.consistency(earlierHead.size()),
           ConsistencyProof::checkpoint, (response, signed) -> new ConsistencyProof(signed, response.consistency()));
-      TreeHead newest = head(proof.checkpoint(), key, "the cluster's response");
+      TreeHead latestHead = verifyCheckpoint(proof.checkpoint(), key, "the cluster's response");
       try {
-        newest.checkExtends(older, proof.consistency());
+        latestHead.checkExtends(earlierHead, proof.consistency());
       } catch (UnprovenException e) {
         throw new CommandException(ExitCode.VERIFICATION_FAILED, "Consistency check failed: " + e.getMessage() + ".");
       }
       console.out().print(proof.checkpoint());
-      console.err().println("Consistent: the log of " + newest.size() + " entries extends the earlier checkpoint of "
-          + older.size() + " entries.");
+      console.err().println("Consistent: the log of " + latestHead.size() + " entries extends the earlier checkpoint of "
+          + earlierHead.size() + " entries.");
       return ExitCode.OK;
     };
   }
 
-  private static TreeHead head(String checkpoint, VerifierKey key, String source) throws CommandException {
+  private static TreeHead verifyCheckpoint(String checkpoint, VerifierKey key, String source) throws CommandException {
     try {
       return TreeHead.of(checkpoint, key);
     } catch (UnprovenException e) {

@@ -12,7 +12,7 @@ import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.SpikeClient;
@@ -36,7 +36,7 @@ public final class AuditDiff extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("diff", "", "Show what changed between two points in time, and who changed it.",
         "Covers secret versions (without values), policies, tenants, keys and members. Lines start with",
         "+ (added), - (removed) or ~ (changed). -f json prints one object per line." + "\n\nExample:"
@@ -47,7 +47,7 @@ public final class AuditDiff extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
@@ -55,22 +55,22 @@ public final class AuditDiff extends ClusterVerb {
     if (!parsed.has(FROM))
       throw CommandException.usage(FROM + " is required; give a log position (1.42), a timestamp, a date or a time "
           + "ago (2h).");
-    AsOf from = ReadArguments.beginning(parsed, FROM);
-    String to = parsed.has(TO) ? ReadArguments.moment(parsed, TO).toString() : "";
+    AsOf from = ReadArguments.parseRangeStart(parsed, FROM);
+    String to = parsed.has(TO) ? ReadArguments.parseAsOf(parsed, TO).toString() : "";
     return client -> {
-      Gaps gaps = new Gaps();
+      AuditGapCollector gaps = new AuditGapCollector();
       Collection<Difference> all = fetchDifferences(client, from.toString(), to, gaps);
       Renderer renderer = new Renderer(console.out(), format);
-      all.forEach(each -> renderer.record(RawJson.of(ReportCodecs.line(each)), () -> print(console.out(), each)));
+      all.forEach(each -> renderer.printRecord(RawJson.of(ReportCodecs.line(each)), () -> print(console.out(), each)));
       if (all.isEmpty() && gaps.isEmpty())
         console.hint("no changes");
-      return gaps.end(console, format);
+      return gaps.finishOutput(console, format);
     };
   }
 
   private record SubjectKey(String subject, String name, String tenant) {}
 
-  private static Collection<Difference> fetchDifferences(SpikeClient client, String from, String to, Gaps gaps) {
+  private static Collection<Difference> fetchDifferences(SpikeClient client, String from, String to, AuditGapCollector gaps) {
     Map<SubjectKey, Difference> all = new LinkedHashMap<>();
     DiffRequest request = new DiffRequest(from, to, 0);
     while (true) {

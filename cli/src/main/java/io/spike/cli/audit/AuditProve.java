@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.UnprovenException;
 import java.util.List;
@@ -30,8 +30,8 @@ public final class AuditProve extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return Cosigning.addTo(Command.named("prove", "<position> [last]",
+  protected Command declareCommand() {
+    return WitnessCosigner.addTo(Command.named("prove", "<position> [last]",
         "Export a proof of a log entry: who did what and why, without secret values.",
         "Write a position as 1.42 or 42. With [last], the proof covers the whole range, including every",
         "access record, so omissions are detectable. Check it offline with 'spike audit verify'." + "\n\nExamples:"
@@ -40,26 +40,26 @@ public final class AuditProve extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> sequences = parsed.arguments(1, 2);
-    EntryPosition from = EntryPosition.parse("position", sequences.getFirst());
-    EntryPosition to = EntryPosition.parse("last", sequences.getLast());
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> positions = parsed.arguments(1, 2);
+    EntryPosition from = EntryPosition.parse("position", positions.getFirst());
+    EntryPosition to = EntryPosition.parse("last", positions.getLast());
     from.requireNotAfter(to);
     long sequence = from.sequence();
     long last = to.sequence();
     String file = parsed.value(OUTPUT, "");
-    Cosigning witness = Cosigning.of(parsed, console);
+    WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
     return client -> {
       from.requireInLog(client);
       if (!to.equals(from))
         to.requireInLog(client);
-      if (sequences.size() == 1) {
-        AuditBundle bundle = witness.cosign(client, () -> client.prove(sequence), AuditBundle::checkpoint,
+      if (positions.size() == 1) {
+        AuditBundle bundle = cosigner.cosign(client, () -> client.prove(sequence), AuditBundle::checkpoint,
             AuditBundle::withCheckpoint);
-        Evidence.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
+        ProofFiles.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
         requireDetails(bundle);
       } else {
-        Evidence.write(file, AuditCodecs.SPAN.encode(witness.cosign(client, () -> client.reports().span(sequence, last),
+        ProofFiles.write(file, AuditCodecs.SPAN.encode(cosigner.cosign(client, () -> client.reports().span(sequence, last),
             AuditSpan::checkpoint, AuditSpan::withCheckpoint)), console);
       }
       return ExitCode.OK;

@@ -5,7 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public final class AuditRecording extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("recording", "<tenant> [folded|full|strict]",
         "Show or set how a tenant's reads and other accesses are audited.",
         "  folded  one record per access; beyond ten identical ones per second, one record with a "
@@ -31,7 +31,7 @@ public final class AuditRecording extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(1, 2);
     String mode = arguments.size() == 1 ? "" : arguments.getLast();
     if (!mode.isEmpty() && !MODES.contains(mode))

@@ -8,9 +8,9 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.process.CallersEnvironment;
-import io.spike.cli.process.PassedSignals;
+import io.spike.cli.process.SignalForwarder;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,7 +30,7 @@ public final class AuditReplay implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     List<String> program = parsed.arguments(0, Integer.MAX_VALUE);
     if (program.size() > parsed.argumentsAfterDashes())
       throw CommandException
@@ -38,19 +38,19 @@ public final class AuditReplay implements Verb {
     if (!parsed.has(TO))
       throw CommandException.usage(TO + " is required; give a log position (1.42), a timestamp, a date or a time ago "
           + "(2h).");
-    AsOf moment = ReadArguments.moment(parsed, TO);
+    AsOf moment = ReadArguments.parseAsOf(parsed, TO);
     String shell = console.variable("SHELL");
-    List<String> words = !program.isEmpty() ? program : List.of(shell.isEmpty() ? "/bin/sh" : shell);
+    List<String> commandLine = !program.isEmpty() ? program : List.of(shell.isEmpty() ? "/bin/sh" : shell);
     if (program.isEmpty())
       console.hint("commands see the state as of " + moment + " until you exit this shell");
     console.out().flush();
-    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    ProcessBuilder builder = new ProcessBuilder(commandLine).inheritIO();
     CallersEnvironment.restore(builder.environment());
-    builder.environment().put(ReadArguments.MOMENT, moment.toString());
+    builder.environment().put(ReadArguments.AS_OF_VARIABLE, moment.toString());
     try {
-      return PassedSignals.run(builder);
+      return SignalForwarder.run(builder);
     } catch (IOException e) {
-      throw CommandException.usage("cannot start '" + words.getFirst() + "': " + e.getMessage() + ".");
+      throw CommandException.usage("cannot start '" + commandLine.getFirst() + "': " + e.getMessage() + ".");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return ExitCode.UNAVAILABLE;

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class AuditRetention extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("retention", "[tenant]",
         "Show or set how long access and denial records are kept.",
         "Without a tenant, applies to records that belong to no tenant. Expired records are permanently",
@@ -36,19 +36,19 @@ public final class AuditRetention extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(0, 1);
-    Long accessDays = days(parsed, ACCESS_RECORDS);
-    Long denialDays = days(parsed, DENIALS);
+    Long accessDays = parseDays(parsed, ACCESS_RECORDS);
+    Long denialDays = parseDays(parsed, DENIALS);
     return client -> {
       Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays,
           denialDays);
-      console.out().print("answers  " + text(retention.answers()) + "\ndenials  " + text(retention.denials()) + "\n");
+      console.out().print("answers  " + formatDays(retention.answers()) + "\ndenials  " + formatDays(retention.denials()) + "\n");
       return ExitCode.OK;
     };
   }
 
-  private static @Nullable Long days(Parsed parsed, String flag) throws CommandException {
+  private static @Nullable Long parseDays(ParsedArguments parsed, String flag) throws CommandException {
     if (!parsed.has(flag))
       return null;
     String text = parsed.value(flag, "");
@@ -57,7 +57,7 @@ public final class AuditRetention extends ClusterVerb {
     return Long.parseLong(text.replace("d", ""));
   }
 
-  private static String text(@Nullable Long days) {
+  private static String formatDays(@Nullable Long days) {
     return days == null || days == 0 ? "forever" : days + (days == 1 ? " day" : " days");
   }
 }

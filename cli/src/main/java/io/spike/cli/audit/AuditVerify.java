@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.BundleVerifier.Proven;
 import io.spike.client.audit.FindingsVerifier;
@@ -34,63 +34,63 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditVerify implements Verb {
 
-  private static final String REMOVED = "--removed";
+  private static final String ACCEPT_REMOVED = "--removed";
 
   @Override
   public Command command() {
-    return Evidence.withWitnessKey(Evidence.withLogKey(Command.named("verify", "<bundle>",
+    return ProofFiles.withWitnessKey(ProofFiles.withLogKey(Command.named("verify", "<bundle>",
         "Verify a proof from 'audit prove', 'audit query --prove' or 'tenant import --history'.",
         "Works offline with only the log's public key, and prints the verified contents.",
         "Exits with 8 if the proof is invalid or the given witness has not signed it." + "\n\nExample:"
             + "\n  spike audit verify entry.json --log-key @log.key")
         .with(Flag.toggle("accept entries whose records were provably removed by retention or tenant erasure",
-            REMOVED))));
+            ACCEPT_REMOVED))));
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     String file = parsed.arguments(1, 1).getFirst();
-    VerifierKey key = Evidence.logKey(parsed, "verify");
-    Witness witness = Evidence.witness(parsed);
+    VerifierKey key = ProofFiles.logKey(parsed, "verify");
+    Witness witness = ProofFiles.witness(parsed);
     PrintStream out = console.out();
     try {
-      if (Evidence.fileHasFormat(AuditHistory.FORMAT, file)) {
-        history(file, key, witness, parsed, out);
+      if (ProofFiles.fileHasFormat(AuditHistory.FORMAT, file)) {
+        verifyHistory(file, key, witness, parsed, out);
         return ExitCode.OK;
       }
-      byte[] bundle = Evidence.read(file);
-      if (Evidence.hasFormat(AuditHistory.FORMAT, bundle))
+      byte[] bundle = ProofFiles.read(file);
+      if (ProofFiles.hasFormat(AuditHistory.FORMAT, bundle))
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
-      boolean oldFindings = Evidence.hasFormat(AuditFindings.FORMAT, bundle);
-      if (oldFindings || Evidence.hasFormat(AuditFindings.FORMAT_2, bundle)) {
+      boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, bundle);
+      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, bundle)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(bundle, key);
         requireNoRemovals("span", findings.span().closed(), parsed);
-        String signed = verifyCosignature(witness, findings.span().head());
+        String cosignature = verifyCosignature(witness, findings.span().head());
         printLine(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
         printLine(out, "Found", findings.found().size() + ", marked * among all records in the range");
         print(out, findings.span(), found -> findings.found().contains(found)
             ? " *"
             : findings.undecided().contains(found) ? " ?" : "");
-        printLine(out, "Witness", signed);
+        printLine(out, "Witness", cosignature);
         if (!findings.undecided().isEmpty()) {
           printLine(out, "Undecided", findings.undecided().size()
               + ", marked ?: they may also match, but the file lacks their request ID or tenant name");
           // Older versions could not put the names of tenants into the file.
-          return oldFindings ? ExitCode.OK : ExitCode.INCOMPLETE;
+          return isLegacyFormat ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
-      } else if (Evidence.hasFormat(AuditSpan.FORMAT, bundle)
-          || Evidence.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
+      } else if (ProofFiles.hasFormat(AuditSpan.FORMAT, bundle)
+          || ProofFiles.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
         SpanVerifier.Proven span = SpanVerifier.verify(bundle, key);
         requireNoRemovals("span", span.closed(), parsed);
-        String signed = verifyCosignature(witness, span.head());
+        String cosignature = verifyCosignature(witness, span.head());
         print(out, span, _ -> "");
-        printLine(out, "Witness", signed);
+        printLine(out, "Witness", cosignature);
       } else {
         Proven entry = BundleVerifier.verify(bundle, key);
-        String signed = verifyCosignature(witness, entry.head());
+        String cosignature = verifyCosignature(witness, entry.head());
         print(out, entry);
-        printLine(out, "Witness", signed);
+        printLine(out, "Witness", cosignature);
       }
       return ExitCode.OK;
     } catch (UnprovenException e) {
@@ -99,37 +99,37 @@ public final class AuditVerify implements Verb {
   }
 
   /** The verifier has checked that the log removed them, but the proof is no longer complete. */
-  private static void requireNoRemovals(String what, long removed, Parsed parsed) throws CommandException {
-    if (removed > 0 && !parsed.has(REMOVED))
+  private static void requireNoRemovals(String what, long removed, ParsedArguments parsed) throws CommandException {
+    if (removed > 0 && !parsed.has(ACCEPT_REMOVED))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
           "Verification failed: the " + what + " lacks the records of " + removed
-              + " of its entries, which were removed by retention or tenant erasure. Use " + REMOVED
+              + " of its entries, which were removed by retention or tenant erasure. Use " + ACCEPT_REMOVED
               + " to accept this.");
   }
 
   /** The witness's name and signing time; null if no witness is required. */
-  private static @Nullable String verifyCosignature(@Nullable Witness witness, String head) throws UnprovenException {
-    return witness == null ? null : witness.name() + ", " + witness.signed(head);
+  private static @Nullable String verifyCosignature(@Nullable Witness witness, String checkpoint) throws UnprovenException {
+    return witness == null ? null : witness.name() + ", " + witness.signed(checkpoint);
   }
 
   /** Reads the history twice: it may not fit in memory, and nothing is printed until all of it is verified. */
-  private static void history(String file, VerifierKey key, @Nullable Witness witness, Parsed parsed, PrintStream out)
+  private static void verifyHistory(String file, VerifierKey key, @Nullable Witness witness, ParsedArguments parsed, PrintStream out)
       throws CommandException, UnprovenException {
-    HistoryVerifier.Proven proven = history(file, key, _ -> {});
+    HistoryVerifier.Proven proven = verifyHistory(file, key, _ -> {});
     requireNoRemovals("history", proven.closed(), parsed);
-    String signed = verifyCosignature(witness, proven.head());
+    String cosignature = verifyCosignature(witness, proven.head());
     printLine(out, "Log", proven.log());
     printLine(out, "Tenant",
         "number " + proven.tenant() + ", all " + proven.entries() + " entries, under a signed checkpoint of "
             + proven.size() + " entries");
     printRemoved(out, proven.closed());
-    history(file, key, each -> print(out, each, _ -> ""));
-    printLine(out, "Witness", signed);
+    verifyHistory(file, key, each -> print(out, each, _ -> ""));
+    printLine(out, "Witness", cosignature);
   }
 
-  private static HistoryVerifier.Proven history(String file, VerifierKey key, Consumer<SpanVerifier.Numbered> each)
+  private static HistoryVerifier.Proven verifyHistory(String file, VerifierKey key, Consumer<SpanVerifier.Numbered> each)
       throws CommandException, UnprovenException {
-    return Evidence.readWith(file, in -> HistoryVerifier.verify(in, key, each));
+    return ProofFiles.readWith(file, in -> HistoryVerifier.verify(in, key, each));
   }
 
   private static void print(PrintStream out, SpanVerifier.Proven span, Function<Found, String> marks) {
@@ -157,7 +157,7 @@ public final class AuditVerify implements Verb {
   }
 
   private static void print(PrintStream out, Proven proven) {
-    AuditRecord record = proven.record();
+    AuditRecord record = proven.toAuditRecord();
     printLine(out, "Log", proven.log());
     printLine(out, "Entry", proven.sequence() + ", under a signed checkpoint of " + proven.size() + " entries");
     printLine(out, "Time", record.time());

@@ -7,7 +7,7 @@ import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 
@@ -22,8 +22,8 @@ public final class AuditWhoCan extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return ReadArguments.addTo(Rows.addTo(Command.named("who-can", "<path>",
+  protected Command declareCommand() {
+    return ReadArguments.addTo(RowPrinter.addTo(Command.named("who-can", "<path>",
         "Show who can access a secret: the allowed SPIFFE ID patterns, and known identities that match.",
         "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
             + "\n\nExample:"
@@ -34,25 +34,25 @@ public final class AuditWhoCan extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = parsed.arguments(1, 1).getFirst();
-    Format format = Rows.format(parsed);
+    Format format = RowPrinter.format(parsed);
     String action = parsed.value(ACTION, "read");
     return client -> {
-      Gaps gaps = new Gaps();
+      AuditGapCollector gaps = new AuditGapCollector();
       WhoCanAnswer response = client.audit().onGap(gaps).whoCan(path, action);
-      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant", "seen");
-      response.identities().forEach(identity -> rows.row("identity", identity.actor(), identity.policy(),
+      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant", "seen");
+      response.identities().forEach(identity -> rows.printRow("identity", identity.actor(), identity.policy(),
           identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
-      response.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),
+      response.patterns().forEach(pattern -> rows.printRow("pattern", pattern.pattern(),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
-      return rows.end(console, "no identity has this permission", gaps);
+      return rows.finish(console, "no identity has this permission", gaps);
     };
   }
 }

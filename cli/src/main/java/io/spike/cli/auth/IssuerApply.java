@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Renderer;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class IssuerApply extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter
         .addTo(Command.named("apply", "", "Create or replace an issuer, with all its roles, from a file.", """
             The file is YAML or JSON, as 'spike auth issuer get' prints it. Roles that it omits are deleted.
@@ -39,13 +39,13 @@ final class IssuerApply extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     if (!parsed.has(FILE))
       throw CommandException.usage(FILE + " is required.");
     Issuer desired = read(parsed.value(FILE, ""), console);
     return client -> {
-      Optional<Issuer> old = IssuerCalls.find(client, desired.tenant(), desired.name());
+      Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
       IssuerWriter writer = new IssuerWriter(client, parsed, console);
       if (old.isPresent()) {
         writer.replace(old.get(), desired);

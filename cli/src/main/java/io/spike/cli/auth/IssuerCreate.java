@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +19,14 @@ import java.util.function.UnaryOperator;
 final class IssuerCreate extends ClusterVerb {
 
   private static final String PRESET = "--preset";
-  private static final String SCOPE = "scope tenants/";
+  private static final String TENANT_SCOPE_PREFIX = "scope tenants/";
 
   IssuerCreate() {
     super(/* write= */ true);
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter.addDryRunTo(IssuerFlags.addTo(Command.named("create", "<name>",
         "Trust an issuer of JWTs, so that its users can log in.",
         """
@@ -39,17 +39,17 @@ final class IssuerCreate extends ClusterVerb {
               spike auth issuer create kubernetes --preset kubernetes --audience spike --keys jwks.json
               spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub|escape}'""")
         .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
-            .withChoices(Preset.names()))
+            .withChoices(IssuerPreset.names()))
         .with(Flag.value("TEMPLATE",
             "SPIFFE ID that the role 'default' assigns; a segment such as {sub} is replaced by that JWT claim",
             IssuerFlags.SPIFFE_ID))));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
-    Preset preset = parsed.has(PRESET) ? Preset.named(parsed.value(PRESET, "")) : null;
-    UnaryOperator<Issuer> flags = IssuerFlags.changes(parsed, console);
+    IssuerPreset preset = parsed.has(PRESET) ? IssuerPreset.named(parsed.value(PRESET, "")) : null;
+    UnaryOperator<Issuer> applyFlags = IssuerFlags.parseUpdate(parsed, console);
     if (preset == null && !parsed.has("--issuer"))
       throw CommandException.usage("--issuer or " + PRESET + " is required.");
     return client -> {
@@ -59,7 +59,7 @@ final class IssuerCreate extends ClusterVerb {
       List<IssuerRole> roles = spiffeId.isEmpty()
           ? List.of()
           : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0));
-      Issuer desired = flags
+      Issuer desired = applyFlags
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)
         preset.requireNamespace(tenant, desired.boundClaims());
@@ -72,7 +72,7 @@ final class IssuerCreate extends ClusterVerb {
 
   /** A preset's SPIFFE ID depends on the tenant, which a tenant's pilot need not name. */
   private static String ownTenant(SpikeClient client) {
-    return client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(SCOPE))
-        .map(role -> role.substring(SCOPE.length()).split("/", 2)[0]).findFirst().orElse("");
+    return client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(TENANT_SCOPE_PREFIX))
+        .map(role -> role.substring(TENANT_SCOPE_PREFIX.length()).split("/", 2)[0]).findFirst().orElse("");
   }
 }

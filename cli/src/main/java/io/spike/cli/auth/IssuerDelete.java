@@ -9,7 +9,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike auth issuer delete} command: deletes a trusted JWT issuer and revokes its tokens. */
 final class IssuerDelete extends ClusterVerb {
@@ -19,16 +19,16 @@ final class IssuerDelete extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(IssuerFlags.addTenantTo(
         Command.named("delete", "<name>", "Delete an issuer and revoke all its tokens. Prompts for confirmation.")));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
-      Issuer issuer = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      Issuer issuer = IssuerLookup.get(client, IssuerFlags.tenant(parsed), name);
       if (Confirmation.confirm(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
         client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
         console.out().println("Issuer '" + name + "' deleted.");

@@ -6,7 +6,7 @@ import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class IssuerFlags {
         TENANT));
   }
 
-  static String tenant(Parsed parsed) {
+  static String tenant(ParsedArguments parsed) {
     return parsed.value(TENANT, "");
   }
 
@@ -62,7 +62,7 @@ final class IssuerFlags {
         .repeatable());
   }
 
-  static Map<String, List<String>> boundClaims(Parsed parsed) throws CommandException {
+  static Map<String, List<String>> boundClaims(ParsedArguments parsed) throws CommandException {
     Map<String, List<String>> claims = new TreeMap<>();
     for (String pair : parsed.values(BOUND_CLAIM)) {
       int equals = pair.indexOf('=');
@@ -74,29 +74,29 @@ final class IssuerFlags {
   }
 
   /** Reads the flags and their files. The result replaces the fields of an issuer for which a flag was given. */
-  static UnaryOperator<Issuer> changes(Parsed parsed, Console console) throws CommandException {
+  static UnaryOperator<Issuer> parseUpdate(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(KEYS, DISCOVERY_URL, JWKS_URL);
     parsed.rejectTogether(JWKS_URL, DISCOVERY_URL);
-    boolean newSource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
-    String keys = file(parsed, KEYS, console);
-    String authorities = file(parsed, CA_FILE, console);
+    boolean hasNewKeySource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
+    String keys = readPublicKeyFile(parsed, KEYS, console);
+    String caCertificates = readPublicKeyFile(parsed, CA_FILE, console);
     Map<String, List<String>> claims = boundClaims(parsed);
     return old -> {
       String clientId = parsed.value(CLIENT_ID, old.clientId());
       List<String> audiences = new ArrayList<>(parsed.has(AUDIENCE) ? parsed.values(AUDIENCE) : old.audiences());
       if (!clientId.isEmpty() && !audiences.contains(clientId))
         audiences.add(clientId);
-      boolean keepsAuthorities = !parsed.has(CA_FILE) && (keys.isEmpty() || !clientId.isEmpty());
+      boolean keepsCaCertificates = !parsed.has(CA_FILE) && (keys.isEmpty() || !clientId.isEmpty());
       return new Issuer(old.name(), old.tenant(), parsed.value(ISSUER, old.issuer()), audiences,
-          newSource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl(),
-          newSource ? parsed.value(JWKS_URL, "") : old.jwksUrl(), newSource ? keys : old.keys(),
-          keepsAuthorities ? old.caBundle() : authorities, claims.isEmpty() ? old.boundClaims() : claims,
+          hasNewKeySource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl(),
+          hasNewKeySource ? parsed.value(JWKS_URL, "") : old.jwksUrl(), hasNewKeySource ? keys : old.keys(),
+          keepsCaCertificates ? old.caBundle() : caCertificates, claims.isEmpty() ? old.boundClaims() : claims,
           parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
           parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version());
     };
   }
 
-  private static String file(Parsed parsed, String flag, Console console) throws CommandException {
+  private static String readPublicKeyFile(ParsedArguments parsed, String flag, Console console) throws CommandException {
     if (!parsed.has(flag))
       return "";
     String text = TextFile.read(parsed.value(flag, ""), console);

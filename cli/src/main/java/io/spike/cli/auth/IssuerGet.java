@@ -11,7 +11,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -29,19 +29,19 @@ final class IssuerGet extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(IssuerFlags.addTenantTo(Command.named("get", "<name>", "Show an issuer and its roles.")));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     Format format = Format.of(parsed);
     return client -> {
-      IssuersAnswer response = IssuerCalls.read(client, IssuerFlags.tenant(parsed), name);
+      IssuersAnswer response = IssuerLookup.getWithWarnings(client, IssuerFlags.tenant(parsed), name);
       Issuer issuer = response.issuers().getFirst();
       new Renderer(console.out(), format).print(document(issuer), () -> print(console.out(), issuer));
-      IssuerCalls.printWarnings(console, response);
+      IssuerLookup.printWarnings(console, response);
       return ExitCode.OK;
     };
   }
@@ -61,7 +61,7 @@ final class IssuerGet extends ClusterVerb {
     for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Issuer:", issuer.issuer()},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
-        {"Bound claims:", claims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
+        {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
         {"Client ID:", issuer.clientId()}, {"Scopes:", String.join(", ", issuer.scopes())}}) {
       if (!row[1].isEmpty())
         settings.row(row);
@@ -70,19 +70,19 @@ final class IssuerGet extends ClusterVerb {
     out.println();
     Table roles = new Table("ROLE", "SPIFFE ID", "BOUND CLAIMS", "TOKEN TYPE", "TTL", "MAX TTL");
     for (IssuerRole role : issuer.roles()) {
-      roles.row(role.name(), role.spiffeId(), role.boundClaims().isEmpty() ? "-" : claims(role.boundClaims()),
-          role.tokenType().isEmpty() ? "default" : role.tokenType(), duration(role.ttlSeconds()),
-          duration(role.maxTtlSeconds()));
+      roles.row(role.name(), role.spiffeId(), role.boundClaims().isEmpty() ? "-" : formatClaims(role.boundClaims()),
+          role.tokenType().isEmpty() ? "default" : role.tokenType(), formatTtl(role.ttlSeconds()),
+          formatTtl(role.maxTtlSeconds()));
     }
     roles.print(out);
   }
 
-  static String claims(Map<String, List<String>> claims) {
+  static String formatClaims(Map<String, List<String>> claims) {
     return claims.entrySet().stream().map(claim -> claim.getKey() + "=" + String.join("|", claim.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  static String duration(long seconds) {
+  static String formatTtl(long seconds) {
     return seconds == 0 ? "default" : GoDuration.format(Duration.ofSeconds(seconds));
   }
 }

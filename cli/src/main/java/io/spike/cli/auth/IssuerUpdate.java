@@ -6,7 +6,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.function.UnaryOperator;
 
 /** The {@code spike auth issuer update} command: changes the given settings of a trusted JWT issuer. */
@@ -17,7 +17,7 @@ final class IssuerUpdate extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter.addTo(IssuerFlags.addTo(Command.named("update", "<name>", "Change the settings of an issuer.",
         """
             Each flag replaces its whole setting, so repeat the bound claims that you want to keep. To clear a setting,
@@ -29,11 +29,11 @@ final class IssuerUpdate extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
-    UnaryOperator<Issuer> changes = IssuerFlags.changes(parsed, console);
+    UnaryOperator<Issuer> changes = IssuerFlags.parseUpdate(parsed, console);
     return client -> {
-      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
+      Issuer old = IssuerLookup.get(client, IssuerFlags.tenant(parsed), name);
       new IssuerWriter(client, parsed, console).replace(old, changes.apply(old));
       return ExitCode.OK;
     };

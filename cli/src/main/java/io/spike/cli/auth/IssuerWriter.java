@@ -11,14 +11,14 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** Writes an issuer for one command, or only checks it in a dry run, and reports the effects. */
-record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
+record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console) {
 
   private static final String DRY_RUN = "--dry-run";
 
@@ -35,12 +35,12 @@ record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
     return parsed.has(DRY_RUN);
   }
 
-  /** @param next a sentence that follows the confirmation; may be empty */
-  void create(Issuer desired, String next) throws CommandException {
+  /** @param nextStep a sentence that follows the confirmation; may be empty */
+  void create(Issuer desired, String nextStep) throws CommandException {
     IssuersAnswer response = send(desired, 0);
     console.out().println("Issuer '" + desired.name()
-        + (isDryRun() ? "' would be created (dry run)." : ("' created. " + next).strip()));
-    IssuerCalls.printWarnings(console, response);
+        + (isDryRun() ? "' would be created (dry run)." : ("' created. " + nextStep).strip()));
+    IssuerLookup.printWarnings(console, response);
   }
 
   /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. */
@@ -67,21 +67,21 @@ record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
     if (!revoked.isEmpty())
       console.out().println("Existing tokens of these roles " + (isDryRun() ? "would no longer be" : "are no longer")
           + " valid: " + String.join(", ", revoked));
-    IssuerCalls.printWarnings(console, response);
+    IssuerLookup.printWarnings(console, response);
   }
 
-  /** @param expected the version to replace, 0 to create the issuer */
-  private IssuersAnswer send(Issuer desired, long expected) throws CommandException {
+  /** @param expectedVersion the version to replace, 0 to create the issuer */
+  private IssuersAnswer send(Issuer desired, long expectedVersion) throws CommandException {
     try {
       return client.call(isDryRun() ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
-          new PutIssuerRequest(desired, OptionalLong.of(expected)));
+          new PutIssuerRequest(desired, OptionalLong.of(expectedVersion)));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND,
             "the issuer's tenant does not exist; create it with 'spike tenant create'.");
       if (e.currentVersion().isEmpty())
         throw e;
-      throw new CommandException(ExitCode.CONFLICT, "issuer '" + desired.name() + "' " + (expected == 0
+      throw new CommandException(ExitCode.CONFLICT, "issuer '" + desired.name() + "' " + (expectedVersion == 0
           ? "already exists; change it with 'spike auth issuer update'."
           : "was changed by someone else just now; run the command again."));
     }

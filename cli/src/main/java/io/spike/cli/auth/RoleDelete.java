@@ -8,7 +8,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /** The {@code spike auth role delete} command: deletes a JWT issuer's role and revokes its tokens. */
@@ -19,18 +19,18 @@ final class RoleDelete extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter.addTo(IssuerFlags.addTenantTo(Command.named("delete", "<issuer> <role>",
         "Delete a role and revoke its tokens. Prompts for confirmation.")));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(2, 2);
     String name = names.get(1);
     return client -> {
-      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
-      List<IssuerRole> others = IssuerCalls.rolesExcept(old, IssuerCalls.role(old, name).name());
+      Issuer old = IssuerLookup.get(client, IssuerFlags.tenant(parsed), names.getFirst());
+      List<IssuerRole> others = IssuerLookup.rolesExcept(old, IssuerLookup.requireRole(old, name).name());
       IssuerWriter writer = new IssuerWriter(client, parsed, console);
       if (writer.isDryRun()
           || Confirmation.confirm(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))

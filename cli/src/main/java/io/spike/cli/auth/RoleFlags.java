@@ -5,7 +5,7 @@ import io.spike.api.IssuerRole;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +34,12 @@ final class RoleFlags {
         .with(Flag.value("DURATION", "how long a token can be renewed (default: 24h; no limit if periodic)", MAX_TTL));
   }
 
-  static boolean anyGiven(Parsed parsed) {
+  static boolean hasAny(ParsedArguments parsed) {
     return Stream.of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, TOKEN_TYPE, TTL, MAX_TTL).anyMatch(parsed::has);
   }
 
   /** Reads the flags. The result replaces the fields and the bound claims of a role that a flag names. */
-  static UnaryOperator<IssuerRole> changes(Parsed parsed) throws CommandException {
+  static UnaryOperator<IssuerRole> parseUpdate(ParsedArguments parsed) throws CommandException {
     Map<String, List<String>> given = IssuerFlags.boundClaims(parsed);
     long ttl = seconds(parsed, TTL);
     long maxTtl = seconds(parsed, MAX_TTL);
@@ -52,7 +52,7 @@ final class RoleFlags {
     };
   }
 
-  private static long seconds(Parsed parsed, String flag) throws CommandException {
+  private static long seconds(ParsedArguments parsed, String flag) throws CommandException {
     if (!parsed.has(flag))
       return 0;
     try {

@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ final class RolePut extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter.addTo(RoleFlags.addTo(
         Command.named("put", "<issuer> <role>", "Create or replace a role, which maps an issuer's JWTs to a SPIFFE ID.",
             """
@@ -31,15 +31,15 @@ final class RolePut extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(2, 2);
     if (!parsed.has(IssuerFlags.SPIFFE_ID))
       throw CommandException.usage(
           IssuerFlags.SPIFFE_ID + " is required; to change some settings of a role, use 'spike auth role update'.");
-    IssuerRole role = RoleFlags.changes(parsed).apply(new IssuerRole(names.get(1), "", Map.of(), "", 0, 0, 0));
+    IssuerRole role = RoleFlags.parseUpdate(parsed).apply(new IssuerRole(names.get(1), "", Map.of(), "", 0, 0, 0));
     return client -> {
-      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
-      new IssuerWriter(client, parsed, console).replace(old, IssuerCalls.withRole(old, role));
+      Issuer old = IssuerLookup.get(client, IssuerFlags.tenant(parsed), names.getFirst());
+      new IssuerWriter(client, parsed, console).replace(old, IssuerLookup.withRole(old, role));
       return ExitCode.OK;
     };
   }

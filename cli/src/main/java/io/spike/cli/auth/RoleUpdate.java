@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -19,7 +19,7 @@ final class RoleUpdate extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return IssuerWriter.addTo(RoleFlags.addTo(
         Command.named("update", "<issuer> <role>", "Change some settings of a role, and keep the others.",
             """
@@ -30,15 +30,15 @@ final class RoleUpdate extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(2, 2);
-    if (!RoleFlags.anyGiven(parsed))
+    if (!RoleFlags.hasAny(parsed))
       throw CommandException.usage("specify a setting to change, such as --ttl 10m.");
-    UnaryOperator<IssuerRole> changes = RoleFlags.changes(parsed);
+    UnaryOperator<IssuerRole> changes = RoleFlags.parseUpdate(parsed);
     return client -> {
-      Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
+      Issuer old = IssuerLookup.get(client, IssuerFlags.tenant(parsed), names.getFirst());
       new IssuerWriter(client, parsed, console).replace(old,
-          IssuerCalls.withRole(old, changes.apply(IssuerCalls.role(old, names.get(1)))));
+          IssuerLookup.withRole(old, changes.apply(IssuerLookup.requireRole(old, names.get(1)))));
       return ExitCode.OK;
     };
   }

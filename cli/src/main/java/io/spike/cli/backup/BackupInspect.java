@@ -5,7 +5,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.store.backup.Backup;
 
@@ -21,10 +21,10 @@ public final class BackupInspect implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     Format format = Format.of(parsed);
-    Backup backup = BackupText.read(parsed.arguments(1, 1).getFirst(), console);
-    BackupText.print(backup, console, format);
+    Backup backup = BackupInspector.read(parsed.arguments(1, 1).getFirst(), console);
+    BackupInspector.print(backup, console, format);
     return ExitCode.OK;
   }
 }

@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.store.backup.Backup;
 import io.spike.store.files.FileTrees;
@@ -31,7 +31,7 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("restore", "<file>", "Restore a backup into an empty cluster. Requires the 'restore' role.",
         "The cluster must be running and not bootstrapped. Its nodes, Keepers and shards may differ from the",
         "original's. Afterwards, submit the backup's recovery shards with 'spike operator restore'.\n"
@@ -42,15 +42,15 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     Position to = position(parsed.value(TO, ""));
-    Backup backup = BackupText.read(name, console);
+    Backup backup = BackupInspector.read(name, console);
     if (!backup.signed() && !parsed.has(UNSIGNED)) {
       throw CommandException
           .usage("this backup is not signed; if you trust its source, add " + UNSIGNED + ".");
@@ -59,9 +59,9 @@ public final class BackupRestore extends ClusterVerb {
       Backup restored = to == null ? send(client, name, console) : sendTruncated(client, name, backup, to, console);
       console.out()
           .print("The cluster is restored to position " + (to == null ? backup.position().toString() : to.toString())
-              + ". Recovery shards needed to unseal it: " + BackupText.shards(backup.cluster())
+              + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(backup.cluster())
               + ".\nRun 'spike operator restore' once for each shard.\n");
-      console.notice("everything after " + BackupText.time(restored) + " is undone, including revocations. After "
+      console.notice("everything after " + BackupInspector.time(restored) + " is undone, including revocations. After "
           + "unsealing, repeat later deletions of policies and issuers, token revocations, tenant suspensions and "
           + "erasures, and secret rotations; an audit export of the old cluster lists them. Keep the old cluster stopped");
       return ExitCode.OK;
@@ -77,41 +77,41 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   private static Backup send(SpikeClient client, String name, Console console) throws CommandException {
-    return BackupText.read(name, console, "restoring", (_, chunk) -> client.backups().restore(chunk));
+    return BackupInspector.read(name, console, "restoring", (_, chunk) -> client.backups().restore(chunk));
   }
 
   /** Builds it next to the backup, where there is room. */
   private static Backup sendTruncated(SpikeClient client, String name, Backup backup, Position to, Console console)
       throws CommandException {
-    if (!backup.cluster().keeps(to.epoch(), to.sequence())) {
+    if (!backup.cluster().containsPosition(to.epoch(), to.sequence())) {
       throw CommandException
           .usage(TO + ": position " + to + " is not in this backup, which ends at " + backup.position() + ".");
     }
     Path file = console.directory().resolve(name).toAbsolutePath();
-    Path scratch = file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID());
+    Path tempDirectory = file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID());
     try {
-      Files.createDirectory(scratch);
-      Path earlier = scratch.resolve("earlier");
+      Files.createDirectory(tempDirectory);
+      Path truncatedFile = tempDirectory.resolve("earlier");
       try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
-        TruncatedBackup.write(file, to.sequence(), scratch, earlier);
+        TruncatedBackup.write(file, to.sequence(), tempDirectory, truncatedFile);
       }
-      return send(client, earlier.toString(), console);
+      return send(client, truncatedFile.toString(), console);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(TO + ": " + e.getMessage() + ".");
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE,
           "cannot replay the backup to an earlier position: " + e.getMessage() + ".");
     } finally {
-      delete(scratch);
+      delete(tempDirectory);
     }
   }
 
-  private static void delete(Path scratch) throws CommandException {
+  private static void delete(Path tempDirectory) throws CommandException {
     try {
-      FileTrees.delete(scratch);
+      FileTrees.delete(tempDirectory);
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE,
-          "the directory " + scratch + " could not be deleted: " + e.getMessage() + ".");
+          "the directory " + tempDirectory + " could not be deleted: " + e.getMessage() + ".");
     }
   }
 }

@@ -7,7 +7,7 @@ import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.store.backup.Backup;
 import java.io.IOException;
 
@@ -19,7 +19,7 @@ public final class BackupSave extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("save", "<file>",
         "Save an encrypted backup of the whole cluster to a file.",
         "The backup cannot be decrypted without recovery shards. The file is readable only by its owner and\n"
@@ -27,7 +27,7 @@ public final class BackupSave extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
       try (OutputTarget file = OutputTarget.of(name, console);
@@ -37,8 +37,8 @@ public final class BackupSave extends ClusterVerb {
       } catch (IOException e) {
         throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
       }
-      Backup backup = BackupText.read(name, console);
-      BackupText.print(backup, console);
+      Backup backup = BackupInspector.read(name, console);
+      BackupInspector.print(backup, console);
       if (!backup.cluster().hasRecoveryShards())
         console.notice("this backup cannot be restored yet, because its recovery shards have not been exported; run "
             + "'spike operator recover' now");

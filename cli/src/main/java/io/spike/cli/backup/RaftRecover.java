@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.SurvivingLog;
@@ -22,7 +22,7 @@ import java.time.Instant;
  */
 public final class RaftRecover implements Verb {
 
-  private static final String DATA = "--data-dir";
+  private static final String DATA_DIR = "--data-dir";
 
   @Override
   public Command command() {
@@ -32,24 +32,24 @@ public final class RaftRecover implements Verb {
         "may be missing, and does not modify the node's data. Then restore the file into a new cluster with\n"
             + "'spike operator backup restore --unsigned'." + "\n\nExample:"
             + "\n  spike operator raft recover nexus-1.backup --data-dir /var/lib/spike/nexus")
-        .with(Flag.value("DIR", "the node's data directory (env: SPIKE_NEXUS_DATA_DIR)", DATA));
+        .with(Flag.value("DIR", "the node's data directory (env: SPIKE_NEXUS_DATA_DIR)", DATA_DIR));
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
-    String data = parsed.value(DATA, console.variable("SPIKE_NEXUS_DATA_DIR"));
-    if (data.isEmpty())
-      throw CommandException.usage("specify the node's data directory with " + DATA + ".");
+    String dataDirectory = parsed.value(DATA_DIR, console.variable("SPIKE_NEXUS_DATA_DIR"));
+    if (dataDirectory.isEmpty())
+      throw CommandException.usage("specify the node's data directory with " + DATA_DIR + ".");
     SurvivingLog log;
     try (OutputTarget file = OutputTarget.of(name, console)) {
-      log = write(console.directory().resolve(data), file);
+      log = write(console.directory().resolve(dataDirectory), file);
       file.finish();
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, e.getMessage() + ".");
     }
-    Backup backup = BackupText.read(name, console);
-    BackupText.print(backup, console);
+    Backup backup = BackupInspector.read(name, console);
+    BackupInspector.print(backup, console);
     console.out().print(
         """
 
@@ -61,14 +61,14 @@ public final class RaftRecover implements Verb {
             Next steps: move the data directories of all nodes aside, and never reuse those of the lost nodes. Start the surviving or new
             nodes with empty data directories and a new SPIKE_NEXUS_CLUSTER. Then run 'spike operator backup restore --unsigned %s'.
             """
-            .formatted(log.term(), log.index(), log.found(), Instant.ofEpochSecond(0, backup.time()), backup.position(),
+            .formatted(log.term(), log.index(), log.unappliedEntries(), Instant.ofEpochSecond(0, backup.time()), backup.position(),
                 name));
     return ExitCode.OK;
   }
 
-  private static SurvivingLog write(Path data, OutputStream file) throws IOException, CommandException {
+  private static SurvivingLog write(Path dataDirectory, OutputStream file) throws IOException, CommandException {
     try {
-      return SurvivorBackup.write(data, file);
+      return SurvivorBackup.write(dataDirectory, file);
     } catch (RuntimeException | LinkageError e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "the node's files cannot be read: " + e + ".");
     }

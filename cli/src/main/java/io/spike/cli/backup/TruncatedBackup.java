@@ -24,15 +24,15 @@ final class TruncatedBackup {
   /**
    * Writes a copy of a backup, truncated after {@code sequence}.
    *
-   * @param scratch an empty directory with room for both
+   * @param tempDirectory an empty directory with room for both
    */
-  static void write(Path file, long sequence, Path scratch, Path earlier) throws IOException {
-    try (LogStore log = LogStore.open(scratch.resolve("store"))) {
+  static void write(Path file, long sequence, Path tempDirectory, Path truncatedFile) throws IOException {
+    try (LogStore log = LogStore.open(tempDirectory.resolve("store"))) {
       try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
         Backups.restore(log, in);
       }
-      try (LogCopy copy = LogCopy.before(log, sequence, scratch.resolve("replay"));
-          OutputStream out = new BufferedOutputStream(Files.newOutputStream(earlier))) {
+      try (LogCopy copy = LogCopy.asOf(log, sequence, tempDirectory.resolve("replay"));
+          OutputStream out = new BufferedOutputStream(Files.newOutputStream(truncatedFile))) {
         BackupFile.write(copy, Optional.empty(), out);
       }
     }

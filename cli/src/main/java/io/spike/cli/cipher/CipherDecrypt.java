@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import io.spike.client.Upload;
@@ -28,7 +28,7 @@ public final class CipherDecrypt extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return CipherFiles.addTo(Command.named("decrypt", "", "Decrypt the output of 'spike cipher encrypt'.",
         "Writes no output unless the whole input passes its integrity check." + "\n\nExample:"
             + "\n  spike cipher decrypt -f encrypted.bin -o plain.bin")
@@ -40,19 +40,19 @@ public final class CipherDecrypt extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     if (!parsed.has(VERSION) && !parsed.has(NONCE) && !parsed.has(CIPHERTEXT)) {
-      Upload blob = CipherFiles.source(parsed, console);
+      Upload blob = CipherFiles.openInput(parsed, console);
       return client -> CipherFiles.process(blob, parsed, console, client::decrypt);
     }
     parsed.rejectTogether(CipherFiles.FILE, VERSION, NONCE, CIPHERTEXT);
     DecryptRequest request = new DecryptRequest(version(parsed), CipherArguments.base64(parsed, NONCE),
         CipherArguments.base64(parsed, CIPHERTEXT), CipherArguments.algorithm(parsed));
-    return client -> finish(parsed, console, decrypt(client, request));
+    return client -> writeAndWipe(parsed, console, decrypt(client, request));
   }
 
-  private static int version(Parsed parsed) throws CommandException {
+  private static int version(ParsedArguments parsed) throws CommandException {
     String text = parsed.value(VERSION, String.valueOf(CipherFormat.VERSION));
     if (text.matches("[0-9]{1,3}") && Integer.parseInt(text) <= MAX_VERSION)
       return Integer.parseInt(text);
@@ -70,7 +70,7 @@ public final class CipherDecrypt extends ClusterVerb {
     }
   }
 
-  private static int finish(Parsed parsed, Console console, byte[] plaintext) throws CommandException {
+  private static int writeAndWipe(ParsedArguments parsed, Console console, byte[] plaintext) throws CommandException {
     try {
       return CipherFiles.write(parsed, console, plaintext);
     } finally {

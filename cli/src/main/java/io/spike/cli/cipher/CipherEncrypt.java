@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.Upload;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;
@@ -25,25 +25,25 @@ public final class CipherEncrypt extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return CipherFiles.addTo(Command.named("encrypt", "", "Encrypt a file or standard input with your tenant's key.",
         "The output is binary and is not stored in the cluster. Decrypt it with 'spike cipher decrypt'."
             + "\n\nExample:" + "\n  spike cipher encrypt -f plain.bin -o encrypted.bin")
         .with(Flag.value("BASE64", "data to encrypt, instead of a file or standard input; visible to other processes",
-            PLAINTEXT).orEmpty())
+            PLAINTEXT).allowingEmpty())
         .with(CipherArguments.ALGORITHM_FLAG));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     String algorithm = CipherArguments.algorithm(parsed);
     if (!parsed.has(PLAINTEXT)) {
-      Upload plaintext = CipherFiles.source(parsed, console);
+      Upload plaintext = CipherFiles.openInput(parsed, console);
       return client -> CipherFiles.process(plaintext, parsed, console, client::encrypt);
     }
     parsed.rejectTogether(CipherFiles.FILE, PLAINTEXT);
-    if (console.environmentIsTrue("SPIKE_NO_ARGV_SECRETS")) {
+    if (console.isVariableTrue("SPIKE_NO_ARGV_SECRETS")) {
       throw CommandException.usage(PLAINTEXT + " is on the command line, which SPIKE_NO_ARGV_SECRETS=true forbids; use "
           + CipherFiles.FILE + " or standard input.");
     }

@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.Upload;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,14 +47,14 @@ final class CipherFiles {
     void apply(Upload upload, OutputStream output) throws IOException;
   }
 
-  static Upload source(Parsed parsed, Console console) throws CommandException {
+  static Upload openInput(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.value(FILE, "");
     if (name.isEmpty())
-      return pipe(console.in(), "standard input", console);
+      return uploadFromStream(console.in(), "standard input", console);
     try {
       Path file = console.directory().resolve(name);
       if (!Files.isRegularFile(file))
-        return pipe(Files.newInputStream(file), "the file '" + name + "'", console);
+        return uploadFromStream(Files.newInputStream(file), "the file '" + name + "'", console);
       long length = Files.size(file);
       if (length > MAX_INPUT_BYTES) {
         throw CommandException.usage(
@@ -75,13 +75,13 @@ final class CipherFiles {
         : Progress.start(console, "sending", "", length).counting(in);
   }
 
-  private static Upload pipe(InputStream in, String name, Console console) throws CommandException {
+  private static Upload uploadFromStream(InputStream in, String name, Console console) throws CommandException {
     try {
-      byte[] start = in.readNBytes(MAX_BUFFERED_BYTES + 1);
-      if (start.length <= MAX_BUFFERED_BYTES)
-        return new Upload(() -> withProgress(new ByteArrayInputStream(start), start.length, console), start.length,
+      byte[] bufferedPrefix = in.readNBytes(MAX_BUFFERED_BYTES + 1);
+      if (bufferedPrefix.length <= MAX_BUFFERED_BYTES)
+        return new Upload(() -> withProgress(new ByteArrayInputStream(bufferedPrefix), bufferedPrefix.length, console), bufferedPrefix.length,
             true);
-      InputStream all = new SequenceInputStream(new ByteArrayInputStream(start), in);
+      InputStream all = new SequenceInputStream(new ByteArrayInputStream(bufferedPrefix), in);
       return new Upload(() -> withProgress(all, -1, console), -1, false);
     } catch (IOException e) {
       throw CommandException.usage(name + " cannot be read: " + e.getMessage() + ".");
@@ -89,7 +89,7 @@ final class CipherFiles {
   }
 
   /** Uploads the input and writes the response. Leaves no file on failure. */
-  static int process(Upload upload, Parsed parsed, Console console, Transform transform) throws CommandException {
+  static int process(Upload upload, ParsedArguments parsed, Console console, Transform transform) throws CommandException {
     try (OutputTarget target = OutputTarget.of(parsed.value(OUT, ""), console)) {
       transform.apply(upload, target);
       target.finish();
@@ -99,7 +99,7 @@ final class CipherFiles {
     }
   }
 
-  static int write(Parsed parsed, Console console, byte[] bytes) throws CommandException {
+  static int write(ParsedArguments parsed, Console console, byte[] bytes) throws CommandException {
     return process(new Upload(InputStream::nullInputStream, 0, true), parsed, console,
         (_, output) -> output.write(bytes));
   }

@@ -4,7 +4,7 @@ import io.spike.api.AsOf;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -28,38 +28,38 @@ public abstract class ClusterVerb implements Verb {
   }
 
   /** Declares the help and the flags other than {@link GlobalOptions}. */
-  protected abstract Command declare();
+  protected abstract Command declareCommand();
 
   /** Reads and validates the command line and, if needed, standard input. */
-  protected abstract Call prepare(Parsed parsed, Console console) throws CommandException;
+  protected abstract Call prepareCall(ParsedArguments parsed, Console console) throws CommandException;
 
   /** Adjusts the common call options for this command. */
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
     return common;
   }
 
   /** Whether the command may outlive its SVID, for example by running until interrupted. */
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return false;
   }
 
   @Override
   public final Command command() {
-    return GlobalOptions.addTo(declare());
+    return GlobalOptions.addTo(declareCommand());
   }
 
   @Override
-  public final int run(Parsed parsed, Console console) throws CommandException {
+  public final int run(ParsedArguments parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
     CallOptions callOptions = options(parsed, withReplayAsOf(options.callOptions(), console));
-    Call call = prepare(parsed, console);
+    Call call = prepareCall(parsed, console);
     Connector connector = console.connector();
     try (SpikeClient client = isLongRunning(parsed)
         ? connector.connectLongRunning(console, options)
         : connector.connect(console, options)) {
       return call.run(client.with(callOptions));
     } catch (SpikeException e) {
-      throw Failures.of(e, write);
+      throw CallErrors.of(e, write);
     }
   }
 
@@ -68,16 +68,16 @@ public abstract class ClusterVerb implements Verb {
    * serve that way.
    */
   private CallOptions withReplayAsOf(CallOptions options, Console console) throws CommandException {
-    String moment = console.variable(ReadArguments.MOMENT);
-    if (moment.isEmpty())
+    String asOf = console.variable(ReadArguments.AS_OF_VARIABLE);
+    if (asOf.isEmpty())
       return options;
     if (write)
       throw CommandException.usage(
-          "writes are not allowed while replaying the state as of " + moment + "; exit 'spike audit replay' first.");
+          "writes are not allowed while replaying the state as of " + asOf + "; exit 'spike audit replay' first.");
     try {
-      return options.withAsOf(AsOf.parse(moment));
+      return options.withAsOf(AsOf.parse(asOf));
     } catch (IllegalArgumentException e) {
-      throw CommandException.usage(ReadArguments.MOMENT + ": " + e.getMessage() + ".");
+      throw CommandException.usage(ReadArguments.AS_OF_VARIABLE + ": " + e.getMessage() + ".");
     }
   }
 }

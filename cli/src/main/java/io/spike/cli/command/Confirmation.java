@@ -3,7 +3,7 @@ package io.spike.cli.command;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 
 /** A yes/no confirmation prompt, answered on standard input or skipped with {@code --yes}. */
@@ -23,7 +23,7 @@ public final class Confirmation {
    *
    * @throws CommandException if there is no input, so that a script does not assume success
    */
-  public static boolean confirm(Parsed parsed, Console console, String prompt) throws CommandException {
+  public static boolean confirm(ParsedArguments parsed, Console console, String prompt) throws CommandException {
     if (parsed.has(YES))
       return true;
     console.out().print(prompt + " (y/N): ");
@@ -35,7 +35,7 @@ public final class Confirmation {
   }
 
   /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
-  public static boolean warn(Parsed parsed, Console console, String warning) throws CommandException {
+  public static boolean warnAndConfirm(ParsedArguments parsed, Console console, String warning) throws CommandException {
     console.notice(warning);
     return !console.isInteractive() || confirm(parsed, console, "Continue?");
   }

@@ -29,20 +29,20 @@ import org.jspecify.annotations.Nullable;
 public record Console(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
     Path directory, boolean terminal, Connector connector) {
 
-  private static final int BUFFER = 8192;
+  private static final int BUFFER_BYTES = 8192;
   /** The maximum length of a terminal input line on Linux, and on macOS and the BSDs, without the newline. */
-  private static final int TERMINAL_LINE = Platform.LINUX ? 4095 : 1023;
-  private static final int MAX_UTF8 = 3;
+  private static final int MAX_TERMINAL_LINE_BYTES = Platform.LINUX ? 4095 : 1023;
+  private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
 
   /** Text printed to either stream is escaped, see {@link EscapingStream}. */
   public Console {
-    out = EscapingStream.around(out);
-    err = EscapingStream.around(err);
+    out = EscapingStream.wrap(out);
+    err = EscapingStream.wrap(err);
   }
 
   public static Console ofProcess(Connector connector) {
     PrintStream out = new PrintStream(
-        new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER), false,
+        new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES), false,
         StandardCharsets.UTF_8);
     PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
     return new Console(System.in, out, err, System.getenv(), Path.of(""), isTerminal(2), connector);
@@ -70,7 +70,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
   }
 
   /** Whether the variable is exactly {@code true}. */
-  public boolean environmentIsTrue(String name) {
+  public boolean isVariableTrue(String name) {
     return variable(name).equals("true");
   }
 
@@ -119,15 +119,15 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
 
   private static char @Nullable [] readHidden(java.io.Console device, String prompt) throws CommandException {
     char[] line = device.readPassword("%s", Printable.line(prompt));
-    if (line == null || line.length < TERMINAL_LINE / MAX_UTF8)
+    if (line == null || line.length < MAX_TERMINAL_LINE_BYTES / MAX_UTF8_BYTES_PER_CHAR)
       return line;
     byte[] bytes = Utf8.encode(line, 0, line.length);
     Arrays.fill(bytes, (byte) 0);
-    if (bytes.length < TERMINAL_LINE)
+    if (bytes.length < MAX_TERMINAL_LINE_BYTES)
       return line;
     Arrays.fill(line, ' ');
     throw CommandException
-        .usage("the terminal truncates lines at " + TERMINAL_LINE + " bytes; read the input from a file or a pipe.");
+        .usage("the terminal truncates lines at " + MAX_TERMINAL_LINE_BYTES + " bytes; read the input from a file or a pipe.");
   }
 
   public boolean isStdinTerminal() {

@@ -4,7 +4,7 @@ import io.spike.api.LogEntry;
 import io.spike.api.Position;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.util.Objects;
 
@@ -32,7 +32,7 @@ public record EntryPosition(long epoch, long sequence) {
   }
 
   /** The value of a flag; {@link #NONE} if it is not given. */
-  public static EntryPosition of(Parsed parsed, String flag) throws CommandException {
+  public static EntryPosition of(ParsedArguments parsed, String flag) throws CommandException {
     return parsed.has(flag) ? parse(flag, parsed.value(flag, "")) : NONE;
   }
 

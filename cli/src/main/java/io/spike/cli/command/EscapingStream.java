@@ -18,7 +18,7 @@ final class EscapingStream extends PrintStream {
     super(target, false, StandardCharsets.UTF_8);
   }
 
-  static EscapingStream around(PrintStream target) {
+  static EscapingStream wrap(PrintStream target) {
     return target instanceof EscapingStream escaping ? escaping : new EscapingStream(target);
   }
 
@@ -43,7 +43,7 @@ final class EscapingStream extends PrintStream {
   }
 
   /** Shows a line that the next status, or any other output, replaces. For terminals only. */
-  synchronized void status(String text) {
+  synchronized void showStatus(String text) {
     String line = Printable.line(text);
     writeRaw("\r" + line + " ".repeat(Math.max(0, statusWidth - line.length())));
     statusWidth = line.length();

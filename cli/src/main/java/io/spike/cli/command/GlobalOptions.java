@@ -6,7 +6,7 @@ import io.spike.api.Validation;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
 import java.time.Duration;
 import java.util.List;
@@ -61,11 +61,11 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
         .with(Flag
             .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + defaultValue + ")",
                 TIMEOUT)
-            .orEmpty());
+            .allowingEmpty());
   }
 
   /** Parses and validates the options; errors name the flag or variable. */
-  public static GlobalOptions of(Parsed parsed, Console console) throws CommandException {
+  public static GlobalOptions of(ParsedArguments parsed, Console console) throws CommandException {
     List<String> addresses = parsed.values(ADDR);
     boolean given = parsed.has(TIMEOUT);
     String timeout = given ? parsed.value(TIMEOUT, "") : console.variable(TIMEOUT_VARIABLE);

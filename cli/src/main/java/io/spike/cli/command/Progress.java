@@ -17,23 +17,23 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Progress implements AutoCloseable {
 
-  private static final Duration REDRAW = Duration.ofMillis(200);
+  private static final Duration REDRAW_INTERVAL = Duration.ofMillis(200);
   private static final double MIB = 1 << 20;
 
   private final EscapingStream err;
   private final String activity;
   private final String unit;
   private final long total;
-  private final long started = System.nanoTime();
-  private final AtomicLong done = new AtomicLong();
-  private boolean shown;
+  private final long startNanos = System.nanoTime();
+  private final AtomicLong completed = new AtomicLong();
+  private boolean visible;
 
   private Progress(Console console, String activity, String unit, long total) {
-    this.err = EscapingStream.around(console.err());
+    this.err = EscapingStream.wrap(console.err());
     this.activity = activity;
     this.unit = unit;
     this.total = total;
-    this.shown = console.terminal();
+    this.visible = console.terminal();
   }
 
   /** Shows the elapsed time, and the bytes once {@link #counting} sees some. Keep {@code activity} short: the line must not wrap. */
@@ -55,14 +55,14 @@ public final class Progress implements AutoCloseable {
   }
 
   /** Opens a file, and shows how much of it was read until it is closed. */
-  public static InputStream reading(Path file, Console console, String activity) throws IOException {
+  public static InputStream openFile(Path file, Console console, String activity) throws IOException {
     long size = Files.size(file);
     InputStream in = Files.newInputStream(file);
     return start(console, activity, "", size).counting(in);
   }
 
   public void advance(long amount) {
-    done.addAndGet(amount);
+    completed.addAndGet(amount);
   }
 
   /** Counts the bytes that are read; closing the stream closes this too. */
@@ -111,7 +111,7 @@ public final class Progress implements AutoCloseable {
   private void redrawUntilClosed() {
     try {
       do {
-        Thread.sleep(REDRAW);
+        Thread.sleep(REDRAW_INTERVAL);
       } while (draw());
     } catch (InterruptedException _) {
       close();
@@ -120,29 +120,29 @@ public final class Progress implements AutoCloseable {
 
   /** Returns false once the line is no longer shown. */
   synchronized boolean draw() {
-    if (shown)
-      err.status(
-          "spike: " + activity + amount() + " (" + Duration.ofNanos(System.nanoTime() - started).toSeconds() + " s)");
-    return shown;
+    if (visible)
+      err.showStatus(
+          "spike: " + activity + formatAmount() + " (" + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + " s)");
+    return visible;
   }
 
-  private String amount() {
-    long count = done.get();
+  private String formatAmount() {
+    long count = completed.get();
     String name = unit.isEmpty() ? " MiB" : " " + unit;
     if (total <= 0)
-      return count == 0 ? "" : ": " + number(count) + name;
-    return ": " + number(count) + " of " + number(total) + name + ", " + Math.min(100, 100 * count / total) + "%";
+      return count == 0 ? "" : ": " + formatCount(count) + name;
+    return ": " + formatCount(count) + " of " + formatCount(total) + name + ", " + Math.min(100, 100 * count / total) + "%";
   }
 
-  private String number(long count) {
+  private String formatCount(long count) {
     return unit.isEmpty() ? String.format(Locale.ROOT, "%.1f", count / MIB) : Long.toString(count);
   }
 
   /** Erases the line. */
   @Override
   public synchronized void close() {
-    if (shown)
+    if (visible)
       err.clearStatus();
-    shown = false;
+    visible = false;
   }
 }

@@ -5,7 +5,7 @@ import io.spike.api.Consistency;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
 import java.time.InstantSource;
 import java.util.function.Function;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 public final class ReadArguments {
 
   /** Set by {@code spike audit replay}: acts as {@code --as-of} and makes commands reject all writes. */
-  public static final String MOMENT = "SPIKE_AS_OF";
+  public static final String AS_OF_VARIABLE = "SPIKE_AS_OF";
 
   private static final String AS_OF = "--as-of";
   private static final String CONSISTENCY = "--consistency";
@@ -34,29 +34,29 @@ public final class ReadArguments {
   }
 
   /** Applies the flags to the call options; errors name the flag. */
-  public static CallOptions of(Parsed parsed, CallOptions common) throws CommandException {
+  public static CallOptions applyTo(ParsedArguments parsed, CallOptions common) throws CommandException {
     CallOptions options = common;
     if (parsed.has(AS_OF))
-      options = options.withAsOf(moment(parsed, AS_OF));
+      options = options.withAsOf(parseAsOf(parsed, AS_OF));
     if (parsed.has(CONSISTENCY))
       options = options.withConsistency(parse(parsed, CONSISTENCY, Consistency::parse));
     return options;
   }
 
   /** Parses a flag as a point in time, in any {@code --as-of} format. */
-  public static AsOf moment(Parsed parsed, String flag) throws CommandException {
-    return parse(parsed, flag, text -> Moment.parse(text, InstantSource.system()));
+  public static AsOf parseAsOf(ParsedArguments parsed, String flag) throws CommandException {
+    return parse(parsed, flag, text -> PointInTimeParser.parse(text, InstantSource.system()));
   }
 
   /** Parses the start of a range: a time or date means its first instant instead of its last. */
-  public static AsOf beginning(Parsed parsed, String flag) throws CommandException {
-    AsOf moment = moment(parsed, flag);
-    return moment instanceof AsOf.At
-        ? moment
-        : new AsOf.When(parse(parsed, flag, text -> Moment.beginning(text, InstantSource.system())));
+  public static AsOf parseRangeStart(ParsedArguments parsed, String flag) throws CommandException {
+    AsOf asOf = parseAsOf(parsed, flag);
+    return asOf instanceof AsOf.At
+        ? asOf
+        : new AsOf.When(parse(parsed, flag, text -> PointInTimeParser.parseStart(text, InstantSource.system())));
   }
 
-  private static <T> T parse(Parsed parsed, String flag, Function<String, T> parse) throws CommandException {
+  private static <T> T parse(ParsedArguments parsed, String flag, Function<String, T> parse) throws CommandException {
     try {
       return parse.apply(parsed.value(flag, ""));
     } catch (IllegalArgumentException e) {

@@ -3,7 +3,7 @@ package io.spike.cli.command;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** One runnable CLI command, such as {@code spike secret get}. Created only to run it or to show help. */
 public interface Verb {
@@ -12,5 +12,5 @@ public interface Verb {
   Command command();
 
   /** Returns an {@link ExitCode}; {@code parsed} is the command line after the command's name. */
-  int run(Parsed parsed, Console console) throws CommandException;
+  int run(ParsedArguments parsed, Console console) throws CommandException;
 }

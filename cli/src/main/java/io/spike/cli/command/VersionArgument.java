@@ -3,7 +3,7 @@ package io.spike.cli.command;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The version flag of commands that show one version. */
 public final class VersionArgument {
@@ -17,7 +17,7 @@ public final class VersionArgument {
   }
 
   /** The version, or 0 without the flag. The server rejects negative versions. */
-  public static long of(Parsed parsed) throws CommandException {
+  public static long of(ParsedArguments parsed) throws CommandException {
     String text = parsed.value(VERSION, "0");
     try {
       return Long.parseLong(text);

@@ -23,7 +23,7 @@ final class BashScript {
     for (CompletionNode node : nodes) {
       for (Flag flag : node.flags()) {
         if (flag.label() != null)
-          value(script, node.path(), flag);
+          appendValueCompletion(script, node.path(), flag);
       }
     }
     script.append("  esac\n  case $path in\n");
@@ -36,7 +36,7 @@ final class BashScript {
     return script.append("  esac\n}\ncomplete -o default -F _spike spike\n").toString();
   }
 
-  private static void value(StringBuilder script, String path, Flag flag) {
+  private static void appendValueCompletion(StringBuilder script, String path, Flag flag) {
     List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    ").append(String.join(" | ", patterns)).append(")\n");
     if (!flag.choices().isEmpty()) {

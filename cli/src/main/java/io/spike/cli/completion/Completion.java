@@ -5,7 +5,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -27,7 +27,7 @@ public final class Completion implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     String shell = parsed.arguments(1, 1).getFirst();
     List<CompletionNode> nodes = CompletionNode.of(tree.get());
     console.out().print(switch (shell) {

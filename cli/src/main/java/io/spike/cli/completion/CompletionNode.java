@@ -39,7 +39,7 @@ record CompletionNode(String path, List<Word> words, List<Flag> flags) {
 
   private static void collect(Command command, List<CompletionNode> nodes) {
     List<Word> words = new ArrayList<>();
-    for (Command next : command.commands()) {
+    for (Command next : command.subcommands()) {
       words.add(new Word(next.name(), next.summary()));
     }
     if (command.synopsis().indexOf('|') > 0) {
@@ -47,8 +47,8 @@ record CompletionNode(String path, List<Word> words, List<Flag> flags) {
         words.add(new Word(choice, ""));
       }
     }
-    nodes.add(new CompletionNode(command.pathBelowTop(), words, command.flags()));
-    for (Command next : command.commands()) {
+    nodes.add(new CompletionNode(command.relativePath(), words, command.flags()));
+    for (Command next : command.subcommands()) {
       collect(next, nodes);
     }
   }

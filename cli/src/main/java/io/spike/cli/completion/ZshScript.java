@@ -24,7 +24,7 @@ final class ZshScript {
     for (CompletionNode node : nodes) {
       for (Flag flag : node.flags()) {
         if (flag.label() != null)
-          value(script, node.path(), flag);
+          appendValueCompletion(script, node.path(), flag);
       }
     }
     script.append("  esac\n  case $path_so_far in\n");
@@ -37,7 +37,7 @@ final class ZshScript {
     return script.append("  esac\n}\ncompdef _spike spike\n").toString();
   }
 
-  private static void value(StringBuilder script, String path, Flag flag) {
+  private static void appendValueCompletion(StringBuilder script, String path, Flag flag) {
     List<String> patterns = flag.names().stream().map(name -> "'" + path + ":" + name + "'").toList();
     script.append("    (").append(String.join("|", patterns)).append(") ")
         .append(flag.choices().isEmpty() ? "" : "compadd -- " + String.join(" ", flag.choices()) + "; ")

@@ -30,16 +30,16 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
 
   /** Resolves the configuration; {@code addresses} are from the command line and may be empty. */
   public static ConnectionConfig of(Console console, List<String> addresses) throws CommandException {
-    DevFile cluster = SvidConfig.isSet(console.environment()) ? null : developmentCluster(console);
-    if (cluster != null) {
-      console.hint("using the development cluster of process " + cluster.pid() + " (" + SOCKET + " is not set)");
+    DevFile devCluster = SvidConfig.isSet(console.environment()) ? null : developmentCluster(console);
+    if (devCluster != null) {
+      console.hint("using the development cluster of process " + devCluster.pid() + " (" + SOCKET + " is not set)");
     }
     try {
-      SvidConfig svid = cluster == null
+      SvidConfig svid = devCluster == null
           ? SvidConfig.from(console.environment())
-          : SvidConfig.workloadApi(cluster.socket());
-      return new ConnectionConfig(svid, roles(console, cluster),
-          ClientSettings.parse(addresses(console, addresses, cluster)));
+          : SvidConfig.workloadApi(devCluster.socket());
+      return new ConnectionConfig(svid, roles(console, devCluster),
+          ClientSettings.parse(addresses(console, addresses, devCluster)));
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
@@ -54,8 +54,8 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
     }
   }
 
-  private static Roles roles(Console console, @Nullable DevFile cluster) {
-    return Roles.from(cluster == null ? console.environment() : inTrustDomain(console, cluster.trustRoot()));
+  private static Roles roles(Console console, @Nullable DevFile devCluster) {
+    return Roles.from(devCluster == null ? console.environment() : withDefaultTrustDomain(console, devCluster.trustRoot()));
   }
 
   private static @Nullable DevFile developmentCluster(Console console) throws CommandException {
@@ -66,17 +66,17 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
     }
   }
 
-  private static List<String> addresses(Console console, List<String> given, @Nullable DevFile cluster) {
-    List<String> explicit = explicitAddresses(console, given);
+  private static List<String> addresses(Console console, List<String> flagAddresses, @Nullable DevFile devCluster) {
+    List<String> explicit = explicitAddresses(console, flagAddresses);
     if (!explicit.isEmpty())
       return explicit;
-    return cluster == null ? List.of(DEFAULT_ADDRESS) : cluster.addresses();
+    return devCluster == null ? List.of(DEFAULT_ADDRESS) : devCluster.addresses();
   }
 
   /** The addresses from the command line or else the environment; may be empty. */
-  static List<String> explicitAddresses(Console console, List<String> given) {
-    if (!given.isEmpty())
-      return given;
+  static List<String> explicitAddresses(Console console, List<String> flagAddresses) {
+    if (!flagAddresses.isEmpty())
+      return flagAddresses;
     String list = console.variable("SPIKE_ADDR");
     if (list.isEmpty())
       list = console.variable("SPIKE_NEXUS_API_URL");
@@ -90,7 +90,7 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
   }
 
   /** Uses the development cluster's trust domain for unset variables. */
-  private static Map<String, String> inTrustDomain(Console console, String trustDomain) {
+  private static Map<String, String> withDefaultTrustDomain(Console console, String trustDomain) {
     Map<String, String> environment = new HashMap<>(console.environment());
     environment.putIfAbsent(Roles.TRUST_ROOT, trustDomain);
     for (Role role : Role.values()) {

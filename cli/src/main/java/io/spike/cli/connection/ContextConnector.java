@@ -11,13 +11,13 @@ import io.spike.client.SpikeClient;
 /** Applies the command's context, then connects with a token or an SVID. */
 public final class ContextConnector implements Connector {
 
-  private final Connector svid = new WorkloadConnector();
+  private final Connector svidConnector = new WorkloadConnector();
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
     ActiveContext active = active(console, options);
     if (!active.usesToken())
-      return svid.connect(active.console(), options);
+      return svidConnector.connect(active.console(), options);
     TokenConnection connection = TokenConnection.of(active, options.addresses());
     return connection.open(active.token(connection.addresses()));
   }
@@ -26,7 +26,7 @@ public final class ContextConnector implements Connector {
   public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
     ActiveContext active = active(console, options);
     if (!active.usesToken())
-      return svid.connectLongRunning(active.console(), options);
+      return svidConnector.connectLongRunning(active.console(), options);
     TokenConnection connection = TokenConnection.of(active, options.addresses());
     return SpikeClient.open(connection.settings(active.token(connection.addresses())));
   }

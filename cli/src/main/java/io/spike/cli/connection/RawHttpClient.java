@@ -5,7 +5,7 @@ import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.ClientSettings;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.SvidSource;
@@ -29,7 +29,7 @@ public record RawHttpClient(HttpClient client, URI address, String token,
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Connects with the same node and identity as other commands. */
-  public static RawHttpClient open(Console console, Parsed parsed) throws CommandException {
+  public static RawHttpClient open(Console console, ParsedArguments parsed) throws CommandException {
     List<String> addresses = parsed.values(GlobalOptions.ADDR);
     ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken()) {

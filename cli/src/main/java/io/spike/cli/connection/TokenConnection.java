@@ -22,10 +22,10 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
    * Reads the connection from the environment of {@code active}. Trust roots that are not set default to {@code SPIKE_TRUST_ROOT}, then
    * to the trust domain that the CA bundle names.
    *
-   * @param flags the values of {@code --addr}
+   * @param flagAddresses the values of {@code --addr}
    */
-  public static TokenConnection of(ActiveContext active, List<String> flags) throws CommandException {
-    List<String> addresses = ConnectionConfig.explicitAddresses(active.console(), flags);
+  public static TokenConnection of(ActiveContext active, List<String> flagAddresses) throws CommandException {
+    List<String> addresses = ConnectionConfig.explicitAddresses(active.console(), flagAddresses);
     if (addresses.isEmpty())
       throw CommandException
           .usage(ActiveContext.TOKEN + " is set, but there is no address; set SPIKE_ADDR to the token listener.");
@@ -43,7 +43,7 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
     Map<String, String> environment = new HashMap<>(console.environment());
     String root = console.variable(Roles.TRUST_ROOT);
     try {
-      ActiveContext.defaultTrustRoots(environment,
+      ActiveContext.setDefaultTrustRoots(environment,
           root.isEmpty() ? TrustBundle.trustDomainOf(bundleFile(console)).orElse("") : root);
       return Roles.from(environment);
     } catch (IOException | IllegalArgumentException e) {
@@ -61,7 +61,7 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
   }
 
   /** Validates a token from the environment or the token file. */
-  static TokenSource source(String token) throws CommandException {
+  static TokenSource tokenSource(String token) throws CommandException {
     try {
       return TokenSource.of(token);
     } catch (IllegalArgumentException e) {
@@ -75,6 +75,6 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
   }
 
   ClientSettings settings(String token) throws CommandException {
-    return ClientSettings.of(addresses, bundle, roles::isNexus).withToken(source(token));
+    return ClientSettings.of(addresses, bundle, roles::isNexus).withToken(tokenSource(token));
   }
 }

@@ -5,7 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidConfig;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActiveContext(@Nullable Context context, Console console, List<String> overriddenBy) {
 
-  public static final String VARIABLE = "SPIKE_CONTEXT";
+  public static final String CONTEXT_VARIABLE = "SPIKE_CONTEXT";
   public static final String TOKEN = "SPIKE_TOKEN";
   public static final String CA_BUNDLE = "SPIKE_CA_BUNDLE";
 
@@ -38,54 +38,54 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       SvidConfig.KEY_FILE, SvidConfig.BUNDLE_FILE);
 
   /** The context that applies to a command line. */
-  public static ActiveContext of(Parsed parsed, Console console) throws CommandException {
+  public static ActiveContext of(ParsedArguments parsed, Console console) throws CommandException {
     return of(console, parsed.value(GlobalOptions.CONTEXT, ""), parsed.values(GlobalOptions.ADDR));
   }
 
   /**
    * Finds the context of a command. The configuration file is not read if flags and variables give all that is needed.
    *
-   * @param flag the value of {@code --context}; empty if not given
+   * @param contextFlag the value of {@code --context}; empty if not given
    * @param addresses the values of {@code --addr}
    */
-  public static ActiveContext of(Console console, String flag, List<String> addresses) throws CommandException {
-    if (!flag.isEmpty())
-      return exactly(ConfigFile.read(console).require(flag).validated(), console);
-    boolean hasCredential = !setVariables(console, CREDENTIALS).isEmpty();
+  public static ActiveContext of(Console console, String contextFlag, List<String> addresses) throws CommandException {
+    if (!contextFlag.isEmpty())
+      return overridingEnvironment(ConfigFile.read(console).require(contextFlag).validated(), console);
+    boolean hasCredential = !definedVariables(console, CREDENTIALS).isEmpty();
     boolean needsBundle = !console.variable(TOKEN).isEmpty() && console.variable(CA_BUNDLE).isEmpty();
-    if (hasCredential && !needsBundle && !(addresses.isEmpty() && setVariables(console, ADDRESSES).isEmpty()))
+    if (hasCredential && !needsBundle && !(addresses.isEmpty() && definedVariables(console, ADDRESSES).isEmpty()))
       return new ActiveContext(null, console, List.of());
     ConfigFile config = ConfigFile.read(console);
-    String name = config.selected("", console);
-    if (name.isEmpty() || (console.variable(VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
+    String name = config.selectedName("", console);
+    if (name.isEmpty() || (console.variable(CONTEXT_VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
       return new ActiveContext(null, console, List.of());
-    return applied(config.require(name).validated(), console);
+    return applyAsDefaults(config.require(name).validated(), console);
   }
 
   /** Applies {@code context} in place of the environment's address, credential and trust settings. */
-  public static ActiveContext exactly(Context context, Console console) {
+  public static ActiveContext overridingEnvironment(Context context, Console console) {
     Map<String, String> environment = new HashMap<>(console.environment());
-    select(context, environment);
-    return applied(context, console.withEnvironment(environment));
+    selectInEnvironment(context, environment);
+    return applyAsDefaults(context, console.withEnvironment(environment));
   }
 
   /** Changes an environment so that commands in it use {@code context}, as they would with {@code --context}. */
-  public static void select(Context context, Map<String, String> environment) {
+  public static void selectInEnvironment(Context context, Map<String, String> environment) {
     environment.keySet().removeAll(ADDRESSES);
     environment.keySet().removeAll(CREDENTIALS);
     environment.remove(CA_BUNDLE);
     environment.remove(SvidConfig.FEDERATED_BUNDLES);
     if (context.has(Setting.TRUST_ROOT))
       environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT));
-    environment.put(VARIABLE, context.name());
+    environment.put(CONTEXT_VARIABLE, context.name());
   }
 
-  private static ActiveContext applied(Context context, Console console) {
+  private static ActiveContext applyAsDefaults(Context context, Console console) {
     Map<String, String> environment = new HashMap<>(console.environment());
-    List<String> overriddenBy = setVariables(console, ADDRESSES);
+    List<String> overriddenBy = definedVariables(console, ADDRESSES);
     if (overriddenBy.isEmpty())
       environment.put(ADDR, context.get(Setting.ADDRESSES));
-    List<String> credentials = setVariables(console, CREDENTIALS);
+    List<String> credentials = definedVariables(console, CREDENTIALS);
     overriddenBy.addAll(credentials);
     if (credentials.isEmpty()) {
       putIfUnset(environment, WorkloadApi.ENDPOINT_VARIABLE, context.get(Setting.SOCKET));
@@ -95,12 +95,12 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
           context.has(Setting.SVID_CERT) ? context.get(Setting.CA_BUNDLE) : "");
     }
     putIfUnset(environment, CA_BUNDLE, context.get(Setting.CA_BUNDLE));
-    defaultTrustRoots(environment, context.get(Setting.TRUST_ROOT));
+    setDefaultTrustRoots(environment, context.get(Setting.TRUST_ROOT));
     return new ActiveContext(context, console.withEnvironment(environment), overriddenBy);
   }
 
   /** Sets each trust root variable that is not set yet. */
-  public static void defaultTrustRoots(Map<String, String> environment, String root) {
+  public static void setDefaultTrustRoots(Map<String, String> environment, String root) {
     putIfUnset(environment, Roles.TRUST_ROOT, root);
     for (Role role : Role.values()) {
       putIfUnset(environment, role.variable(), root);
@@ -112,7 +112,7 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       environment.put(name, value);
   }
 
-  private static List<String> setVariables(Console console, List<String> names) {
+  private static List<String> definedVariables(Console console, List<String> names) {
     List<String> set = new ArrayList<>();
     for (String name : names) {
       if (!console.variable(name).isEmpty())
@@ -131,7 +131,7 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
 
   /** Whether the command authenticates with {@code SPIKE_TOKEN} or a stored token, as opposed to an SVID. */
   public boolean usesToken() {
-    return !console.variable(TOKEN).isEmpty() || (context != null && setVariables(console, CREDENTIALS).isEmpty());
+    return !console.variable(TOKEN).isEmpty() || (context != null && definedVariables(console, CREDENTIALS).isEmpty());
   }
 
   /** The token for a request to {@code addresses}, if {@link #usesToken}. Nexus decides whether it has expired. */
@@ -151,14 +151,14 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
 
   /** Tells the user if commands without {@code --context} would not use {@code context} here. */
   public static void warnIfUnused(Context context, Console console) throws CommandException {
-    String selected = ConfigFile.read(console).selected("", console);
+    String selected = ConfigFile.read(console).selectedName("", console);
     ActiveContext active = context.name().equals(selected) ? of(console, "", List.of()) : null;
     if (active != null && active.context != null && active.overriddenBy.isEmpty())
       return;
-    List<String> variables = setVariables(console, ADDRESSES);
-    variables.addAll(setVariables(console, CREDENTIALS));
-    if (active == null && !console.variable(VARIABLE).isEmpty())
-      variables.add(VARIABLE);
+    List<String> variables = definedVariables(console, ADDRESSES);
+    variables.addAll(definedVariables(console, CREDENTIALS));
+    if (active == null && !console.variable(CONTEXT_VARIABLE).isEmpty())
+      variables.add(CONTEXT_VARIABLE);
     String advice = "pass --context " + context.name();
     if (!variables.isEmpty()) {
       console.notice("the environment takes precedence over this context; unset " + String.join(", ", variables)

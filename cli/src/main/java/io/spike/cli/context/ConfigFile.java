@@ -122,8 +122,8 @@ public final class ConfigFile {
   }
 
   /** The name from the flag, else from {@code SPIKE_CONTEXT}, else the current one; empty if there is none. */
-  public String selected(String flag, Console console) {
-    String name = flag.isEmpty() ? console.variable(ActiveContext.VARIABLE) : flag;
+  public String selectedName(String contextFlag, Console console) {
+    String name = contextFlag.isEmpty() ? console.variable(ActiveContext.CONTEXT_VARIABLE) : contextFlag;
     return name.isEmpty() ? current : name;
   }
 

@@ -13,7 +13,7 @@ import static io.spike.cli.context.Setting.TRUST_ROOT;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.client.ClientSettings;
 import io.spike.identity.Roles;
@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
  */
 public record Context(String name, Map<Setting, String> settings) {
 
-  private static final List<Setting> LOGIN = List.of(ISSUER, TENANT, ROLE);
-  private static final List<Setting> FILES = List.of(SVID_CERT, SVID_KEY);
+  private static final List<Setting> LOGIN_SETTINGS = List.of(ISSUER, TENANT, ROLE);
+  private static final List<Setting> SVID_FILE_SETTINGS = List.of(SVID_CERT, SVID_KEY);
 
   public Context {
     settings = Map.copyOf(settings);
@@ -96,13 +96,13 @@ public record Context(String name, Map<Setting, String> settings) {
   }
 
   /** Returns a copy with the settings given as flags. A new way to authenticate replaces the previous one. */
-  public Context withFlags(Parsed parsed, Console console) throws CommandException {
+  public Context withFlags(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(SOCKET.flag(), CA_BUNDLE.flag());
     List<Setting> replaced = new ArrayList<>();
     if (parsed.has(ISSUER.flag()) || parsed.has(SOCKET.flag()))
-      replaced.addAll(FILES);
+      replaced.addAll(SVID_FILE_SETTINGS);
     if (parsed.has(SOCKET.flag()) || parsed.has(SVID_CERT.flag()))
-      replaced.addAll(LOGIN);
+      replaced.addAll(LOGIN_SETTINGS);
     if (parsed.has(ISSUER.flag()) || parsed.has(SVID_CERT.flag()))
       replaced.add(SOCKET);
     if (parsed.has(SOCKET.flag()))

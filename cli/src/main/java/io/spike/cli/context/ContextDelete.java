@@ -6,7 +6,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.time.Instant;
 
 /** The {@code spike context delete} command: deletes a named set of connection settings and its stored token. */
@@ -19,7 +19,7 @@ final class ContextDelete implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     ConfigFile.update(console, (config, tokens) -> {
       LoginAnswer login = tokens.get(config.require(name));

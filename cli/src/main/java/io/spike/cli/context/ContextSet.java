@@ -5,7 +5,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike context set} command: creates or changes a context, a named set of connection settings. */
 final class ContextSet implements Verb {
@@ -19,13 +19,13 @@ final class ContextSet implements Verb {
             + "\n  spike context set prod --addr https://spike.example.org:8200 --ca-bundle ca.pem --issuer corp"
             + "\n  spike context set node --addr https://localhost:8553 --socket unix:///run/spire/agent.sock");
     for (Setting setting : Setting.values()) {
-      command.with(setting.declare());
+      command.with(setting.toFlag());
     }
     return command;
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     ConfigFile.update(console, (config, tokens) -> {
       Context before = config.getOrNew(name);

@@ -5,7 +5,7 @@ import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import java.util.List;
@@ -19,11 +19,11 @@ final class ContextShow implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(0, 1);
     Format format = Format.of(parsed);
     ConfigFile config = ConfigFile.read(console);
-    String name = config.selected(names.isEmpty() ? "" : names.getFirst(), console);
+    String name = config.selectedName(names.isEmpty() ? "" : names.getFirst(), console);
     if (name.isEmpty())
       throw CommandException.usage("no context is current; run 'spike context list' to see all contexts.");
     Object document = ContextStatus.of(config.require(name), config, console).document();

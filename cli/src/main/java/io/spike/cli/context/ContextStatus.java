@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 record ContextStatus(Context context, boolean current, @Nullable LoginAnswer login) {
 
   static ContextStatus of(Context context, ConfigFile config, Console console) throws CommandException {
-    return new ContextStatus(context, context.name().equals(config.selected("", console)),
+    return new ContextStatus(context, context.name().equals(config.selectedName("", console)),
         config.tokens().get(context));
   }
 

@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /** The {@code spike context use} command: selects the named connection settings that later commands use. */
@@ -21,7 +21,7 @@ final class ContextUse implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(0, 1);
     if (names.isEmpty() != parsed.has(NONE))
       throw CommandException.usage("specify either a context name or " + NONE + ".");

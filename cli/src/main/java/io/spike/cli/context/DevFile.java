@@ -38,17 +38,17 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
   /** The default data directory. */
   public static final String DEFAULT_DIRECTORY = ".spike";
 
-  private static final int ROOT = 0;
+  private static final int ROOT_UID = 0;
   private static final JsonFactory JSON = new JsonFactory();
 
   public DevFile {
     addresses = List.copyOf(addresses);
   }
 
-  /** The running cluster of {@code .spike} in {@code directory} or the nearest parent that has one; as {@link #running}. */
+  /** The running cluster of {@code .spike} in {@code directory} or the nearest parent that has one; as {@link #findRunning}. */
   public static Optional<DevFile> find(Path directory) throws IOException {
     for (Path ancestor = directory.toAbsolutePath(); ancestor != null; ancestor = ancestor.getParent()) {
-      Optional<DevFile> found = running(ancestor.resolve(DEFAULT_DIRECTORY));
+      Optional<DevFile> found = findRunning(ancestor.resolve(DEFAULT_DIRECTORY));
       if (found.isPresent())
         return found;
     }
@@ -60,34 +60,34 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
    *
    * @throws IOException if it belongs to another user, who would receive the caller's secrets
    */
-  public static Optional<DevFile> running(Path data) throws IOException {
+  public static Optional<DevFile> findRunning(Path dataDirectory) throws IOException {
     // A development cluster runs only on Linux.
-    return Platform.LINUX ? running(data, user(Path.of("/proc/self"))) : Optional.empty();
+    return Platform.LINUX ? findRunning(dataDirectory, ownerUid(Path.of("/proc/self"))) : Optional.empty();
   }
 
-  /** As {@link #running(Path)}, for this UID. */
-  public static Optional<DevFile> running(Path data, int caller) throws IOException {
-    Path file = data.resolve(NAME);
+  /** As {@link #findRunning(Path)}, for this UID. */
+  public static Optional<DevFile> findRunning(Path dataDirectory, int callerUid) throws IOException {
+    Path file = dataDirectory.resolve(NAME);
     if (!Files.isRegularFile(file))
       return Optional.empty();
     DevFile found = read(file);
     if (!found.isLive())
       return Optional.empty();
     // The directory's owner could replace the file at any time.
-    requireTrustedOwner(data, caller);
-    requireTrustedOwner(file, caller);
+    requireTrustedOwner(dataDirectory, callerUid);
+    requireTrustedOwner(file, callerUid);
     return Optional.of(found);
   }
 
-  private static void requireTrustedOwner(Path file, int caller) throws IOException {
-    int owner = user(file, LinkOption.NOFOLLOW_LINKS);
-    if (owner != caller && owner != ROOT)
+  private static void requireTrustedOwner(Path file, int callerUid) throws IOException {
+    int owner = ownerUid(file, LinkOption.NOFOLLOW_LINKS);
+    if (owner != callerUid && owner != ROOT_UID)
       throw new IOException(file + " belongs to " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
           + ", and only its owner can use a development cluster; change to another directory, or set "
           + "SPIFFE_ENDPOINT_SOCKET");
   }
 
-  private static int user(Path file, LinkOption... options) throws IOException {
+  private static int ownerUid(Path file, LinkOption... options) throws IOException {
     return (int) Files.getAttribute(file, "unix:uid", options);
   }
 

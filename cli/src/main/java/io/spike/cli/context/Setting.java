@@ -51,11 +51,11 @@ public enum Setting {
   }
 
   /** An empty value removes an optional setting. */
-  public Flag declare() {
+  public Flag toFlag() {
     Flag declared = Flag.value(label, help, flag);
     return switch (this) {
       case ADDRESSES -> declared.repeatable();
-      case TRUST_ROOT, TENANT, ROLE -> declared.orEmpty();
+      case TRUST_ROOT, TENANT, ROLE -> declared.allowingEmpty();
       default -> declared;
     };
   }

@@ -2,7 +2,7 @@ package io.spike.cli.env;
 
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.process.PassedSignals;
+import io.spike.cli.process.SignalForwarder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,11 +31,11 @@ public final class ChildProgram {
       builder.environment().put(variable.getKey(), value);
     }
     try {
-      return PassedSignals.run(builder);
+      return SignalForwarder.run(builder);
     } catch (IOException e) {
       String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage()).strip();
       boolean missing = ENOENT.matcher(reason).find();
-      throw new CommandException(missing ? ProcessExec.NOT_FOUND : ProcessExec.NOT_RUN,
+      throw new CommandException(missing ? ProcessExec.NOT_FOUND : ProcessExec.NOT_EXECUTABLE,
           "'" + command.getFirst() + "' cannot be run: " + (missing ? "program not found" : reason) + ".");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -34,6 +34,6 @@ final class DotenvValue {
       forms.add('"' + value.replace("\n", "\\n").replace("\r", "\\r") + '"');
     if (!NEEDS_QUOTES.matcher(value).find())
       forms.add(value);
-    return forms.stream().filter(form -> EnvFile.readsBack(form, value)).findFirst();
+    return forms.stream().filter(form -> EnvFile.isParsedAs(form, value)).findFirst();
   }
 }

@@ -24,7 +24,7 @@ public final class JsonFile {
    * @throws CommandException with the cause, never quoting a value
    */
   public static Map<String, byte[]> read(String name, Console console) throws CommandException {
-    try (RawJson json = RawJson.of(object(name, console))) {
+    try (RawJson json = RawJson.of(readObject(name, console))) {
       Map<String, byte[]> values = new LinkedHashMap<>();
       for (Map.Entry<String, RawJson> member : json.members().entrySet()) {
         RawJson value = member.getValue();
@@ -39,7 +39,7 @@ public final class JsonFile {
   }
 
   /** Returns the object as UTF-8 text without whitespace, which the caller wipes. Otherwise like {@link #read}. */
-  public static byte[] object(String name, Console console) throws CommandException {
+  public static byte[] readObject(String name, Console console) throws CommandException {
     byte[] text = Utf8.encode(TextFile.requireDecrypted(name, TextFile.read(name, console)));
     try (RawJson json = RawJson.parse(text)) {
       if (!json.isObject())

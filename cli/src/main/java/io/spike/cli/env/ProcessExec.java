@@ -29,27 +29,27 @@ public final class ProcessExec {
 
   /** Shell exit codes for a missing or non-executable program. */
   static final int NOT_FOUND = 127;
-  static final int NOT_RUN = 126;
+  static final int NOT_EXECUTABLE = 126;
 
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
-  private static final Path STATES = Path.of("/proc/self/fdinfo");
+  private static final Path FD_INFO = Path.of("/proc/self/fdinfo");
   private static final int FIRST_NON_STANDARD_FD = 3;
   private static final long O_CLOEXEC = 02000000;
   private static final int F_SETFD = 2;
   private static final int FD_CLOEXEC = 1;
   private static final int SIG_UNBLOCK = 1;
-  private static final int SIGNAL_SET = 128;
+  private static final int SIGNAL_SET_BYTES = 128;
   /** The JVM reserves it for one of its threads. */
   private static final long SIGQUIT = 1L << 2;
   private static final int ENOENT = 2;
   private static final int E2BIG = 7;
 
-  private final Set<Integer> inherited;
+  private final Set<Integer> inheritedDescriptors;
 
   /** Create this before opening any file: descriptors open now that are not the JVM's are passed to the program. */
   public ProcessExec() {
-    inherited = new HashSet<>(open());
-    inherited.removeIf(ProcessExec::isOpenedByJvm);
+    inheritedDescriptors = new HashSet<>(openDescriptors());
+    inheritedDescriptors.removeIf(ProcessExec::isOpenedByJvm);
   }
 
   /**
@@ -60,7 +60,7 @@ public final class ProcessExec {
    */
   public CommandException exec(List<String> command, Map<String, byte[]> set, Set<String> unset) {
     Linker linker = Linker.nativeLinker();
-    MemoryLayout states = Linker.Option.captureStateLayout();
+    MemoryLayout callStateLayout = Linker.Option.captureStateLayout();
     FunctionDescriptor name = FunctionDescriptor.of(JAVA_INT, ADDRESS);
     try (Arena arena = Arena.ofConfined()) {
       MethodHandle setenv = function(linker, "setenv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
@@ -75,23 +75,23 @@ public final class ProcessExec {
         int _ = (int) unsetenv.invokeExact(arena.allocateFrom(variable));
       }
       for (Map.Entry<String, byte[]> variable : set.entrySet()) {
-        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), text(arena, variable.getValue()), 1);
+        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), toCString(arena, variable.getValue()), 1);
       }
-      for (int descriptor : open()) {
-        if (!inherited.contains(descriptor)) {
+      for (int descriptor : openDescriptors()) {
+        if (!inheritedDescriptors.contains(descriptor)) {
           int _ = (int) fcntl.invokeExact(descriptor, F_SETFD, FD_CLOEXEC);
         }
       }
-      MemorySegment signals = arena.allocate(SIGNAL_SET, Long.BYTES);
+      MemorySegment signals = arena.allocate(SIGNAL_SET_BYTES, Long.BYTES);
       signals.set(JAVA_LONG, 0, SIGQUIT);
       int _ = (int) sigmask.invokeExact(SIG_UNBLOCK, signals, MemorySegment.NULL);
-      MemorySegment words = arena.allocate(ADDRESS, command.size() + 1L);
+      MemorySegment argv = arena.allocate(ADDRESS, command.size() + 1L);
       for (int i = 0; i < command.size(); i++) {
-        words.setAtIndex(ADDRESS, i, arena.allocateFrom(command.get(i)));
+        argv.setAtIndex(ADDRESS, i, arena.allocateFrom(command.get(i)));
       }
-      MemorySegment state = arena.allocate(states);
-      int _ = (int) execvp.invokeExact(state, words.getAtIndex(ADDRESS, 0), words);
-      return failure(command.getFirst(), state.get(JAVA_INT, states.byteOffset(
+      MemorySegment state = arena.allocate(callStateLayout);
+      int _ = (int) execvp.invokeExact(state, argv.getAtIndex(ADDRESS, 0), argv);
+      return failure(command.getFirst(), state.get(JAVA_INT, callStateLayout.byteOffset(
           MemoryLayout.PathElement.groupElement("errno"))));
     } catch (Throwable e) {
       throw new IllegalStateException("cannot call a C library function", e);
@@ -102,7 +102,7 @@ public final class ProcessExec {
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
   }
 
-  private static MemorySegment text(Arena arena, byte[] bytes) {
+  private static MemorySegment toCString(Arena arena, byte[] bytes) {
     // Allocation zeroes the NUL terminator.
     MemorySegment text = arena.allocate(bytes.length + 1L);
     MemorySegment.copy(MemorySegment.ofArray(bytes), 0, text, 0, bytes.length);
@@ -115,11 +115,11 @@ public final class ProcessExec {
       case E2BIG -> "its environment and arguments exceed the system's size limit";
       default -> "it is not executable (errno " + errno + ")";
     };
-    return new CommandException(errno == ENOENT ? NOT_FOUND : NOT_RUN,
+    return new CommandException(errno == ENOENT ? NOT_FOUND : NOT_EXECUTABLE,
         "'" + program + "' cannot be run: " + reason + ".");
   }
 
-  private static Set<Integer> open() {
+  private static Set<Integer> openDescriptors() {
     Set<Integer> open = new HashSet<>();
     try (Stream<Path> files = Files.list(OPEN_FILES)) {
       files.map(file -> Integer.parseInt(file.getFileName().toString()))
@@ -134,7 +134,7 @@ public final class ProcessExec {
   private static boolean isOpenedByJvm(int descriptor) {
     try {
       String target = Files.readSymbolicLink(OPEN_FILES.resolve(Integer.toString(descriptor))).toString();
-      String flags = Files.readString(STATES.resolve(Integer.toString(descriptor)), StandardCharsets.US_ASCII).lines()
+      String flags = Files.readString(FD_INFO.resolve(Integer.toString(descriptor)), StandardCharsets.US_ASCII).lines()
           .filter(line -> line.startsWith("flags:")).findFirst().orElse("flags:0").substring("flags:".length()).strip();
       return (Long.parseLong(flags, 8) & O_CLOEXEC) != 0 || target.endsWith(".jar") || target.startsWith("/dev/")
           && target.endsWith("random") || target.startsWith(System.getProperty("java.home"));

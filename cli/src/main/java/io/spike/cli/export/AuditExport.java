@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class AuditExport extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return SinkOptions.addTo(Command.named("export", "<sink>",
         "Stream the audit log to a file, a syslog server or an HTTP endpoint.",
         "The sink is a file name, syslog+tls://host:6514 or https://host/path. It receives each line of",
@@ -45,24 +45,24 @@ public final class AuditExport extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     if (parsed.value(STATE, "").isEmpty())
       throw CommandException.usage(STATE + " is required; give the file in which to record the last exported "
           + "position.");
     Path state = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
-    Sink sink = new RetryingSink(new SinkOptions(parsed, console).sink(name),
+    Sink sink = new RetryingSink(new SinkOptions(parsed, console).createSink(name),
         once ? MAX_ATTEMPTS_WITH_ONCE : Long.MAX_VALUE, Duration.ofSeconds(1), console::notice);
-    Cursor start = readCursor(state, parsed);
+    ExportCursor start = readCursor(state, parsed);
     return client -> {
       try (sink) {
-        Follower follower = new Follower(client, sink, console::notice, cursor -> cursor.write(state));
+        AuditLogExporter follower = new AuditLogExporter(client, sink, console::notice, cursor -> cursor.write(state));
         if (start != null)
           follower.resume(start);
         follower.run(once);
@@ -74,13 +74,13 @@ public final class AuditExport extends ClusterVerb {
     };
   }
 
-  private static @Nullable Cursor readCursor(Path state, Parsed parsed) throws CommandException {
+  private static @Nullable ExportCursor readCursor(Path state, ParsedArguments parsed) throws CommandException {
     try {
       if (Files.exists(state))
-        return Cursor.read(state);
+        return ExportCursor.read(state);
     } catch (IOException | IllegalArgumentException e) {
       throw CommandException.usage(STATE + ": '" + state + "' is not a valid state file: " + e.getMessage() + ".");
     }
-    return parsed.has(AuditTail.FROM) ? new Cursor(AuditTail.position(parsed, AuditTail.FROM)) : null;
+    return parsed.has(AuditTail.FROM) ? new ExportCursor(AuditTail.position(parsed, AuditTail.FROM)) : null;
   }
 }

@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -24,28 +24,28 @@ public final class AuditTail extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("tail", "", "Stream the audit log as JSON lines until interrupted.",
         "Each line is one log entry with its position and all of its details. Secret values are never shown.")
         .with(Flag.value("POSITION", "start after this log position (default: now)", FROM));
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Position from = parsed.has(FROM) ? position(parsed, FROM) : null;
     return client -> {
       try (Sink sink = new Printer(console.out())) {
-        Follower follower = new Follower(client, sink, console::notice, _ -> console.flush());
+        AuditLogExporter follower = new AuditLogExporter(client, sink, console::notice, _ -> console.flush());
         if (from == null) {
           follower.startAt(client.log(Long.MAX_VALUE, 0, "").newest() + 1);
         } else {
-          follower.resume(new Cursor(from));
+          follower.resume(new ExportCursor(from));
         }
         follower.run(false);
         return ExitCode.OK;
@@ -55,7 +55,7 @@ public final class AuditTail extends ClusterVerb {
     };
   }
 
-  static Position position(Parsed parsed, String flag) throws CommandException {
+  static Position position(ParsedArguments parsed, String flag) throws CommandException {
     try {
       return Position.parse(parsed.value(flag, ""));
     } catch (IllegalArgumentException e) {

@@ -65,19 +65,19 @@ final class FileSink implements Sink {
   }
 
   private void rotate() throws IOException {
-    Files.deleteIfExists(numbered(maxRotatedFiles));
+    Files.deleteIfExists(rotatedFile(maxRotatedFiles));
     for (int number = maxRotatedFiles - 1; number >= 1; number--) {
-      if (Files.exists(numbered(number)))
-        Files.move(numbered(number), numbered(number + 1), StandardCopyOption.REPLACE_EXISTING);
+      if (Files.exists(rotatedFile(number)))
+        Files.move(rotatedFile(number), rotatedFile(number + 1), StandardCopyOption.REPLACE_EXISTING);
     }
     if (maxRotatedFiles > 0) {
-      Files.move(file, numbered(1), StandardCopyOption.REPLACE_EXISTING);
+      Files.move(file, rotatedFile(1), StandardCopyOption.REPLACE_EXISTING);
     } else {
       Files.delete(file);
     }
   }
 
-  private Path numbered(int number) {
+  private Path rotatedFile(int number) {
     return file.resolveSibling(file.getFileName() + "." + number);
   }
 

@@ -45,7 +45,7 @@ final class HttpSink implements Sink {
     try {
       while (!waiting.isEmpty()) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        List<LogEntry> batch = fill(body, waiting);
+        List<LogEntry> batch = fillBody(body, waiting);
         int status = post(body.toByteArray());
         if (status == CONTENT_TOO_LARGE && (batch.size() > 1 || batch.getFirst().accesses().size() > 1)) {
           maxBytes = body.size() / 2;
@@ -61,7 +61,7 @@ final class HttpSink implements Sink {
   }
 
   /** Moves as many entries into the body as fit, at least one. An entry that is too large is split between its access records. */
-  private List<LogEntry> fill(ByteArrayOutputStream body, Deque<LogEntry> waiting) {
+  private List<LogEntry> fillBody(ByteArrayOutputStream body, Deque<LogEntry> waiting) {
     List<LogEntry> batch = new ArrayList<>();
     while (!waiting.isEmpty()) {
       LogEntry entry = waiting.removeFirst();

@@ -4,7 +4,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.process.Platform;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the sink that the command line describes, after checking its flags and files. */
-record SinkOptions(Parsed parsed, Console console) {
+record SinkOptions(ParsedArguments parsed, Console console) {
 
   private static final String CA = "--ca";
   private static final String CERT = "--cert";
@@ -41,24 +41,24 @@ record SinkOptions(Parsed parsed, Console console) {
         .with(Flag.value("N", "number of rotated files to keep", KEEP).withDefault(10));
   }
 
-  Sink sink(String name) throws CommandException {
+  Sink createSink(String name) throws CommandException {
     int maxMegabytes = parsed.number(ROTATE);
     int maxRotatedFiles = parsed.number(KEEP);
     if (maxMegabytes < 1 || maxRotatedFiles < 0)
       throw CommandException.usage(maxMegabytes < 1 ? ROTATE + " must be 1 or more." : KEEP + " must not be negative.");
     if (!name.contains("://")) {
-      reject("a file", CERT, KEY, HEADERS);
+      rejectFlags("a file", CERT, KEY, HEADERS);
       return new FileSink(console.directory().resolve(name), maxMegabytes * MEGABYTE, maxRotatedFiles);
     }
     URI uri = url(name);
     return switch (String.valueOf(uri.getScheme())) {
       case "syslog+tls" -> {
-        reject("syslog", HEADERS);
+        rejectFlags("syslog", HEADERS);
         yield new SyslogSink(uri, tls(), new SyslogMessages(hostname()), TIMEOUT);
       }
       case "https" -> new HttpSink(uri, tls(), headers(), TIMEOUT);
       case "http" -> {
-        reject("plain HTTP", CERT, KEY);
+        rejectFlags("plain HTTP", CERT, KEY);
         if (parsed.has(HEADERS) && !isLoopback(uri))
           throw CommandException.usage(HEADERS + " would send credentials unencrypted: use https://.");
         yield new HttpSink(uri, null, headers(), TIMEOUT);
@@ -82,7 +82,7 @@ record SinkOptions(Parsed parsed, Console console) {
     return uri;
   }
 
-  private void reject(String sink, String... flags) throws CommandException {
+  private void rejectFlags(String sink, String... flags) throws CommandException {
     for (String flag : flags) {
       if (parsed.has(flag))
         throw CommandException.usage(flag + " does not apply to " + sink + ".");

@@ -38,16 +38,16 @@ final class SyslogMessages {
         .toList();
   }
 
-  private List<byte[]> messages(LogEntry entry, Instant time, long number) {
+  private List<byte[]> messages(LogEntry entry, Instant time, long recordNumber) {
     byte[] line = LogCodecs.line(entry);
-    byte[] whole = message(time, "audit", line);
-    if (whole.length <= MAX_BYTES)
-      return List.of(whole);
+    byte[] unfragmented = message(time, "audit", line);
+    if (unfragmented.length <= MAX_BYTES)
+      return List.of(unfragmented);
     List<byte[]> fragments = new ArrayList<>();
     int count = Math.ceilDiv(line.length, FRAGMENT_BYTES);
     for (int i = 0; i < count; i++) {
       byte[] data = Arrays.copyOfRange(line, i * FRAGMENT_BYTES, Math.min(line.length, (i + 1) * FRAGMENT_BYTES));
-      String json = "{\"position\":\"" + entry.position() + "\",\"number\":" + number + ",\"fragment\":" + (i + 1)
+      String json = "{\"position\":\"" + entry.position() + "\",\"number\":" + recordNumber + ",\"fragment\":" + (i + 1)
           + ",\"fragments\":" + count + ",\"data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}";
       fragments.add(message(time, "audit-fragment", json.getBytes(US_ASCII)));
     }

@@ -51,8 +51,8 @@ final class SyslogSink implements Sink {
   @Override
   public void send(List<LogEntry> entries) throws IOException {
     int grace = connection == null ? FIRST_GRACE_MILLIS : GRACE_MILLIS;
-    Connection open = connection == null ? connect() : connection;
-    connection = open;
+    Connection activeConnection = connection == null ? connect() : connection;
+    connection = activeConnection;
     try {
       ByteArrayOutputStream frames = new ByteArrayOutputStream();
       for (LogEntry entry : entries) {
@@ -60,20 +60,20 @@ final class SyslogSink implements Sink {
           frames.writeBytes((message.length + " ").getBytes(US_ASCII));
           frames.writeBytes(message);
           if (frames.size() >= WRITE_BYTES)
-            write(open, frames);
+            write(activeConnection, frames);
         }
       }
-      write(open, frames);
-      requireOpen(open.tls, grace);
+      write(activeConnection, frames);
+      requireOpen(activeConnection.tls, grace);
     } catch (IOException e) {
       connection = null;
-      open.tcp.close();
+      activeConnection.tcp.close();
       throw e;
     }
   }
 
-  private void write(Connection open, ByteArrayOutputStream frames) throws IOException {
-    withTimeout(open, () -> frames.writeTo(open.tls.getOutputStream()));
+  private void write(Connection activeConnection, ByteArrayOutputStream frames) throws IOException {
+    withTimeout(activeConnection, () -> frames.writeTo(activeConnection.tls.getOutputStream()));
     frames.reset();
   }
 
@@ -82,11 +82,11 @@ final class SyslogSink implements Sink {
   }
 
   /** Sockets have no write timeout of their own. */
-  private void withTimeout(Connection open, Write write) throws IOException {
+  private void withTimeout(Connection activeConnection, Write write) throws IOException {
     AtomicBoolean expired = new AtomicBoolean();
     Future<?> watchdog = ForkJoinPool.commonPool().schedule(() -> {
       expired.set(true);
-      open.tcp.close();
+      activeConnection.tcp.close();
       return true;
     }, timeout.toMillis(), TimeUnit.MILLISECONDS);
     try {
@@ -131,9 +131,9 @@ final class SyslogSink implements Sink {
 
   @Override
   public void close() throws IOException {
-    Connection open = connection;
+    Connection activeConnection = connection;
     connection = null;
-    if (open != null)
-      withTimeout(open, open.tls::close);
+    if (activeConnection != null)
+      withTimeout(activeConnection, activeConnection.tls::close);
   }
 }

@@ -42,7 +42,7 @@ final class HistoryFile implements AutoCloseable {
     }
   }
 
-  void add(byte @Nullable [] page) {
+  void addPage(byte @Nullable [] page) {
     if (page == null)
       return;
     isEmpty = false;

@@ -29,7 +29,7 @@ final class ImportReport {
   private final List<String> aliases = new ArrayList<>();
   private final List<Omission> omissions = new ArrayList<>();
   private boolean complete;
-  private String endedBy = "";
+  private String abortedBy = "";
 
   ImportReport(boolean dryRun) {
     this.dryRun = dryRun;
@@ -110,8 +110,8 @@ final class ImportReport {
   }
 
   /** Records which side aborted the run; only the first call counts. */
-  void markAborted(String side) {
-    endedBy = endedBy.isEmpty() ? side : endedBy;
+  void markAborted(String failedSystem) {
+    abortedBy = abortedBy.isEmpty() ? failedSystem : abortedBy;
   }
 
   /** Whether the whole source was imported. */
@@ -125,7 +125,7 @@ final class ImportReport {
         .add("notCarried",
             omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason))
                 .toList())
-        .add("endedBy", endedBy);
+        .add("endedBy", abortedBy);
     new Renderer(out, format).print(document, () -> printText(out));
   }
 
@@ -153,7 +153,7 @@ final class ImportReport {
       table.print(out);
     }
     if (!complete)
-      out.print("\nThe import did not finish" + (endedBy.isEmpty() ? "" : ": " + endedBy + " returned an error")
+      out.print("\nThe import did not finish" + (abortedBy.isEmpty() ? "" : ": " + abortedBy + " returned an error")
           + ".\n");
   }
 

@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
@@ -32,7 +32,7 @@ public final class OperatorImport extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("import", "",
         "Import secrets, their versions and policies from another SPIKE deployment or from Vault.",
         "Requires the superuser role in this cluster. A SPIKE source is read with the same identity, which must",
@@ -52,11 +52,11 @@ public final class OperatorImport extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     List<String> from = parsed.values(FROM);
     parsed.rejectTogether("--from-vault", FROM, SOURCE_TRUST_ROOT, GlobalOptions.REQUEST_ID);
-    parsed.requireFor("--from-vault", "--mount", "--to-tenant");
+    parsed.rejectDependentsWithout("--from-vault", "--mount", "--to-tenant");
     if (parsed.has("--from-vault"))
       return VaultImportCommand.prepare(parsed, console, parsed.has(DRY_RUN));
     if (from.isEmpty())
@@ -71,7 +71,7 @@ public final class OperatorImport extends ClusterVerb {
       try (SpikeClient source = sourceConsole.connector().connect(sourceConsole,
           sourceOptions(from, client.options()))) {
         try {
-          new Importer(source, client, parsed.has(DRY_RUN), report, console).run();
+          new SpikeSourceImporter(source, client, parsed.has(DRY_RUN), report, console).run();
         } finally {
           report.print(console.out(), format);
         }
@@ -87,7 +87,7 @@ public final class OperatorImport extends ClusterVerb {
   }
 
   /** The environment for the source: the same SVID, possibly with another trust root. */
-  private static Console sourceConsole(Parsed parsed, Console console) throws CommandException {
+  private static Console sourceConsole(ParsedArguments parsed, Console console) throws CommandException {
     ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken())
       throw CommandException.usage(FROM + " requires an SVID, because a token is valid only in its own cluster; unset "

@@ -26,7 +26,7 @@ final class PolicyImporter {
   }
 
   /** Whether an identical policy exists. */
-  boolean has(PutPolicyRequest policy) {
+  boolean hasIdentical(PutPolicyRequest policy) {
     PolicyDetails existing = existingByName.get(policy.name());
     return existing != null && isSame(existing, policy);
   }
@@ -34,7 +34,7 @@ final class PolicyImporter {
   /** Imports one policy; throws {@link SpikeException} for errors that affect all policies. */
   void importPolicy(PutPolicyRequest policy) {
     PolicyDetails existing = existingByName.get(policy.name());
-    if (has(policy)) {
+    if (hasIdentical(policy)) {
       report.countPolicy(false);
     } else if (existing != null) {
       report.skipPolicy(policy.name(), "a different policy with this name already exists in this cluster");

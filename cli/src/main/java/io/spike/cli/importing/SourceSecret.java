@@ -13,27 +13,27 @@ import java.util.TreeMap;
  * A secret's metadata in the source.
  *
  * @param metadata of the whole secret
- * @param live the readable versions with their timestamps, ascending
- * @param deleted the versions whose values are not returned
- * @param timesKnown whether the timestamps are per version; otherwise all are the secret's
+ * @param liveVersions the readable versions with their timestamps, ascending
+ * @param deletedVersions the versions whose values are not returned
+ * @param hasVersionTimestamps whether the timestamps are per version; otherwise all are the secret's
  */
-record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> live, List<Long> deleted, boolean timesKnown) {
+record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> liveVersions, List<Long> deletedVersions, boolean hasVersionTimestamps) {
 
   /** Throws {@link io.spike.client.SpikeException}; "not found" if no version is live. */
   static SourceSecret read(SpikeClient source, String path) {
     SecretMetadataAnswer response = source.metadata(path, 0);
     if (response.versions().keySet().stream().anyMatch(number -> number < 1))
       return VersionProbe.read(source, path, response);
-    SortedMap<Long, Instant> live = new TreeMap<>();
-    List<Long> deleted = new ArrayList<>();
+    SortedMap<Long, Instant> liveVersions = new TreeMap<>();
+    List<Long> deletedVersions = new ArrayList<>();
     response.versions().forEach((number, version) -> {
       if (version.deletedTime() == null) {
-        live.put(number, version.createdTime());
+        liveVersions.put(number, version.createdTime());
       } else {
-        deleted.add(number);
+        deletedVersions.add(number);
       }
     });
-    return new SourceSecret(response.metadata(), live, deleted, true);
+    return new SourceSecret(response.metadata(), liveVersions, deletedVersions, true);
   }
 
   /** The secret's version limit; 0 if it is out of range. */

@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class TenantImport extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("import", "<file>",
         "Import a tenant that another cluster exported for this cluster.",
         "Version numbers and timestamps are preserved, and numbering continues from them. Existing data is not",
@@ -46,29 +46,29 @@ public final class TenantImport extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    String name = parsed.arguments(1, 1).getFirst();
-    String logKey = parsed.textOrFile(LOG_KEY, console.directory());
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String exportFileName = parsed.arguments(1, 1).getFirst();
+    String sourceLogKey = parsed.textOrFile(LOG_KEY, console.directory());
     boolean dryRun = parsed.has(DRY_RUN);
-    String history = parsed.value(HISTORY, "");
+    String historyFileName = parsed.value(HISTORY, "");
     Format format = Format.of(parsed);
     return client -> {
       ImportReport report = new ImportReport(dryRun);
-      HistoryFile pages = HistoryFile.open(history, console);
-      try (pages;
-          InputStream file = new BufferedInputStream(
-              Progress.reading(console.directory().resolve(name), console, dryRun ? "checking" : "importing"))) {
+      HistoryFile historyFile = HistoryFile.open(historyFileName, console);
+      try (historyFile;
+          InputStream exportStream = new BufferedInputStream(
+              Progress.openFile(console.directory().resolve(exportFileName), console, dryRun ? "checking" : "importing"))) {
         // take() imports the file, and calls back with the result of each chunk.
-        client.tenants().take(file, logKey, dryRun, chunk -> {
-          addToReport(chunk, report, console);
-          pages.add(chunk.history());
+        client.tenants().take(exportStream, sourceLogKey, dryRun, chunkResult -> {
+          addToReport(chunkResult, report, console);
+          historyFile.addPage(chunkResult.history());
         });
-        pages.finish().ifPresent(reason -> report.skip("history", reason));
+        historyFile.finish().ifPresent(reason -> report.skip("history", reason));
         report.markComplete();
         console.notice(
             "an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
-        throw CommandException.usage("the file '" + name + "' cannot be imported: " + e.getMessage() + ".");
+        throw CommandException.usage("the file '" + exportFileName + "' cannot be imported: " + e.getMessage() + ".");
       } finally {
         report.print(console.out(), format);
       }
@@ -76,14 +76,14 @@ public final class TenantImport extends ClusterVerb {
     };
   }
 
-  private static void addToReport(TenantImportAnswer chunk, ImportReport report, Console console) {
-    if (chunk.number() == 0)
-      console.notice("tenant " + chunk.tenant() + " as of " + chunk.position() + ", "
-          + chunk.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + chunk.logKey());
-    chunk.warnings().forEach(console::notice);
+  private static void addToReport(TenantImportAnswer chunkResult, ImportReport report, Console console) {
+    if (chunkResult.number() == 0)
+      console.notice("tenant " + chunkResult.tenant() + " as of " + chunkResult.position() + ", "
+          + chunkResult.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + chunkResult.logKey());
+    chunkResult.warnings().forEach(console::notice);
     // "There" counts what already existed in this cluster; notCarried() lists what was not imported unchanged.
-    report.countVersions(chunk.versions(), chunk.versionsThere());
-    report.countPolicies(chunk.policies(), chunk.policiesThere());
-    chunk.notCarried().forEach(omission -> report.skip(omission.what(), omission.why()));
+    report.countVersions(chunkResult.versions(), chunkResult.versionsThere());
+    report.countPolicies(chunkResult.policies(), chunkResult.policiesThere());
+    chunkResult.notCarried().forEach(omission -> report.skip(omission.what(), omission.why()));
   }
 }

@@ -63,14 +63,14 @@ final class VaultApi {
    */
   List<String> list(String path) throws IOException, InterruptedException {
     Set<String> names = new LinkedHashSet<>();
-    List<String> page = page(path + "?list=true");
+    List<String> page = listPage(path + "?list=true");
     while (names.addAll(page)) {
-      page = page(path + "?list=true&after=" + URLEncoder.encode(page.getLast(), UTF_8));
+      page = listPage(path + "?list=true&after=" + URLEncoder.encode(page.getLast(), UTF_8));
     }
     return List.copyOf(names);
   }
 
-  private List<String> page(String request) throws IOException, InterruptedException {
+  private List<String> listPage(String request) throws IOException, InterruptedException {
     return read(request).map(data -> data.members().get("keys")).filter(RawJson::isArray)
         .map(keys -> keys.elements().stream().map(RawJson::text).toList()).orElse(List.of());
   }
@@ -79,7 +79,7 @@ final class VaultApi {
     call("POST", path, json);
   }
 
-  static String encoded(String path) {
+  static String encodePath(String path) {
     return Arrays.stream(path.split("/", -1)).map(segment -> URLEncoder.encode(segment, UTF_8).replace("+", "%20"))
         .collect(Collectors.joining("/"));
   }
@@ -101,7 +101,7 @@ final class VaultApi {
         throw new StatusException(response.statusCode(), errors(body));
       }
       if (token != null) {
-        token.couldRead(path);
+        token.recordReadablePath(path);
       }
       return Optional.ofNullable(RawJson.parse(body).members().get("data"));
     } catch (BadMessageException e) {

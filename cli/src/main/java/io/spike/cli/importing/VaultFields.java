@@ -17,7 +17,7 @@ final class VaultFields {
   private VaultFields() {}
 
   /** The names of the fields that are set, other than the {@code harmless} ones, sorted. */
-  static List<String> conditions(Map<String, RawJson> fields, Set<String> harmless) {
+  static List<String> findConditions(Map<String, RawJson> fields, Set<String> harmless) {
     return fields.entrySet().stream()
         .filter(field -> !harmless.contains(field.getKey()) && !UNSET.contains(field.getValue().text()))
         .map(Map.Entry::getKey).sorted().toList();

@@ -7,7 +7,7 @@ import io.spike.cli.connection.RawHttpClient;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.identity.ExternalTls;
 import java.io.IOException;
@@ -36,14 +36,14 @@ final class VaultImportCommand {
   static final Flag TENANT = Flag
       .value("NAME", "destination tenant; '' to import outside tenants/ (default: the name of the Vault namespace)",
           "--to-tenant")
-      .orEmpty();
+      .allowingEmpty();
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private VaultImportCommand() {}
 
   /** Validates the flags. The returned call runs the import and prints the report. */
-  static ClusterVerb.Call prepare(Parsed parsed, Console console, boolean dryRun) throws CommandException {
+  static ClusterVerb.Call prepare(ParsedArguments parsed, Console console, boolean dryRun) throws CommandException {
     URI from = address(parsed.value("--from-vault", ""));
     String token = console.variable("VAULT_TOKEN");
     if (token.isEmpty()) {

@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
 final class VaultImporter {
 
   /** Policies that every Vault has. */
-  private static final Set<String> BUILT_IN = Set.of("default", "default-ceiling");
+  private static final Set<String> BUILT_IN_POLICIES = Set.of("default", "default-ceiling");
   /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
-  private static final Set<String> HARMLESS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
+  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
   private static final int CONCURRENCY = 16;
   /** Each attempt lasts up to the client's timeout. */
   private static final int MAX_ATTEMPTS = 5;
-  private static final String METADATA = "secret/metadata/";
+  private static final String METADATA_PREFIX = "secret/metadata/";
 
   private final VaultApi source;
   private final VaultApi targetVaultApi;
@@ -55,7 +55,7 @@ final class VaultImporter {
   private final ImportReport report;
   private final Console console;
   /** The source mounts that map to each destination path. */
-  private final SortedMap<String, String> claims = new TreeMap<>();
+  private final SortedMap<String, String> mountsByTargetPath = new TreeMap<>();
 
   /**
    * Does no I/O.
@@ -77,7 +77,7 @@ final class VaultImporter {
   /** Imports these mounts, or all mounts if the list is empty. */
   void run(List<String> requestedMounts) throws IOException, InterruptedException {
     List<VaultMount> mounts = new ArrayList<>();
-    for (VaultMount mount : mounts(requestedMounts)) {
+    for (VaultMount mount : findMounts(requestedMounts)) {
       mounts.add(withSettings(mount));
     }
     if (requestedMounts.isEmpty()) {
@@ -85,7 +85,7 @@ final class VaultImporter {
     }
     Map<String, List<String>> names;
     try (Progress _ = Progress.start(console, "listing secrets")) {
-      names = names(mounts);
+      names = listSecretsByMount(mounts);
     }
     long total = names.values().stream().mapToLong(List::size).sum();
     try (Progress progress = Progress.start(console, "importing", "secrets", total);
@@ -126,7 +126,7 @@ final class VaultImporter {
     }
   }
 
-  private List<VaultMount> mounts(List<String> requestedMounts) throws IOException, InterruptedException {
+  private List<VaultMount> findMounts(List<String> requestedMounts) throws IOException, InterruptedException {
     List<VaultMount> mounts = new ArrayList<>();
     if (requestedMounts.isEmpty()) {
       for (Map.Entry<String, RawJson> each : read("sys/mounts").members().entrySet()) {
@@ -135,7 +135,7 @@ final class VaultImporter {
       return mounts;
     }
     for (String name : requestedMounts.stream().map(path -> path.replaceAll("^/+|/+$", "")).distinct().toList()) {
-      mounts.add(VaultMount.of(name + "/", read("sys/internal/ui/mounts/" + VaultApi.encoded(name)))
+      mounts.add(VaultMount.of(name + "/", read("sys/internal/ui/mounts/" + VaultApi.encodePath(name)))
           .orElseThrow(() -> new IOException("there is no KV secrets engine at " + name + "/")));
     }
     return mounts;
@@ -156,7 +156,7 @@ final class VaultImporter {
     String what = "settings of mount " + mount.path();
     Map<String, RawJson> sourceSettings;
     try {
-      sourceSettings = source.read(VaultApi.encoded(mount.path()) + "config")
+      sourceSettings = source.read(VaultApi.encodePath(mount.path()) + "config")
           .<Map<String, RawJson>>map(RawJson::members)
           .orElse(Map.of());
     } catch (VaultApi.StatusException e) {
@@ -165,14 +165,14 @@ final class VaultImporter {
       return mount;
     }
     Map<String, RawJson> targetSettings = readTarget("secret/config");
-    String differs = sourceSettings.entrySet().stream()
-        .filter(each -> VaultMetadata.differs(each.getValue(), targetSettings.get(each.getKey())))
+    String differingSettings = sourceSettings.entrySet().stream()
+        .filter(each -> VaultMetadataDiff.differs(each.getValue(), targetSettings.get(each.getKey())))
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
-    if (!differs.isEmpty()) {
+    if (!differingSettings.isEmpty()) {
       report.skip(what,
-          differs + ": in this cluster these are tenant settings; set them with 'vault write secret/config'");
+          differingSettings + ": in this cluster these are tenant settings; set them with 'vault write secret/config'");
     }
-    return mount.with(sourceSettings);
+    return mount.withSettings(sourceSettings);
   }
 
   /** Reports child namespaces, each of which needs its own import. */
@@ -193,37 +193,37 @@ final class VaultImporter {
   }
 
   /** Lists each mount's secrets before importing any, because two may map to the same destination path. */
-  private Map<String, List<String>> names(List<VaultMount> mounts) throws IOException, InterruptedException {
+  private Map<String, List<String>> listSecretsByMount(List<VaultMount> mounts) throws IOException, InterruptedException {
     Map<String, List<String>> names = new HashMap<>();
     for (VaultMount mount : mounts) {
       List<String> found = new ArrayList<>();
       list(mount, "", found);
       console.hint(mount.path() + " has " + found.size() + " secrets");
-      found.forEach(name -> claims.merge(mount.targetPath(name), mount.path(),
+      found.forEach(name -> mountsByTargetPath.merge(mount.targetPath(name), mount.path(),
           (one, other) -> one.equals(other) ? one : one + " and " + other));
       names.put(mount.path(), found);
     }
     return names;
   }
 
-  private void list(VaultMount mount, String below, List<String> names) throws IOException, InterruptedException {
-    for (String name : source.list(VaultApi.encoded(mount.path() + (mount.versioned() ? "metadata/" : "") + below))) {
+  private void list(VaultMount mount, String folder, List<String> names) throws IOException, InterruptedException {
+    for (String name : source.list(VaultApi.encodePath(mount.path() + (mount.versioned() ? "metadata/" : "") + folder))) {
       if (name.equals("/")) {
         // Servers and proxies merge repeated slashes, so listing this folder would never end.
-        report.skip("folder " + mount.path() + below + name, "Vault's API cannot address an empty path segment");
+        report.skip("folder " + mount.path() + folder + name, "Vault's API cannot address an empty path segment");
       } else if (name.endsWith("/")) {
-        list(mount, below + name, names);
+        list(mount, folder + name, names);
       } else {
-        names.add(below + name);
+        names.add(folder + name);
       }
     }
   }
 
   private void importSecret(VaultMount mount, String name) throws IOException, InterruptedException {
     String targetPath = mount.targetPath(name);
-    String claimed = claims.get(targetPath);
-    if (!mount.path().equals(claimed)) {
-      skipSecret(targetPath, "skipped in mount " + mount.path() + " because " + claimed
+    String sourceMounts = mountsByTargetPath.get(targetPath);
+    if (!mount.path().equals(sourceMounts)) {
+      skipSecret(targetPath, "skipped in mount " + mount.path() + " because " + sourceMounts
           + " both have a secret that maps to this path; import only one of them with --mount");
       return;
     }
@@ -256,7 +256,7 @@ final class VaultImporter {
    */
   private void importUnversioned(VaultMount mount, String name, String targetPath)
       throws IOException, InterruptedException {
-    Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
+    Optional<RawJson> data = source.read(VaultApi.encodePath(mount.path() + name));
     if (data.isPresent()) {
       Instant fixedTime = Instant.EPOCH.plusSeconds(1);
       importValues(targetPath, 1, data.get(), fixedTime, fixedTime, 0);
@@ -265,7 +265,7 @@ final class VaultImporter {
 
   private void importVersions(VaultMount mount, String name, String targetPath)
       throws IOException, InterruptedException {
-    Optional<RawJson> found = source.read(VaultApi.encoded(mount.path() + "metadata/" + name));
+    Optional<RawJson> found = source.read(VaultApi.encodePath(mount.path() + "metadata/" + name));
     if (found.isEmpty()) {
       return;
     }
@@ -273,8 +273,8 @@ final class VaultImporter {
     SortedMap<Long, RawJson> versions = new TreeMap<>();
     Objects.requireNonNull(metadata.get("versions")).members()
         .forEach((number, version) -> versions.put(Long.parseLong(number), version));
-    Map<String, RawJson> targetMetadata = readTarget(METADATA + VaultApi.encoded(targetPath));
-    VaultMetadata difference = VaultMetadata.of(mount, metadata, targetMetadata);
+    Map<String, RawJson> targetMetadata = readTarget(METADATA_PREFIX + VaultApi.encodePath(targetPath));
+    VaultMetadataDiff difference = VaultMetadataDiff.of(mount, metadata, targetMetadata);
     // Only an imported version can create a secret whose path is not valid for new ones.
     boolean versionsFirst = Validation.newSecretPath(targetPath) != null;
     if (!versionsFirst) {
@@ -283,10 +283,10 @@ final class VaultImporter {
     RawJson targetVersionsJson = targetMetadata.get("versions");
     Map<String, RawJson> targetVersions = targetVersionsJson == null ? Map.of() : targetVersionsJson.members();
     boolean isUnrelatedSecret = !targetVersions.isEmpty()
-        && !time(metadata.get("created_time")).equals(time(targetMetadata.get("created_time")));
+        && !parseTime(metadata.get("created_time")).equals(parseTime(targetMetadata.get("created_time")));
     // A secret's version limit is fixed at creation here, so use Vault's limit and not the current version count.
-    Secret secret = new Secret(targetPath, VaultApi.encoded(mount.path() + "data/" + name),
-        time(metadata.get("created_time")), Math.max(versions.size(), mount.maxVersions(metadata)));
+    Secret secret = new Secret(targetPath, VaultApi.encodePath(mount.path() + "data/" + name),
+        parseTime(metadata.get("created_time")), Math.max(versions.size(), mount.maxVersions(metadata)));
     for (Map.Entry<Long, RawJson> each : versions.entrySet()) {
       long number = each.getKey();
       Map<String, RawJson> version = each.getValue().members();
@@ -305,7 +305,7 @@ final class VaultImporter {
         skipVersion(targetPath, number,
             removalReason + "; this cluster has values for the same version number and keeps them");
       } else {
-        importTombstone(secret, number, time(version.get("created_time")), removalReason);
+        importTombstone(secret, number, parseTime(version.get("created_time")), removalReason);
       }
     }
     if (versionsFirst) {
@@ -349,14 +349,14 @@ final class VaultImporter {
       skipSecret(secret.targetPath,
           "version " + number + " expires in the source at " + deletionTime + "; the imported copy does not expire");
     }
-    importValues(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created,
+    importValues(secret.targetPath, number, data.get(), parseTime(version.get("created_time")), secret.created,
         secret.maxVersions);
   }
 
   /** Imports the newest version as destroyed, so that readers do not get an older version as the latest. */
-  private void importTombstone(Secret secret, long number, Instant written, String removalReason) {
+  private void importTombstone(Secret secret, long number, Instant versionCreated, String removalReason) {
     try (ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(secret.targetPath), number, null,
-        written,
+        versionCreated,
         secret.created, secret.maxVersions, null, true, dryRun)) {
       sendWithRetries(request);
       skipVersion(secret.targetPath, number,
@@ -367,14 +367,14 @@ final class VaultImporter {
     }
   }
 
-  private static Instant time(@Nullable RawJson value) {
+  private static Instant parseTime(@Nullable RawJson value) {
     return GoTime.parse(Objects.requireNonNull(value).text());
   }
 
-  private void importValues(String targetPath, long number, RawJson data, Instant written, Instant created,
+  private void importValues(String targetPath, long number, RawJson data, Instant versionCreated, Instant created,
       long maxVersions) {
     try (data;
-        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, written,
+        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, versionCreated,
             created, maxVersions,
             data.bytes(), false, dryRun)) {
       boolean imported = sendWithRetries(request);
@@ -425,15 +425,15 @@ final class VaultImporter {
   /**
    * Imports metadata before versions, so that an interrupted import is not mistaken for local changes, which are kept.
    */
-  private void importMetadata(String targetPath, VaultMetadata difference) throws IOException, InterruptedException {
+  private void importMetadata(String targetPath, VaultMetadataDiff difference) throws IOException, InterruptedException {
     if (!difference.unappliedFields().isEmpty()) {
       skipSecret(targetPath,
           "its metadata in the source has " + difference.unappliedFields()
               + "; this cluster has different values and keeps them");
     }
-    if (!difference.toWrite().isEmpty() && !dryRun) {
+    if (!difference.jsonToWrite().isEmpty() && !dryRun) {
       try {
-        targetVaultApi.write(METADATA + VaultApi.encoded(targetPath), difference.toWrite());
+        targetVaultApi.write(METADATA_PREFIX + VaultApi.encodePath(targetPath), difference.jsonToWrite());
       } catch (VaultApi.StatusException e) {
         rethrowUnlessItemSpecific(e);
         skipSecret(targetPath, "cannot write its metadata: this cluster " + e.getMessage());
@@ -450,10 +450,10 @@ final class VaultImporter {
     try {
       for (String name : source.list("sys/policies/acl")) {
         if (!name.equals("root")) {
-          rules.put(name, rules(name));
+          rules.put(name, readPolicyRules(name));
         }
       }
-      roles = VaultRoles.of(source);
+      roles = VaultRoles.readAll(source);
     } catch (VaultApi.StatusException e) {
       report.skipPolicies("the source " + e.getMessage());
       return;
@@ -461,7 +461,7 @@ final class VaultImporter {
     List<VaultRule> denials = rules.values().stream().flatMap(List::stream)
         .filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList();
     PolicyImporter importer = new PolicyImporter(target, dryRun, report);
-    Set<String> assigned = new HashSet<>(BUILT_IN);
+    Set<String> assigned = new HashSet<>(BUILT_IN_POLICIES);
     for (VaultRoles.Role role : roles) {
       assigned.addAll(role.policies());
       if (!role.conditions().isEmpty()) {
@@ -483,16 +483,16 @@ final class VaultImporter {
             + "with 'spike policy create'"));
   }
 
-  private List<VaultRule> rules(String name) throws IOException, InterruptedException {
-    Map<String, RawJson> policy = read("sys/policies/acl/" + VaultApi.encoded(name)).members();
+  private List<VaultRule> readPolicyRules(String name) throws IOException, InterruptedException {
+    Map<String, RawJson> policy = read("sys/policies/acl/" + VaultApi.encodePath(name)).members();
     List<VaultRule> rules = VaultRule.parse(policy.getOrDefault("policy", RawJson.NULL).text());
-    List<String> conditions = VaultFields.conditions(policy, HARMLESS);
+    List<String> conditions = VaultFields.findConditions(policy, NON_RESTRICTING_FIELDS);
     if (conditions.isEmpty()) {
       return rules;
     }
     report.skip("policy " + name,
         "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
-    return rules.stream().map(VaultRule::conditional).toList();
+    return rules.stream().map(VaultRule::asInexact).toList();
   }
 
   private void importGrant(PolicyImporter importer, VaultRoles.Role role, VaultMount mount,
@@ -500,12 +500,12 @@ final class VaultImporter {
       Set<String> skipReasons) {
     String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
     String end = grant.isPrefix() ? "*" : "";
-    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end, role.ids(),
-        "^" + VaultRoles.literal(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(),
+    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end, role.spiffeIdPattern(),
+        "^" + VaultRoles.escapeRegex(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(),
         OptionalLong.of(0));
     if (grant.isPrefix() && ("tenants/".startsWith(targetPath) || "spike/system/".startsWith(targetPath))
         || coversOtherMounts(mount, grant)
-        || !importer.has(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
+        || !importer.hasIdentical(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
       skipReasons
           .add("'" + targetPath + end + "' would also grant access to paths that were not imported from this mount");
       return;
@@ -519,7 +519,7 @@ final class VaultImporter {
     for (ListNamesRequest request = ListNamesRequest.below(targetPath, true);;) {
       ListNamesAnswer page = target.names(request);
       if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> isPrefix || path.equals(targetPath))
-          .anyMatch(path -> !claims.containsKey(path.substring(root)))) {
+          .anyMatch(path -> !mountsByTargetPath.containsKey(path.substring(root)))) {
         return true;
       }
       if (page.next().isEmpty()) {
@@ -532,7 +532,7 @@ final class VaultImporter {
   /** Whether a permission would cover secrets from other mounts. */
   private boolean coversOtherMounts(VaultMount mount, VaultPermissions.Grant grant) {
     String targetPath = mount.targetPath(grant.path());
-    return claims.tailMap(targetPath).entrySet().stream()
+    return mountsByTargetPath.tailMap(targetPath).entrySet().stream()
         .takeWhile(each -> grant.isPrefix() ? each.getKey().startsWith(targetPath) : each.getKey().equals(targetPath))
         .anyMatch(each -> !each.getValue().equals(mount.path()));
   }

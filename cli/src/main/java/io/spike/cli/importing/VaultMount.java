@@ -30,7 +30,7 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
         && options.members().get("version").text().equals("2"), Map.of()));
   }
 
-  VaultMount with(Map<String, RawJson> newSettings) {
+  VaultMount withSettings(Map<String, RawJson> newSettings) {
     return new VaultMount(path, versioned, newSettings);
   }
 
@@ -41,11 +41,11 @@ record VaultMount(String path, boolean versioned, Map<String, RawJson> settings)
 
   /** A secret's version limit in Vault: the larger of its own and the mount's. */
   long maxVersions(Map<String, RawJson> metadata) {
-    long json = Math.max(number(metadata), number(settings));
-    return json == 0 ? DEFAULT_MAX_VERSIONS : Math.min(json, MAX_VERSIONS_LIMIT);
+    long configured = Math.max(maxVersionsField(metadata), maxVersionsField(settings));
+    return configured == 0 ? DEFAULT_MAX_VERSIONS : Math.min(configured, MAX_VERSIONS_LIMIT);
   }
 
-  private static long number(Map<String, RawJson> json) {
+  private static long maxVersionsField(Map<String, RawJson> json) {
     RawJson value = json.getOrDefault(MAX_VERSIONS, RawJson.NULL);
     return value.isNull() ? 0 : Long.parseLong(value.text());
   }

@@ -37,7 +37,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
 
     private boolean covers(VaultRule other, List<String> required) {
       return isPrefix && other.path().startsWith(path) && required.stream()
-          .allMatch(word -> permissions.contains(word) || (word.equals("put") && permissions.contains("write")));
+          .allMatch(permission -> permissions.contains(permission) || (permission.equals("put") && permissions.contains("write")));
     }
   }
 
@@ -84,44 +84,44 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   private List<String> permissions(String mount, boolean versioned, VaultRule target, Consumer<String> onSkipped) {
     String data = mount + (versioned ? "data/" : "");
     String metadata = mount + (versioned ? "metadata/" : "");
-    boolean lists = target.isPrefix() && allows(metadata, target, "list") && !hidesFolder(metadata + target.path());
-    boolean reads = allows(data, target, "read");
-    boolean writes = allows(data, target, "create") || allows(data, target, "update");
-    boolean puts = allows(data, target, "create") && allows(data, target, "update");
-    boolean hasFullWrite = puts && allows(data, target, "delete")
-        && allows(metadata, target, "delete") && allows(metadata, target, "update") && (!versioned
-            || allows(mount + "delete/", target, "update") && allows(mount + "undelete/", target, "update")
-                && allows(mount + "destroy/", target, "update"));
+    boolean canList = target.isPrefix() && isAllowedOnAllPaths(metadata, target, "list") && !isFolderListingDenied(metadata + target.path());
+    boolean canRead = isAllowedOnAllPaths(data, target, "read");
+    boolean canCreateOrUpdate = isAllowedOnAllPaths(data, target, "create") || isAllowedOnAllPaths(data, target, "update");
+    boolean canCreateAndUpdate = isAllowedOnAllPaths(data, target, "create") && isAllowedOnAllPaths(data, target, "update");
+    boolean hasFullWrite = canCreateAndUpdate && isAllowedOnAllPaths(data, target, "delete")
+        && isAllowedOnAllPaths(metadata, target, "delete") && isAllowedOnAllPaths(metadata, target, "update") && (!versioned
+            || isAllowedOnAllPaths(mount + "delete/", target, "update") && isAllowedOnAllPaths(mount + "undelete/", target, "update")
+                && isAllowedOnAllPaths(mount + "destroy/", target, "update"));
     List<String> permissions = new ArrayList<>();
-    if (reads && (lists || !target.isPrefix())) {
+    if (canRead && (canList || !target.isPrefix())) {
       permissions.add("read");
-    } else if (reads) {
+    } else if (canRead) {
       onSkipped
           .accept("read access to '" + target + "' without list access: in SPIKE, 'read' also reveals secret names");
     }
-    if ((!reads && isGranted(data, target, "read"))
-        || (!lists && target.isPrefix() && isGranted(metadata, target, "list"))
-        || (!writes && (isGranted(data, target, "create") || isGranted(data, target, "update")))) {
+    if ((!canRead && isGranted(data, target, "read"))
+        || (!canList && target.isPrefix() && isGranted(metadata, target, "list"))
+        || (!canCreateOrUpdate && (isGranted(data, target, "create") || isGranted(data, target, "update")))) {
       onSkipped.accept("another rule restricts part of '" + target + "', which SPIKE policies cannot express");
     }
     if (hasFullWrite) {
       permissions.add("write");
-    } else if (puts) {
+    } else if (canCreateAndUpdate) {
       permissions.add("put");
-    } else if (writes) {
+    } else if (canCreateOrUpdate) {
       onSkipped.accept("partial write access to '" + target + "': in SPIKE, 'put' permits both create and update");
     }
-    if (!hasFullWrite && writes && changesMoreThanValues(mount, versioned, target)) {
+    if (!hasFullWrite && canCreateOrUpdate && canDeleteOrChangeMetadata(mount, versioned, target)) {
       onSkipped.accept("delete or metadata access to '" + target
           + "': in SPIKE, it needs 'write', which also permits other operations, such as destroy");
     }
-    if (lists) {
+    if (canList) {
       permissions.add("list");
     }
     return permissions;
   }
 
-  private boolean changesMoreThanValues(String mount, boolean versioned, VaultRule target) {
+  private boolean canDeleteOrChangeMetadata(String mount, boolean versioned, VaultRule target) {
     if (!versioned) {
       return isGranted(mount, target, "delete");
     }
@@ -131,7 +131,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   }
 
   /** Vault also matches the listing of a folder against an exact rule for its name without the trailing slash. */
-  private boolean hidesFolder(String folder) {
+  private boolean isFolderListingDenied(String folder) {
     VaultRule bare = new VaultRule(folder.replaceAll("/$", ""), false, false, Set.of());
     return folder.endsWith("/") && denials.stream().anyMatch(bare::covers);
   }
@@ -148,11 +148,11 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   }
 
   /** Whether the identity has this capability on all paths of {@code target}. */
-  private boolean allows(String folder, VaultRule target, String capability) {
+  private boolean isAllowedOnAllPaths(String folder, VaultRule target, String capability) {
     VaultRule requested = new VaultRule(folder + target.path(), target.isPrefix(), false, Set.of());
-    Optional<VaultRule> first = decidingRule(requested);
-    return first.isPresent() && first.get().capabilities().contains(capability)
-        && rules.stream().filter(rule -> rule.overlaps(requested) && rule.takesPrecedenceOver(first.get()))
+    Optional<VaultRule> deciding = decidingRule(requested);
+    return deciding.isPresent() && deciding.get().capabilities().contains(capability)
+        && rules.stream().filter(rule -> rule.overlaps(requested) && rule.takesPrecedenceOver(deciding.get()))
             .allMatch(rule -> !rule.inexact() && rule.capabilities().contains(capability))
         && denials.stream().noneMatch(rule -> rule.overlaps(requested));
   }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class VaultRoles {
 
   /** Fields that name the caller or the policies, or that do not restrict which holders of a SPIFFE ID can log in. */
-  private static final Set<String> HARMLESS = Set.of("allowed_uri_sans", "bound_subject", "certificate", "role_type",
+  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("allowed_uri_sans", "bound_subject", "certificate", "role_type",
       "policies", "token_policies", "token_no_default_policy", "display_name", "alias_metadata",
       "allowed_metadata_extensions", "ttl", "max_ttl", "period", "num_uses", "token_ttl", "token_max_ttl",
       "token_explicit_max_ttl", "token_period", "token_num_uses", "token_type", "user_claim", "user_claim_json_pointer",
@@ -32,20 +32,20 @@ final class VaultRoles {
    * An auth role.
    *
    * @param name including its auth mount
-   * @param ids RE2 pattern for its SPIFFE IDs
+   * @param spiffeIdPattern RE2 pattern for its SPIFFE IDs
    * @param conditions login requirements besides the ID
    */
-  record Role(String name, String ids, List<String> policies, List<String> conditions) {}
+  record Role(String name, String spiffeIdPattern, List<String> policies, List<String> conditions) {}
 
   /** Reads the roles that bind SPIFFE IDs. */
-  static List<Role> of(VaultApi source) throws IOException, InterruptedException {
+  static List<Role> readAll(VaultApi source) throws IOException, InterruptedException {
     List<Role> roles = new ArrayList<>();
     for (Map.Entry<String, RawJson> method : source.read("sys/auth").orElse(RawJson.NULL).members().entrySet()) {
       String type = method.getValue().isObject() ? text(method.getValue().members(), "type") : "";
       String kind = type.equals("cert") ? "certs" : type.equals("jwt") ? "role" : "";
-      String path = "auth/" + VaultApi.encoded(method.getKey()) + kind;
+      String path = "auth/" + VaultApi.encodePath(method.getKey()) + kind;
       for (String name : kind.isEmpty() ? List.<String>of() : source.list(path)) {
-        Map<String, RawJson> fields = source.read(path + "/" + VaultApi.encoded(name)).orElse(RawJson.NULL).members();
+        Map<String, RawJson> fields = source.read(path + "/" + VaultApi.encodePath(name)).orElse(RawJson.NULL).members();
         List<String> ids = strings(fields, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
@@ -62,18 +62,18 @@ final class VaultRoles {
   }
 
   private static List<String> conditions(Map<String, RawJson> role) {
-    List<String> conditions = new ArrayList<>(VaultFields.conditions(role, HARMLESS));
+    List<String> conditions = new ArrayList<>(VaultFields.findConditions(role, NON_RESTRICTING_FIELDS));
     if (text(role, "role_type").equals("oidc")) {
       conditions.add("role_type oidc");
     }
-    if (role.containsKey("certificate") && !isAuthority(text(role, "certificate"))) {
+    if (role.containsKey("certificate") && !isCaCertificate(text(role, "certificate"))) {
       conditions.add("a pinned certificate");
     }
     return conditions;
   }
 
   /** Vault accepts a certificate that is not a CA only from the holder of that very certificate. */
-  private static boolean isAuthority(String pem) {
+  private static boolean isCaCertificate(String pem) {
     try {
       return ((X509Certificate) CertificateFactory.getInstance("X.509")
           .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))))
@@ -83,14 +83,14 @@ final class VaultRoles {
     }
   }
 
-  private static String pattern(List<String> ids, boolean stars) {
-    List<String> patterns = ids.stream().map(id -> literal(id)).map(id -> stars ? id.replace("\\*", ".*") : id)
+  private static String pattern(List<String> ids, boolean allowsWildcards) {
+    List<String> patterns = ids.stream().map(id -> escapeRegex(id)).map(id -> allowsWildcards ? id.replace("\\*", ".*") : id)
         .toList();
     return patterns.size() == 1 ? "^" + patterns.getFirst() + "$" : "^(" + String.join("|", patterns) + ")$";
   }
 
   /** Escapes text as an RE2 literal. */
-  static String literal(String text) {
+  static String escapeRegex(String text) {
     return text.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
   }
 

@@ -1,10 +1,10 @@
 package io.spike.cli.importing;
 
-import io.spike.cli.importing.PolicySyntax.Array;
-import io.spike.cli.importing.PolicySyntax.Block;
-import io.spike.cli.importing.PolicySyntax.Field;
-import io.spike.cli.importing.PolicySyntax.Text;
-import io.spike.cli.importing.PolicySyntax.Value;
+import io.spike.cli.importing.VaultPolicyParser.Array;
+import io.spike.cli.importing.VaultPolicyParser.Block;
+import io.spike.cli.importing.VaultPolicyParser.Field;
+import io.spike.cli.importing.VaultPolicyParser.Text;
+import io.spike.cli.importing.VaultPolicyParser.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,8 +27,8 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
   static final String DENY = "deny";
 
   /** Where a path stops being literal. */
-  private static final Pattern SPECIAL = Pattern.compile("(?:^|/)\\+|\\{\\{");
-  private static final Map<String, Set<String>> LEGACY = Map.of(DENY, Set.of(DENY), "read",
+  private static final Pattern WILDCARD_OR_TEMPLATE = Pattern.compile("(?:^|/)\\+|\\{\\{");
+  private static final Map<String, Set<String>> LEGACY_CAPABILITIES = Map.of(DENY, Set.of(DENY), "read",
       Set.of("read", "list"), "write", Set.of("create", "read", "update", "delete", "list"), "sudo",
       Set.of("create", "read", "update", "delete", "list", "sudo"));
 
@@ -36,9 +36,9 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
   static List<VaultRule> parse(String policy) {
     try {
       List<VaultRule> rules = new ArrayList<>();
-      for (Field field : PolicySyntax.parse(policy)) {
+      for (Field field : VaultPolicyParser.parse(policy)) {
         if (field.key().equals("path")) {
-          fields(field.value()).forEach(path -> rules.add(of(path.key(), fields(path.value()))));
+          fields(field.parseValue()).forEach(path -> rules.add(of(path.key(), fields(path.parseValue()))));
         } else if (!field.key().equals("name")) {
           throw new IllegalArgumentException("not a path");
         }
@@ -51,14 +51,14 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
     }
   }
 
-  private static VaultRule of(String written, List<Field> fields) {
+  private static VaultRule of(String rawPath, List<Field> fields) {
     Set<String> capabilities = new HashSet<>();
     boolean conditional = false;
     for (Field field : fields) {
       switch (field.key().toLowerCase(Locale.ROOT)) {
-        case "capabilities" -> capabilities.addAll(texts(field.value()));
+        case "capabilities" -> capabilities.addAll(texts(field.parseValue()));
         case "policy" ->
-          texts(field.value()).forEach(name -> capabilities.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
+          texts(field.parseValue()).forEach(name -> capabilities.addAll(LEGACY_CAPABILITIES.getOrDefault(name, Set.of(DENY))));
         case "comment" -> {
           // Vault ignores it.
         }
@@ -66,10 +66,10 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
       }
     }
     // Vault strips one leading slash.
-    String path = written.startsWith("/") ? written.substring(1) : written;
-    Matcher special = SPECIAL.matcher(path);
-    if (special.find()) {
-      return new VaultRule(path.substring(0, special.start()), true, true, capabilities);
+    String path = rawPath.startsWith("/") ? rawPath.substring(1) : rawPath;
+    Matcher wildcard = WILDCARD_OR_TEMPLATE.matcher(path);
+    if (wildcard.find()) {
+      return new VaultRule(path.substring(0, wildcard.start()), true, true, capabilities);
     }
     boolean isPrefix = path.endsWith("*");
     return new VaultRule(isPrefix ? path.substring(0, path.length() - 1) : path, isPrefix, conditional, capabilities);
@@ -86,14 +86,14 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
 
   private static List<String> texts(Value value) {
     return switch (value) {
-      case Text text -> List.of(text.text());
+      case Text text -> List.of(text.parseText());
       case Array array -> array.elements().stream().flatMap(each -> texts(each).stream()).toList();
       case Block _ -> throw new IllegalArgumentException("not a list of strings");
     };
   }
 
   /** The same rule under a condition that cannot be expressed here. */
-  VaultRule conditional() {
+  VaultRule asInexact() {
     return new VaultRule(path, isPrefix, true, capabilities);
   }
 

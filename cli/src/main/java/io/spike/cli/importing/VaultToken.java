@@ -23,9 +23,9 @@ final class VaultToken {
   private final VaultTransport transport;
   private final InstantSource clock;
   /** A path that the token could read: once that is denied, the token is no longer valid. */
-  private final AtomicReference<@Nullable String> probe = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> readablePath = new AtomicReference<>();
   /** Null until the token has been looked up. */
-  private @Nullable Instant renewal;
+  private @Nullable Instant renewAt;
 
   VaultToken(VaultTransport transport, InstantSource clock) {
     this.transport = transport;
@@ -34,14 +34,14 @@ final class VaultToken {
 
   /** Renews it after half its TTL. A token that may not look itself up or be renewed is used until it expires. */
   synchronized void renewIfDue() throws IOException, InterruptedException {
-    if (renewal == null) {
+    if (renewAt == null) {
       Map<String, RawJson> data = section(transport.send("GET", LOOKUP, ""), "data");
       if (!data.isEmpty()) {
-        couldRead(LOOKUP);
+        recordReadablePath(LOOKUP);
       }
-      renewal = nextRenewal(data, "ttl");
-    } else if (!clock.instant().isBefore(renewal)) {
-      renewal = nextRenewal(section(transport.send("POST", RENEW, "{}"), "auth"), "lease_duration");
+      renewAt = nextRenewal(data, "ttl");
+    } else if (!clock.instant().isBefore(renewAt)) {
+      renewAt = nextRenewal(section(transport.send("POST", RENEW, "{}"), "auth"), "lease_duration");
     }
   }
 
@@ -62,13 +62,13 @@ final class VaultToken {
     }
   }
 
-  void couldRead(String path) {
-    probe.compareAndSet(null, path);
+  void recordReadablePath(String path) {
+    readablePath.compareAndSet(null, path);
   }
 
   /** To be called after a 403, which Vault also returns for an expired token. */
   void requireValid() throws IOException, InterruptedException {
-    String path = probe.get();
+    String path = readablePath.get();
     if (path == null) {
       return;
     }

@@ -23,9 +23,9 @@ final class VaultTransport {
   static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final int ATTEMPTS = 8;
+  private static final int MAX_ATTEMPTS = 8;
   /** For a server that has never responded: more likely the address is wrong. */
-  private static final int FIRST_ATTEMPTS = 3;
+  private static final int ATTEMPTS_BEFORE_FIRST_RESPONSE = 3;
   private static final int MAX_REDIRECTS = 5;
   private static final long MAX_RETRY_AFTER_SECONDS = 300;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -34,7 +34,7 @@ final class VaultTransport {
   private final String prefix;
   private final Map<String, String> headers;
   private final Backoff backoff;
-  private final AtomicLong completed = new AtomicLong();
+  private final AtomicLong completedRequests = new AtomicLong();
 
   /**
    * Creates the transport without connecting.
@@ -67,17 +67,17 @@ final class VaultTransport {
       HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(TIMEOUT)
           .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
       headers.forEach(request::header);
-      HttpResponse<byte[]> response = withRetries(request.build());
+      HttpResponse<byte[]> response = sendWithRetries(request.build());
       // A standby redirects to the active node. A 301 only cleans up the path, and would name another secret.
       if (response.statusCode() != 307 && response.statusCode() != 308) {
         return response;
       }
-      uri = redirected(uri, response.headers().firstValue("Location").orElse(""));
+      uri = redirectTarget(uri, response.headers().firstValue("Location").orElse(""));
     }
     throw new IOException(uri.getAuthority() + " redirects in a loop: use the address of the active node");
   }
 
-  private static URI redirected(URI from, String location) throws IOException {
+  private static URI redirectTarget(URI from, String location) throws IOException {
     try {
       URI to = from.resolve(location);
       if (isSecure(to) && (to.getScheme().equals("https") || from.getScheme().equals("http"))) {
@@ -90,29 +90,29 @@ final class VaultTransport {
         from.getAuthority() + " redirects to an address that is not https: use the address of the active node");
   }
 
-  private HttpResponse<byte[]> withRetries(HttpRequest request) throws IOException, InterruptedException {
-    long completedBefore = completed.get();
+  private HttpResponse<byte[]> sendWithRetries(HttpRequest request) throws IOException, InterruptedException {
+    long completedBefore = completedRequests.get();
     for (int attempt = 1;; attempt++) {
       long retryAfter = 0;
       try {
         HttpResponse<byte[]> response = client.send(request, BodyHandlers.ofByteArray());
         int status = response.statusCode();
         if (!isTemporary(status)) {
-          completed.incrementAndGet();
+          completedRequests.incrementAndGet();
           return response;
         }
         // Parallel requests compete for one rate limit: this one keeps trying for as long as others get through.
-        if (status == TOO_MANY_REQUESTS && attempt == ATTEMPTS && completed.get() != completedBefore) {
-          completedBefore = completed.get();
+        if (status == TOO_MANY_REQUESTS && attempt == MAX_ATTEMPTS && completedRequests.get() != completedBefore) {
+          completedBefore = completedRequests.get();
           attempt = 1;
         }
-        if (attempt == ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           return response;
         }
         retryAfter = response.headers().firstValue("Retry-After").filter(value -> value.matches("[0-9]{1,9}"))
             .map(Long::parseLong).orElse(0L);
       } catch (IOException e) {
-        if (attempt >= (completed.get() == 0 ? FIRST_ATTEMPTS : ATTEMPTS)) {
+        if (attempt >= (completedRequests.get() == 0 ? ATTEMPTS_BEFORE_FIRST_RESPONSE : MAX_ATTEMPTS)) {
           throw new IOException("the request to " + request.uri().getAuthority() + " failed: "
               + Objects.requireNonNullElse(e.getMessage(), "cannot connect")
               + (e instanceof SSLHandshakeException ? "; check VAULT_CACERT and VAULT_CLIENT_CERT" : ""), e);

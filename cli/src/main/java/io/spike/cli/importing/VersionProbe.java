@@ -25,49 +25,49 @@ final class VersionProbe {
 
   private final SpikeClient source;
   private final String path;
-  private final SecretMetadataAnswer first;
-  private final List<Long> live = new ArrayList<>();
-  private final List<Long> deleted = new ArrayList<>();
+  private final SecretMetadataAnswer initialResponse;
+  private final List<Long> liveVersions = new ArrayList<>();
+  private final List<Long> deletedVersions = new ArrayList<>();
   private final TreeSet<Instant> times = new TreeSet<>();
 
-  private VersionProbe(SpikeClient source, String path, SecretMetadataAnswer first) {
+  private VersionProbe(SpikeClient source, String path, SecretMetadataAnswer initialResponse) {
     this.source = source;
     this.path = path;
-    this.first = first;
+    this.initialResponse = initialResponse;
   }
 
   /** Throws {@link SpikeException}. */
-  static SourceSecret read(SpikeClient source, String path, SecretMetadataAnswer first) {
-    return new VersionProbe(source, path, first).read();
+  static SourceSecret read(SpikeClient source, String path, SecretMetadataAnswer initialResponse) {
+    return new VersionProbe(source, path, initialResponse).read();
   }
 
   private SourceSecret read() {
-    collectTimes(first);
-    for (long number = 1; number <= first.metadata().currentVersion(); number++) {
+    collectTimes(initialResponse);
+    for (long number = 1; number <= initialResponse.metadata().currentVersion(); number++) {
       if (probe(number)) {
-        live.add(number);
+        liveVersions.add(number);
       } else {
-        deleted.add(number);
+        deletedVersions.add(number);
       }
     }
-    for (int calls = live.size() > MAX_PROBED_VERSIONS ? 0 : PROBES_PER_VERSION * live.size(); calls > 0
-        && !isComplete(); calls--) {
+    for (int calls = liveVersions.size() > MAX_PROBED_VERSIONS ? 0 : PROBES_PER_VERSION * liveVersions.size(); calls > 0
+        && !hasAllTimestamps(); calls--) {
       probe(0);
     }
     SortedMap<Long, Instant> found = new TreeMap<>();
     Iterator<Instant> inOrder = times.iterator();
-    boolean complete = isComplete();
-    for (long number : live) {
-      Instant time = complete ? inOrder.next() : first.metadata().createdTime();
+    boolean complete = hasAllTimestamps();
+    for (long number : liveVersions) {
+      Instant time = complete ? inOrder.next() : initialResponse.metadata().createdTime();
       // Versions below the oldest count as pruned, although the server still returns them.
-      if (number >= first.metadata().oldestVersion())
+      if (number >= initialResponse.metadata().oldestVersion())
         found.put(number, time);
     }
-    return new SourceSecret(first.metadata(), found, deleted, complete);
+    return new SourceSecret(initialResponse.metadata(), found, deletedVersions, complete);
   }
 
-  private boolean isComplete() {
-    return times.size() == live.size();
+  private boolean hasAllTimestamps() {
+    return times.size() == liveVersions.size();
   }
 
   private boolean probe(long number) {

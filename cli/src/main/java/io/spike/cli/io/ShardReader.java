@@ -20,14 +20,14 @@ public final class ShardReader {
 
   /** Reads one shard, which the caller closes. */
   public static RestoreRequest readOne(Console console, String prompt) throws CommandException {
-    Optional<char[]> typed = console.readHidden(prompt);
-    return typed.isPresent() ? parse(typed.get()) : parse(readStdin(console));
+    Optional<char[]> promptInput = console.readHidden(prompt);
+    return promptInput.isPresent() ? parse(promptInput.get()) : parse(readStdin(console));
   }
 
   /** Prompts for a shard, which the caller closes; empty if none is entered. */
   public static Optional<RestoreRequest> promptOptional(Console console, String prompt) throws CommandException {
-    Optional<char[]> typed = console.readHidden(prompt).filter(characters -> characters.length > 0);
-    return typed.isPresent() ? Optional.of(parse(typed.get())) : Optional.empty();
+    Optional<char[]> promptInput = console.readHidden(prompt).filter(characters -> characters.length > 0);
+    return promptInput.isPresent() ? Optional.of(parse(promptInput.get())) : Optional.empty();
   }
 
   /** Wipes {@code characters}. */
@@ -45,13 +45,13 @@ public final class ShardReader {
     byte[] text = readStdin(console);
     List<RestoreRequest> shards = new ArrayList<>();
     try {
-      for (int at = 0; at < text.length; at++) {
-        int from = at;
-        while (at < text.length && text[at] > ' ') {
-          at++;
+      for (int offset = 0; offset < text.length; offset++) {
+        int from = offset;
+        while (offset < text.length && text[offset] > ' ') {
+          offset++;
         }
-        if (at > from)
-          shards.add(parse(Arrays.copyOfRange(text, from, at)));
+        if (offset > from)
+          shards.add(parse(Arrays.copyOfRange(text, from, offset)));
       }
       return shards;
     } finally {

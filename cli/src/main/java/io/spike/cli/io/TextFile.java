@@ -31,11 +31,11 @@ public final class TextFile {
   /** Throws if sops has encrypted the text, which is still valid JSON, YAML or dotenv then. */
   public static String requireDecrypted(String name, String text) throws CommandException {
     if (SOPS_MAC.matcher(text).find())
-      throw stillEncrypted(name);
+      throw stillEncryptedError(name);
     return text;
   }
 
-  public static CommandException stillEncrypted(String name) {
+  public static CommandException stillEncryptedError(String name) {
     return CommandException.usage(name + ": is still encrypted with sops; pipe the output of 'sops decrypt FILE' into "
         + "this command, with - as the file name.");
   }
@@ -57,7 +57,7 @@ public final class TextFile {
           ? read(console.in(), name, maxBytes)
           : read(console.directory().resolve(name), name, maxBytes);
     } catch (IOException | InvalidPathException e) {
-      throw unreadable(name, e);
+      throw unreadableError(name, e);
     }
   }
 
@@ -72,7 +72,7 @@ public final class TextFile {
     } catch (NoSuchFileException _) {
       throw CommandException.usage("the file '" + name + "' does not exist.");
     } catch (IOException e) {
-      throw unreadable(name, e);
+      throw unreadableError(name, e);
     }
   }
 
@@ -80,15 +80,15 @@ public final class TextFile {
     byte[] bytes = in.readNBytes(maxBytes + 1);
     if (bytes.length > maxBytes)
       throw CommandException.usage(name + ": is larger than the limit of " + maxBytes + " bytes.");
-    return decoded(name, bytes);
+    return decode(name, bytes);
   }
 
-  private static CommandException unreadable(String name, Exception e) {
+  private static CommandException unreadableError(String name, Exception e) {
     return CommandException.usage("the file '" + name + "' cannot be read: " + e.getMessage() + ".");
   }
 
   /** The byte order mark selects the encoding. CR-only line endings become newlines. */
-  private static String decoded(String name, byte[] bytes) throws CommandException {
+  private static String decode(String name, byte[] bytes) throws CommandException {
     int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
     Charset charset = first == 0xfffe
         ? StandardCharsets.UTF_16LE

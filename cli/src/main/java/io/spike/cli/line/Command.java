@@ -15,7 +15,7 @@ public final class Command {
   private final String synopsis;
   private final List<String> description;
   private final List<Flag> flags = new ArrayList<>();
-  private final Map<String, Command> commands = new LinkedHashMap<>();
+  private final Map<String, Command> subcommands = new LinkedHashMap<>();
   private @Nullable Command parent;
 
   private Command(String name, String synopsis, List<String> description) {
@@ -41,7 +41,7 @@ public final class Command {
   }
 
   public Command with(Command command) {
-    commands.put(command.name, command);
+    subcommands.put(command.name, command);
     command.parent = this;
     return this;
   }
@@ -62,7 +62,7 @@ public final class Command {
   }
 
   /** The path without {@code spike}; empty for the root. */
-  public String pathBelowTop() {
+  public String relativePath() {
     String path = path();
     int space = path.indexOf(' ');
     return space < 0 ? "" : path.substring(space + 1);
@@ -87,13 +87,13 @@ public final class Command {
   }
 
   /** The subcommands in the order added. */
-  public Collection<Command> commands() {
-    return Collections.unmodifiableCollection(commands.values());
+  public Collection<Command> subcommands() {
+    return Collections.unmodifiableCollection(subcommands.values());
   }
 
   /** The subcommand {@code word}; null if there is none. */
-  public @Nullable Command command(String word) {
-    return commands.get(word);
+  public @Nullable Command subcommand(String word) {
+    return subcommands.get(word);
   }
 
   @Nullable

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param names with their hyphens, the long one last
  * @param label the value's placeholder in help; null for a boolean flag
  * @param choices values for completion
- * @param fallback the default; null for none
+ * @param defaultValue the default; null for none
  * @param mayBeEmpty whether an empty value is valid; otherwise it is rejected as a likely unset shell variable
  * @param description one line
  * @param repetition how repeated occurrences are handled
  */
-public record Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
+public record Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String defaultValue,
     boolean mayBeEmpty, String description, Repetition repetition) {
 
   /** How repeated occurrences of a flag are handled. */
@@ -32,9 +32,9 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
     choices = List.copyOf(choices);
   }
 
-  public Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String fallback,
+  public Flag(List<String> names, @Nullable String label, List<String> choices, @Nullable String defaultValue,
       boolean mayBeEmpty, String description) {
-    this(names, label, choices, fallback, mayBeEmpty, description, Repetition.SINGLE);
+    this(names, label, choices, defaultValue, mayBeEmpty, description, Repetition.SINGLE);
   }
 
   /** Creates a boolean flag. */
@@ -48,29 +48,29 @@ public record Flag(List<String> names, @Nullable String label, List<String> choi
 
   /** A copy with these completion values; other values are not rejected here. */
   public Flag withChoices(String... values) {
-    return new Flag(names, label, List.of(values), fallback, mayBeEmpty, description, repetition);
+    return new Flag(names, label, List.of(values), defaultValue, mayBeEmpty, description, repetition);
   }
 
   public Flag withDefault(Object value) {
     return new Flag(names, label, choices, value.toString(), mayBeEmpty, description, repetition);
   }
 
-  public Flag orEmpty() {
-    return new Flag(names, label, choices, fallback, true, description, repetition);
+  public Flag allowingEmpty() {
+    return new Flag(names, label, choices, defaultValue, true, description, repetition);
   }
 
-  /** The same flag, but each occurrence adds a value; read it with {@link Parsed#values}. */
+  /** The same flag, but each occurrence adds a value; read it with {@link ParsedArguments#values}. */
   public Flag repeatable() {
-    return new Flag(names, label, choices, fallback, mayBeEmpty, description, Repetition.EACH);
+    return new Flag(names, label, choices, defaultValue, mayBeEmpty, description, Repetition.EACH);
   }
 
   /** The same flag, but {@code -v 1 -v 2} means {@code -v 1,2}. */
   public Flag commaSeparated() {
-    return new Flag(names, label, choices, fallback, mayBeEmpty, description, Repetition.LIST);
+    return new Flag(names, label, choices, defaultValue, mayBeEmpty, description, Repetition.LIST);
   }
 
   public String help() {
-    return fallback == null ? description : description + " (default: " + fallback + ")";
+    return defaultValue == null ? description : description + " (default: " + defaultValue + ")";
   }
 
   /** The name used in messages. */

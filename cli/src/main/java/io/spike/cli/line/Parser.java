@@ -15,44 +15,44 @@ public final class Parser {
   private final List<String> arguments = new ArrayList<>();
   private Command command;
 
-  private Parser(Command top) {
-    this.command = top;
+  private Parser(Command root) {
+    this.command = root;
   }
 
   /** Errors name the invalid word, but never a value. */
-  public static Parsed parse(Command top, String[] words) throws CommandException {
-    return new Parser(top).parse(words);
+  public static ParsedArguments parse(Command root, String[] words) throws CommandException {
+    return new Parser(root).parse(words);
   }
 
   /** The error for an unknown command. */
   public static CommandException unknownCommand(String word, Command group) {
     List<String> suggestions = Suggestions.forWord(word, group);
     return CommandException.usage("unknown command \"" + word + "\" for \"" + group.path() + "\"; "
-        + (suggestions.isEmpty() ? seeHelp(group) : "did you mean '" + String.join("' or '", suggestions) + "'?"));
+        + (suggestions.isEmpty() ? helpHint(group) : "did you mean '" + String.join("' or '", suggestions) + "'?"));
   }
 
-  private Parsed parse(String[] words) throws CommandException {
+  private ParsedArguments parse(String[] words) throws CommandException {
     boolean flagsEnded = false;
     int beforeDashes = 0;
     for (int i = 0; i < words.length; i++) {
       String word = words[i];
       if (flagsEnded || !word.startsWith("-") || word.equals("-")) {
-        argument(word);
+        parseArgument(word);
       } else if (word.equals("--")) {
         flagsEnded = true;
         beforeDashes = arguments.size();
       } else {
         String next = i + 1 < words.length ? words[i + 1] : null;
-        if (flag(word, next))
+        if (parseFlag(word, next))
           i++;
       }
     }
-    return new Parsed(command, values, arguments, flagsEnded ? arguments.size() - beforeDashes : 0);
+    return new ParsedArguments(command, values, arguments, flagsEnded ? arguments.size() - beforeDashes : 0);
   }
 
-  private void argument(String word) throws CommandException {
-    if (!command.commands().isEmpty()) {
-      Command next = command.command(word);
+  private void parseArgument(String word) throws CommandException {
+    if (!command.subcommands().isEmpty()) {
+      Command next = command.subcommand(word);
       if (next == null)
         throw unknownCommand(word, command);
       for (Flag flag : values.keySet()) {
@@ -68,12 +68,12 @@ public final class Parser {
   }
 
   /** Whether {@code next} was the flag's value. */
-  private boolean flag(String word, @org.jspecify.annotations.Nullable String next) throws CommandException {
+  private boolean parseFlag(String word, @org.jspecify.annotations.Nullable String next) throws CommandException {
     int nameEnd = word.startsWith("--") ? word.indexOf('=') : Math.min(2, word.length());
     String name = nameEnd < 0 ? word : word.substring(0, nameEnd);
     Flag flag = command.flag(name);
     if (flag == null)
-      throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + seeHelp(command));
+      throw CommandException.usage("unknown flag '" + name + "' for '" + command.path() + "'; " + helpHint(command));
     boolean attached = nameEnd >= 0 && nameEnd < word.length();
     if (flag.label() == null) {
       if (attached)
@@ -104,10 +104,10 @@ public final class Parser {
     }
   }
 
-  private static String seeHelp(Command group) {
+  private static String helpHint(Command group) {
     if (!group.isSpikeCommand())
       return "run '" + group.path() + " --help' for usage.";
-    String path = group.pathBelowTop();
+    String path = group.relativePath();
     return "run 'spike help" + (path.isEmpty() ? "" : " " + path) + "' for usage.";
   }
 }

@@ -18,14 +18,14 @@ final class Suggestions {
     List<String> same = descendants(group).filter(command -> command.name().equals(name)).map(Command::path).limit(MAX)
         .toList();
     return same.isEmpty()
-        ? group.commands().stream()
+        ? group.subcommands().stream()
             .filter(command -> editDistance(name, command.name()) <= name.length() / LETTERS_PER_EDIT)
             .map(Command::path).limit(MAX).toList()
         : same;
   }
 
   private static Stream<Command> descendants(Command group) {
-    return group.commands().stream().flatMap(command -> Stream.concat(Stream.of(command), descendants(command)));
+    return group.subcommands().stream().flatMap(command -> Stream.concat(Stream.of(command), descendants(command)));
   }
 
   /** The edit distance: insertions, deletions, substitutions and adjacent swaps. */

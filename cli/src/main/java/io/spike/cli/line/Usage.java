@@ -27,12 +27,12 @@ public final class Usage {
   /** Returns how the command is invoked, such as {@code spike secret get <path> [key] [flags]}. */
   public static String synopsis(Command command) {
     return command.path() + (command.synopsis().isEmpty() ? "" : " " + command.synopsis())
-        + (command.commands().isEmpty() ? "" : " <command>") + (command.flags().isEmpty() ? "" : " [flags]");
+        + (command.subcommands().isEmpty() ? "" : " <command>") + (command.flags().isEmpty() ? "" : " [flags]");
   }
 
   private static List<String[]> commands(Command group) {
     List<String[]> rows = new ArrayList<>();
-    for (Command command : group.commands()) {
+    for (Command command : group.subcommands()) {
       rows.add(new String[]{command.name(), command.summary()});
     }
     return rows;

@@ -18,37 +18,37 @@ final class BrowserFlow {
 
   static String idToken(OidcProvider provider, int port, boolean openBrowser, Console console)
       throws CommandException, InterruptedException {
-    URI page = provider.endpoint("authorization_endpoint");
+    URI authorizationEndpoint = provider.endpoint("authorization_endpoint");
     URI tokenEndpoint = provider.endpoint("token_endpoint");
-    String state = random();
-    String nonce = random();
-    String verifier = random();
-    boolean ownUri = provider.isUntrusted() && !provider.sendsIss();
-    String path = ownUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.DEFAULT_PATH;
+    String state = randomToken();
+    String nonce = randomToken();
+    String verifier = randomToken();
+    boolean needsIssuerSpecificUri = provider.isUntrusted() && !provider.supportsIssParameter();
+    String path = needsIssuerSpecificUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.DEFAULT_PATH;
     try (CallbackServer callback = CallbackServer.start(port, path, state)) {
-      String url = page + (page.getRawQuery() == null ? "?" : "&") + provider.form(Map.of("response_type", "code",
+      String url = authorizationEndpoint + (authorizationEndpoint.getRawQuery() == null ? "?" : "&") + provider.encodeForm(Map.of("response_type", "code",
           "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce, "code_challenge",
           Pkce.challenge(verifier), "code_challenge_method", "S256"));
       console.err().println("To log in, open this URL in a browser on this machine"
           + (provider.isUntrusted() ? ":" : ", or run 'spike login " + Login.DEVICE + "':"));
       console.err().println("  " + url);
-      if (ownUri)
+      if (needsIssuerSpecificUri)
         console.err().println("The provider must allow the redirect URI " + callback.uri() + ".");
       if (openBrowser)
         Browser.open(url, console);
-      CallbackServer.Redirect arrived = callback.await();
-      OAuthResponse redirect = arrived.response();
+      CallbackServer.Redirect received = callback.await();
+      OAuthResponse redirect = received.response();
       String iss = redirect.get("iss");
-      if (!MixUpDefense.accepts(provider.issuer(), provider.isUntrusted(), iss, arrived.path()))
-        throw OidcProvider.invalid((iss.isEmpty()
+      if (!MixUpDefense.accepts(provider.issuer(), provider.isUntrusted(), iss, received.path()))
+        throw OidcProvider.providerError((iss.isEmpty()
             ? "the redirect does not name its issuer and may be from another one"
             : "the redirect came from another issuer, '" + iss + "'")
             + ", so its code was not used; tell the cluster's administrator");
       String idToken = provider.post(tokenEndpoint, Map.of("grant_type", "authorization_code", "code",
-          redirect.successful().require("code"), "redirect_uri", callback.uri(), "code_verifier", verifier))
-          .successful().require("id_token");
+          redirect.requireSuccess().require("code"), "redirect_uri", callback.uri(), "code_verifier", verifier))
+          .requireSuccess().require("id_token");
       if (!nonce.equals(nonceOf(idToken)))
-        throw OidcProvider.invalid("its ID token does not have the nonce of this login");
+        throw OidcProvider.providerError("its ID token does not have the nonce of this login");
       return idToken;
     }
   }
@@ -65,7 +65,7 @@ final class BrowserFlow {
     }
   }
 
-  private static String random() {
+  private static String randomToken() {
     byte[] bytes = new byte[32];
     new SecureRandom().nextBytes(bytes);
     return BASE64.encodeToString(bytes);

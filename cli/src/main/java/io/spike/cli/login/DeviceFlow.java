@@ -12,7 +12,7 @@ final class DeviceFlow {
 
   private static final String ENDPOINT = "device_authorization_endpoint";
   /** Both the default polling interval and its increase after {@code slow_down}. */
-  private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL_STEP = Duration.ofSeconds(5);
   private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(10);
   private static final int MAX_FAILURES = 3;
 
@@ -30,35 +30,35 @@ final class DeviceFlow {
       throw CommandException.usage("the device flow is disabled for a tenant's own provider, which could relay another "
           + "provider's code; omit " + Login.DEVICE
           + ". In an SSH session, forward the callback port and use --no-browser.");
-    if (!provider.has(ENDPOINT))
+    if (!provider.hasEndpoint(ENDPOINT))
       throw CommandException
           .usage("the identity provider does not support the device flow; omit " + Login.DEVICE + ".");
     URI tokenEndpoint = provider.endpoint("token_endpoint");
-    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope())).successful();
-    Map<String, String> poll = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code", "device_code",
+    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope())).requireSuccess();
+    Map<String, String> pollParameters = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code", "device_code",
         grant.require("device_code"));
-    String page = grant.get("verification_uri_complete").isEmpty() ? "verification_uri" : "verification_uri_complete";
+    String uriField = grant.get("verification_uri_complete").isEmpty() ? "verification_uri" : "verification_uri_complete";
     console.err().println(
         "To log in, open this URL on any device, and enter or confirm the code " + grant.require("user_code") + ":");
-    console.err().println("  " + OidcProvider.secureUrl(page, grant.require(page)));
+    console.err().println("  " + OidcProvider.secureUrl(uriField, grant.require(uriField)));
 
-    Duration interval = seconds(grant.get("interval"), STEP);
+    Duration interval = seconds(grant.get("interval"), POLL_INTERVAL_STEP);
     Duration remaining = seconds(grant.get("expires_in"), DEFAULT_LIFETIME);
     int failures = 0;
     while (remaining.compareTo(interval) >= 0) {
       sleeper.sleep(interval);
       remaining = remaining.minus(interval);
       try {
-        OAuthResponse response = provider.post(tokenEndpoint, poll);
+        OAuthResponse response = provider.post(tokenEndpoint, pollParameters);
         switch (response.get("error")) {
           case "authorization_pending" -> failures = 0;
-          case "slow_down" -> interval = interval.plus(STEP);
+          case "slow_down" -> interval = interval.plus(POLL_INTERVAL_STEP);
           case "expired_token" -> remaining = Duration.ZERO;
           default -> {
             // Only an outage is worth another poll.
             if (response.status() < 500)
               failures = MAX_FAILURES;
-            return response.successful().require("id_token");
+            return response.requireSuccess().require("id_token");
           }
         }
       } catch (CommandException e) {

@@ -13,7 +13,7 @@ import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.TokenConnection;
@@ -27,7 +27,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -45,7 +45,7 @@ public final class Login implements Verb {
   private static final String NO_BROWSER = "--no-browser";
   private static final String JWT_FILE = "--jwt-file";
   private static final String TOKEN_ONLY = "--token-only";
-  private static final String FIRST_CONTEXT = "default";
+  private static final String DEFAULT_CONTEXT = "default";
   private static final int MAX_PORT = 65_535;
 
   @Override
@@ -58,7 +58,7 @@ public final class Login implements Verb {
             + "\n  spike login --device"
             + "\n  SPIKE_TOKEN=$(spike login --issuer github --role deploy --jwt-file id-token --token-only)");
     for (Setting setting : List.of(ADDRESSES, CA_BUNDLE, TRUST_ROOT, ISSUER, TENANT, ROLE)) {
-      command.with(setting.declare());
+      command.with(setting.toFlag());
     }
     command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE))
         .with(Flag.value("FILE", "log in with the JWT in this file; - for standard input", JWT_FILE))
@@ -70,13 +70,13 @@ public final class Login implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
     parsed.rejectTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
     if (parsed.number(CALLBACK_PORT) < 0 || parsed.number(CALLBACK_PORT) > MAX_PORT)
       throw CommandException.usage(CALLBACK_PORT + " must be between 0 and " + MAX_PORT + ".");
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    Context context = context(parsed, options, console);
+    Context context = resolveContext(parsed, options, console);
     if (parsed.has(TOKEN_ONLY)) {
       console.out().println(login(context, parsed, options.callOptions(), console).token());
       return ExitCode.OK;
@@ -97,15 +97,15 @@ public final class Login implements Verb {
   }
 
   /** The selected context, changed by flags and variables with the same precedence as in other commands. */
-  private static Context context(Parsed parsed, GlobalOptions options, Console console) throws CommandException {
+  private static Context resolveContext(ParsedArguments parsed, GlobalOptions options, Console console) throws CommandException {
     ConfigFile config = ConfigFile.read(console);
-    String name = config.selected(options.context(), console);
-    Context stored = config.getOrNew(name.isEmpty() ? FIRST_CONTEXT : name);
-    boolean named = !options.context().isEmpty();
+    String name = config.selectedName(options.context(), console);
+    Context stored = config.getOrNew(name.isEmpty() ? DEFAULT_CONTEXT : name);
+    boolean hasContextFlag = !options.context().isEmpty();
     Context context = stored;
-    if (!parsed.has(ADDRESSES.flag()) && !(named && stored.has(ADDRESSES)))
+    if (!parsed.has(ADDRESSES.flag()) && !(hasContextFlag && stored.has(ADDRESSES)))
       context = withVariable(context, ADDRESSES, "SPIKE_ADDR", console);
-    if (!parsed.has(CA_BUNDLE.flag()) && !(named && stored.has(CA_BUNDLE)))
+    if (!parsed.has(CA_BUNDLE.flag()) && !(hasContextFlag && stored.has(CA_BUNDLE)))
       context = withVariable(context, CA_BUNDLE, ActiveContext.CA_BUNDLE, console);
     context = context.withFlags(parsed, console);
     if (!context.has(ISSUER) || !context.has(ADDRESSES) || !context.has(CA_BUNDLE))
@@ -116,7 +116,7 @@ public final class Login implements Verb {
     if (!stored.has(ADDRESSES) || parsed.has(TOKEN_ONLY))
       return context.validated();
     boolean sameCluster = stored.hasAddresses(context.addresses());
-    if (!named && !(sameCluster && stored.has(ISSUER)))
+    if (!hasContextFlag && !(sameCluster && stored.has(ISSUER)))
       throw CommandException.usage("context '" + stored.name() + "' "
           + (sameCluster ? "uses an SVID" : "is for " + stored.get(ADDRESSES))
           + "; specify --context NAME to create another context or to change this one.");
@@ -130,9 +130,9 @@ public final class Login implements Verb {
     return value.isEmpty() ? context : context.withInput(setting, value, console);
   }
 
-  private static LoginAnswer login(Context context, Parsed parsed, CallOptions options, Console console)
+  private static LoginAnswer login(Context context, ParsedArguments parsed, CallOptions options, Console console)
       throws CommandException {
-    try (SpikeClient client = TokenConnection.of(ActiveContext.exactly(context, console), List.of()).open("")
+    try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of()).open("")
         .with(options)) {
       String jwt = parsed.has(JWT_FILE)
           ? readJwt(parsed.value(JWT_FILE, ""), console)
@@ -144,7 +144,7 @@ public final class Login implements Verb {
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
-      throw Failures.of(e, false);
+      throw CallErrors.of(e, false);
     }
   }
 
@@ -160,7 +160,7 @@ public final class Login implements Verb {
     return jwt;
   }
 
-  private static String idToken(LoginOptionsAnswer settings, Parsed parsed, Console console) throws CommandException {
+  private static String idToken(LoginOptionsAnswer settings, ParsedArguments parsed, Console console) throws CommandException {
     try (OidcProvider provider = OidcProvider.discover(settings, console)) {
       return parsed.has(DEVICE)
           ? DeviceFlow.idToken(provider, console, Thread::sleep)

@@ -2,7 +2,7 @@ package io.spike.cli.login;
 
 import io.spike.api.LoginAnswer;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.TokenConnection;
@@ -13,7 +13,7 @@ import io.spike.cli.context.TokenFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class Logout implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
     String token = console.variable(ActiveContext.TOKEN);
     if (options.context().isEmpty() && !token.isEmpty()) {
@@ -40,7 +40,7 @@ public final class Logout implements Verb {
         throw e.invalidToken()
             ? new CommandException(ExitCode.DENIED, "Nothing was revoked: " + e.getMessage()
                 + ". The token has expired, was already revoked, or belongs to another cluster.")
-            : Failures.of(e, false);
+            : CallErrors.of(e, false);
       }
       console.out().println("The token in " + ActiveContext.TOKEN + " is no longer valid.");
       return ExitCode.OK;
@@ -49,7 +49,7 @@ public final class Logout implements Verb {
       throw CommandException.usage("--addr applies only to the token in " + ActiveContext.TOKEN
           + "; a stored token is revoked at the addresses of its context.");
     ConfigFile config = ConfigFile.read(console);
-    String name = config.selected(options.context(), console);
+    String name = config.selectedName(options.context(), console);
     LoginAnswer login = name.isEmpty() ? null : config.tokens().get(config.require(name));
     if (login == null) {
       console.out().println("Not logged in.");
@@ -59,12 +59,12 @@ public final class Logout implements Verb {
     ConfigFile.update(console, (_, tokens) -> tokens.remove(context));
     String stillValid = "was deleted but not revoked, and expires at " + TokenFile.expiry(login);
     try {
-      revoke(ActiveContext.exactly(context, console), login.token(), options);
+      revoke(ActiveContext.overridingEnvironment(context, console), login.token(), options);
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.INVALID) {
         console.notice("the token " + stillValid + ": " + e.getMessage());
       } else if (!e.invalidToken() && login.expires().isAfter(Instant.now())) {
-        throw new CommandException(Failures.of(e, false).exitCode(),
+        throw new CommandException(CallErrors.of(e, false).exitCode(),
             "The token " + stillValid + ": " + e.getMessage() + ".");
       }
     } catch (CommandException e) {

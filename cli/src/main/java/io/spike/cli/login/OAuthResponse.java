@@ -63,20 +63,20 @@ final class OAuthResponse {
 
   String require(String name) throws CommandException {
     if (get(name).isEmpty())
-      throw OidcProvider.invalid(source + " has no " + name);
+      throw OidcProvider.providerError(source + " has no " + name);
     return get(name);
   }
 
   /** Returns this response, or throws the provider's error. */
-  OAuthResponse successful() throws CommandException {
+  OAuthResponse requireSuccess() throws CommandException {
     String error = get("error");
     String detail = get("error_description").isEmpty() ? error : error + " (" + get("error_description") + ")";
     if (error.equals("access_denied"))
       throw new CommandException(ExitCode.DENIED, "The identity provider denied the login: " + detail + ".");
     if (!error.isEmpty())
-      throw OidcProvider.invalid(source + " reported " + detail);
+      throw OidcProvider.providerError(source + " reported " + detail);
     if (status != OK)
-      throw OidcProvider.invalid(source + " responded with status " + status);
+      throw OidcProvider.providerError(source + " responded with status " + status);
     return this;
   }
 }

@@ -58,9 +58,9 @@ final class OidcProvider implements AutoCloseable {
     }
     HttpClient client = builder.build();
     try {
-      OAuthResponse metadata = send(client, HttpRequest.newBuilder(url)).successful();
+      OAuthResponse metadata = send(client, HttpRequest.newBuilder(url)).requireSuccess();
       if (!metadata.get("issuer").equals(settings.issuer()))
-        throw invalid("its issuer is '" + metadata.get("issuer") + "', but Nexus expects '" + settings.issuer() + "'");
+        throw providerError("its issuer is '" + metadata.get("issuer") + "', but Nexus expects '" + settings.issuer() + "'");
       return new OidcProvider(client, settings, metadata);
     } catch (CommandException | InterruptedException e) {
       client.shutdownNow();
@@ -77,7 +77,7 @@ final class OidcProvider implements AutoCloseable {
     return settings.untrusted();
   }
 
-  boolean sendsIss() {
+  boolean supportsIssParameter() {
     return metadata.get(MixUpDefense.ISS_SUPPORTED).equals("true");
   }
 
@@ -85,7 +85,7 @@ final class OidcProvider implements AutoCloseable {
     return Stream.concat(Stream.of("openid"), settings.scopes().stream()).distinct().collect(Collectors.joining(" "));
   }
 
-  boolean has(String endpoint) {
+  boolean hasEndpoint(String endpoint) {
     return !metadata.get(endpoint).isEmpty();
   }
 
@@ -95,7 +95,7 @@ final class OidcProvider implements AutoCloseable {
   }
 
   /** Encodes the client ID and {@code parameters} for a query or a form. */
-  String form(Map<String, String> parameters) {
+  String encodeForm(Map<String, String> parameters) {
     Map<String, String> all = new TreeMap<>(parameters);
     all.put("client_id", settings.clientId());
     return all.entrySet().stream().map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
@@ -105,7 +105,7 @@ final class OidcProvider implements AutoCloseable {
   /** Returns the response, also if it is an error. */
   OAuthResponse post(URI endpoint, Map<String, String> parameters) throws CommandException, InterruptedException {
     return send(client, HttpRequest.newBuilder(endpoint).header("Content-Type", "application/x-www-form-urlencoded")
-        .POST(BodyPublishers.ofString(form(parameters))));
+        .POST(BodyPublishers.ofString(encodeForm(parameters))));
   }
 
   private static OAuthResponse send(HttpClient client, HttpRequest.Builder builder)
@@ -138,10 +138,10 @@ final class OidcProvider implements AutoCloseable {
     } catch (URISyntaxException _) {
       // Reported below.
     }
-    throw invalid("its " + name + " '" + text + "' is not an https URL, or an http URL on loopback");
+    throw providerError("its " + name + " '" + text + "' is not an https URL, or an http URL on loopback");
   }
 
-  static CommandException invalid(String problem) {
+  static CommandException providerError(String problem) {
     return new CommandException(ExitCode.UNAVAILABLE, "Cannot log in with the identity provider: " + problem + ".");
   }
 

@@ -8,7 +8,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
@@ -23,13 +23,13 @@ public final class WhoAmI extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("whoami", "", "Show your SPIFFE ID, roles and credential, as Nexus sees them."
         + "\n\nExample:" + "\n  spike whoami -f json"));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     Format format = Format.of(parsed);
     return client -> {
       WhoAmIAnswer caller = client.whoAmI();

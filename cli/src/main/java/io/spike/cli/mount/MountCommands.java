@@ -3,7 +3,7 @@ package io.spike.cli.mount;
 import io.spike.cli.command.CommandTable;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike mount} commands. */
 public final class MountCommands {
@@ -27,7 +27,7 @@ public final class MountCommands {
         TENANT));
   }
 
-  static String tenant(Parsed parsed) {
+  static String tenant(ParsedArguments parsed) {
     return parsed.value(TENANT, "");
   }
 }

@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike mount delete} command: deletes an alias that shows a folder to Vault clients as a KV mount. */
 final class MountDelete extends ClusterVerb {
@@ -17,13 +17,13 @@ final class MountDelete extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return MountCommands.withTenant(
         Command.named("delete", "<path>", "Delete a mount alias.", "The secrets in its folder are kept."));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     MountRequest request = new MountRequest(MountCommands.tenant(parsed), parsed.arguments(1, 1).getFirst());
     return client -> {
       client.call(MountEndpoints.DELETE_MOUNT, request);

@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /** The {@code spike mount put} command: sets an alias that shows a folder to Vault clients as a KV mount. */
@@ -18,7 +18,7 @@ final class MountPut extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return MountCommands.withTenant(Command.named("put", "<path> [folder]",
         "Create a mount alias or change its folder.",
         "Vault clients then see the folder as a KV version 2 engine mounted at <path>.\nThe folder is relative to the "
@@ -27,7 +27,7 @@ final class MountPut extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(1, 2);
     if (arguments.getLast().isEmpty())
       throw CommandException.usage("the mount path and folder must not be empty; use / for the whole tenant.");

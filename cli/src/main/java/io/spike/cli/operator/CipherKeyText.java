@@ -20,7 +20,7 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
 
-  private static final byte[] SHARD = "spike:".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] SHARD_PREFIX = "spike:".getBytes(StandardCharsets.US_ASCII);
   private static final int KEY_BYTES = 32;
 
   /** Reads either form; {@code text} is left for the caller to wipe. */
@@ -33,14 +33,14 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
     while (to > from && text[to - 1] <= ' ') {
       to--;
     }
-    return startsShard(text, from)
+    return isShardStart(text, from)
         ? new CipherKeyText(combined(text, from, to), true)
-        : new CipherKeyText(hex(text, from, to), false);
+        : new CipherKeyText(parseHex(text, from, to), false);
   }
 
-  private static boolean startsShard(byte[] text, int at) {
-    return at + SHARD.length <= text.length
-        && Arrays.equals(text, at, at + SHARD.length, SHARD, 0, SHARD.length);
+  private static boolean isShardStart(byte[] text, int at) {
+    return at + SHARD_PREFIX.length <= text.length
+        && Arrays.equals(text, at, at + SHARD_PREFIX.length, SHARD_PREFIX, 0, SHARD_PREFIX.length);
   }
 
   private static byte[] combined(byte[] text, int from, int to) throws CommandException {
@@ -48,8 +48,8 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
     try {
       int start = from;
       for (int at = from + 1; at <= to; at++) {
-        if (at == to || startsShard(text, at)) {
-          shards.add(shard(text, start, at));
+        if (at == to || isShardStart(text, at)) {
+          shards.add(parseShard(text, start, at));
           start = at;
         }
       }
@@ -63,16 +63,16 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
     }
   }
 
-  private static Shard shard(byte[] text, int from, int to) {
-    byte[] one = Arrays.copyOfRange(text, from, to);
+  private static Shard parseShard(byte[] text, int from, int to) {
+    byte[] shardText = Arrays.copyOfRange(text, from, to);
     try {
-      return ShardText.parse(one);
+      return ShardText.parse(shardText);
     } finally {
-      Arrays.fill(one, (byte) 0);
+      Arrays.fill(shardText, (byte) 0);
     }
   }
 
-  private static byte[] hex(byte[] text, int from, int to) throws CommandException {
+  private static byte[] parseHex(byte[] text, int from, int to) throws CommandException {
     byte[] key = new byte[KEY_BYTES];
     if (to - from == 2 * KEY_BYTES && HexBytes.read(text, from, key))
       return key;

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("import-cipher-key", "",
         "Import the key of a SPIKE (Go) deployment to decrypt data that it encrypted.",
         "Reads the key from a file or standard input, never from the command line: either 64 hex digits or a",
@@ -51,28 +51,28 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    CipherKeyText text = text(parsed, console);
+    CipherKeyText keyText = readKey(parsed, console);
     try {
-      check(parsed, console, text);
+      verifyKey(parsed, console, keyText);
     } catch (CommandException e) {
-      text.close();
+      keyText.close();
       throw e;
     }
     return client -> {
-      try (text) {
-        boolean imported = client.importCipherKey(parsed.value(TENANT, ""), text.key());
+      try (keyText) {
+        boolean imported = client.importCipherKey(parsed.value(TENANT, ""), keyText.key());
         console.out().println(imported ? "The key is imported." : "The key was already imported.");
         return ExitCode.OK;
       }
     };
   }
 
-  private static CipherKeyText text(Parsed parsed, Console console) throws CommandException {
+  private static CipherKeyText readKey(ParsedArguments parsed, Console console) throws CommandException {
     byte[] bytes = parsed.has(FILE)
-        ? file(console, parsed.value(FILE, ""), MAX_KEY_TEXT_BYTES)
-        : standardInput(console);
+        ? readFile(console, parsed.value(FILE, ""), MAX_KEY_TEXT_BYTES)
+        : readStdin(console);
     try {
       return CipherKeyText.parse(bytes);
     } finally {
@@ -80,7 +80,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     }
   }
 
-  private static byte[] standardInput(Console console) throws CommandException {
+  private static byte[] readStdin(Console console) throws CommandException {
     Optional<byte[]> typed = console.readHiddenLines("Key or shards (hidden; finish with Enter and Ctrl-D): ");
     if (typed.isPresent())
       return typed.get();
@@ -94,7 +94,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     }
   }
 
-  private static byte[] file(Console console, String name, int maxBytes) throws CommandException {
+  private static byte[] readFile(Console console, String name, int maxBytes) throws CommandException {
     try (InputStream in = Files.newInputStream(console.directory().resolve(name))) {
       return in.readNBytes(maxBytes);
     } catch (NoSuchFileException _) {
@@ -104,16 +104,16 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     }
   }
 
-  private static void check(Parsed parsed, Console console, CipherKeyText text) throws CommandException {
+  private static void verifyKey(ParsedArguments parsed, Console console, CipherKeyText keyText) throws CommandException {
     if (!parsed.has(CHECK)) {
-      if (text.combined()) {
+      if (keyText.combined()) {
         throw CommandException.usage("a key combined from shards must be verified; use " + CHECK
             + " with a file encrypted by the deployment that the shards came from.");
       }
       return;
     }
     String name = parsed.value(CHECK, "");
-    if (!canDecrypt(text.key(), file(console, name, MAX_BLOB_BYTES))) {
+    if (!canDecrypt(keyText.key(), readFile(console, name, MAX_BLOB_BYTES))) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
           "the key does not decrypt '" + name + "'; nothing was imported.");
     }

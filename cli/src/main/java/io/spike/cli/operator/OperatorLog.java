@@ -7,12 +7,12 @@ import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.EntryPosition;
-import io.spike.cli.export.Omissions;
+import io.spike.cli.export.MissingDetailsCounter;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.SpikeClient;
@@ -32,14 +32,14 @@ public final class OperatorLog extends ClusterVerb {
   private static final String KIND = "--kind";
   private static final String FOLLOW = "--follow";
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final int LEAF_SHOWN = 12;
+  private static final int LEAF_HASH_DIGITS = 12;
 
   public OperatorLog() {
     super(/* write= */ false);
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("log", "", "List the entries of the event log.",
         "Prints one line per entry: sequence, log time, kind, tenant and path, version, size, leaf hash, actor",
         "and details. -f json prints one object per line with all fields. Secret values are never shown."
@@ -51,12 +51,12 @@ public final class OperatorLog extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return parsed.has(FOLLOW);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
@@ -79,16 +79,16 @@ public final class OperatorLog extends ClusterVerb {
 
   private static int list(SpikeClient client, Console console, Format format, Query query) throws CommandException {
     Renderer renderer = new Renderer(console.out(), format);
-    long next = query.from;
-    boolean started = false;
-    Omissions omissions = new Omissions(query.follow ? console::notice : _ -> {});
+    long nextSequence = query.from;
+    boolean hasConnected = false;
+    MissingDetailsCounter omissions = new MissingDetailsCounter(query.follow ? console::notice : _ -> {});
     while (true) {
       LogAnswer page;
       try {
-        page = client.log(next, query.to, query.kind);
-        started = true;
+        page = client.log(nextSequence, query.to, query.kind);
+        hasConnected = true;
       } catch (SpikeException e) {
-        if (!started || !query.follow || !isUnavailable(e))
+        if (!hasConnected || !query.follow || !isUnavailable(e))
           throw e;
         console.notice("the log is unavailable, retrying: " + e.getMessage());
         if (!pause())
@@ -96,11 +96,11 @@ public final class OperatorLog extends ClusterVerb {
         continue;
       }
       page.entries()
-          .forEach(entry -> renderer.record(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
-      page.entries().forEach(omissions::sent);
+          .forEach(entry -> renderer.printRecord(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
+      page.entries().forEach(omissions::recordOutput);
       console.flush();
-      next = page.next();
-      boolean atEnd = next > page.newest() || query.to != 0 && next > query.to;
+      nextSequence = page.next();
+      boolean atEnd = nextSequence > page.newest() || query.to != 0 && nextSequence > query.to;
       if (atEnd && !query.follow)
         return finish(omissions);
       if (atEnd && !pause())
@@ -108,7 +108,7 @@ public final class OperatorLog extends ClusterVerb {
     }
   }
 
-  private static int finish(Omissions omissions) throws CommandException {
+  private static int finish(MissingDetailsCounter omissions) throws CommandException {
     if (!omissions.summary().isEmpty())
       throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + omissions.summary() + ".");
     return ExitCode.OK;
@@ -130,13 +130,13 @@ public final class OperatorLog extends ClusterVerb {
 
   private static void print(PrintStream out, LogEntry entry) {
     out.println(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
-        + "  " + subject(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
-        + entry.leaf().substring(0, Math.min(LEAF_SHOWN, entry.leaf().length())) + "  " + actor(entry) + "  "
+        + "  " + fullPath(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
+        + entry.leaf().substring(0, Math.min(LEAF_HASH_DIGITS, entry.leaf().length())) + "  " + actor(entry) + "  "
         + entry.facts() + reason(entry));
   }
 
   /** The entry's SPIKE path, as far as it is known. */
-  private static String subject(LogEntry entry) {
+  private static String fullPath(LogEntry entry) {
     LogEntry.Descriptor descriptor = entry.descriptor();
     String name = entry.tenantName();
     String tenant = name == null ? "tenant " + entry.tenant() + ":" : name.isEmpty() ? "" : "tenants/" + name + "/";

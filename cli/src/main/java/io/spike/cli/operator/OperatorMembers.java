@@ -12,7 +12,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -28,8 +28,8 @@ import java.util.List;
 public final class OperatorMembers extends ClusterVerb {
 
   private final Command command;
-  private final int min;
-  private final int max;
+  private final int minArguments;
+  private final int maxArguments;
   private final Action action;
 
   /** The operation to run before printing the members. */
@@ -38,11 +38,11 @@ public final class OperatorMembers extends ClusterVerb {
     MembersAnswer apply(SpikeClient client, String node);
   }
 
-  private OperatorMembers(boolean write, Command command, int min, int max, Action action) {
+  private OperatorMembers(boolean write, Command command, int minArguments, int maxArguments, Action action) {
     super(write);
     this.command = command;
-    this.min = min;
-    this.max = max;
+    this.minArguments = minArguments;
+    this.maxArguments = maxArguments;
     this.action = action;
   }
 
@@ -85,13 +85,13 @@ public final class OperatorMembers extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(command);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> names = parsed.arguments(min, max);
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> names = parsed.arguments(minArguments, maxArguments);
     Format format = Format.of(parsed);
     return client -> {
       MembersAnswer response = action.apply(client, names.isEmpty() ? "" : names.getFirst());

@@ -6,7 +6,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /** {@code spike operator members promote}: reports whether a node is a voter. Promotion itself is automatic. */
@@ -17,14 +17,14 @@ public final class OperatorPromote extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("promote", "<node>", "Check whether a node has become a voter.",
         "This changes nothing: an added node is promoted automatically once it has caught up.",
         "Exits with 0 if the node is a voter; otherwise prints the reason and exits with 5.");
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
       String reason = nonVoterReason(name, client.members().list());

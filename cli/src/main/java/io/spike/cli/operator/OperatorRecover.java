@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -17,7 +17,7 @@ public final class OperatorRecover extends ClusterVerb {
 
   private static final String DIRECTORY = "--dir";
   private static final String FORCE = "--force";
-  private static final String VARIABLE = "SPIKE_PILOT_RECOVERY_DIR";
+  private static final String DIRECTORY_VARIABLE = "SPIKE_PILOT_RECOVERY_DIR";
 
   /** A write, because issuing shards is recorded. */
   public OperatorRecover() {
@@ -25,7 +25,7 @@ public final class OperatorRecover extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("recover", "", "Export all recovery shards to files. Requires the 'recover' role.",
         "Writes spike.recovery.<index>.txt, readable only by the owner. Encrypt the files and give them to",
         "different people: a threshold of shards decrypts all data. Without the shards, data is permanently\n"
@@ -38,16 +38,16 @@ public final class OperatorRecover extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Path directory = directory(parsed, console);
     RecoveryFiles files = new RecoveryFiles(directory, parsed.has(FORCE));
     return client -> {
       try (RecoverAnswer response = client.recover()) {
-        SortedMap<Integer, byte[]> sent = response.shards();
-        if (sent == null || sent.isEmpty())
+        SortedMap<Integer, byte[]> receivedShards = response.shards();
+        if (receivedShards == null || receivedShards.isEmpty())
           throw new CommandException(ExitCode.UNAVAILABLE, "Failed to retrieve recovery shards.");
-        files.write(sent);
+        files.write(receivedShards);
       } catch (IllegalArgumentException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "Failed to retrieve recovery shards: " + e.getMessage() + ".");
       }
@@ -60,13 +60,13 @@ public final class OperatorRecover extends ClusterVerb {
   }
 
   /** SPIKE appends a folder to its variable, and to the default. */
-  private static Path directory(Parsed parsed, Console console) throws CommandException {
-    String named = parsed.value(DIRECTORY, "");
-    String variable = console.variable(VARIABLE);
+  private static Path directory(ParsedArguments parsed, Console console) throws CommandException {
+    String flagValue = parsed.value(DIRECTORY, "");
+    String variable = console.variable(DIRECTORY_VARIABLE);
     String home = console.variable("HOME");
     try {
-      if (!named.isEmpty())
-        return console.directory().resolve(named).toAbsolutePath();
+      if (!flagValue.isEmpty())
+        return console.directory().resolve(flagValue).toAbsolutePath();
       if (!variable.isEmpty())
         return console.directory().resolve(variable).resolve("recover").toAbsolutePath();
       // Java replaces undecodable bytes with U+FFFD, which names another directory.

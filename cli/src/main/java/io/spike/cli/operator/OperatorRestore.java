@@ -8,7 +8,7 @@ import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator restore} command: submits one recovery shard of the root key to unseal the cluster. */
 public final class OperatorRestore extends ClusterVerb {
@@ -18,7 +18,7 @@ public final class OperatorRestore extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("restore", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
         "Prompts for the shard without echoing it, or reads a recovery file from standard input. Repeat with",
         "other shards until the threshold is reached. Submit them in one sitting: a leader change "
@@ -26,7 +26,7 @@ public final class OperatorRestore extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     RestoreRequest shard = ShardReader.readOne(console, "Enter recovery shard: ");
     return client -> {

@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,31 +21,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorRotateRoot extends ClusterVerb {
 
-  private static final String DROP = "--drop-old-recovery";
+  private static final String DROP_OLD_RECOVERY = "--drop-old-recovery";
 
   public OperatorRotateRoot() {
     super(/* write= */ true);
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(Command.named("root", "", "Rotate the root key without downtime.",
         "Distributes new shards to the Keepers, then rewraps all keys; 'spike status' shows progress. The old\n"
             + "recovery shards stay valid until you export new ones with 'spike operator recover', which completes\n"
             + "the rotation.")
         .with(Flag.toggle("complete a new or pending rotation without exporting recovery shards; the old shards stop "
-            + "working and nobody holds new ones", DROP)));
+            + "working and nobody holds new ones", DROP_OLD_RECOVERY)));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    boolean drop = parsed.has(DROP);
+    boolean dropOldShards = parsed.has(DROP_OLD_RECOVERY);
     return client -> {
-      List<String> risks = risks(client.cluster().rootKey(), drop);
-      if (!risks.isEmpty() && !Confirmation.warn(parsed, console, String.join("; ", risks)))
+      List<String> risks = risks(client.cluster().rootKey(), dropOldShards);
+      if (!risks.isEmpty() && !Confirmation.warnAndConfirm(parsed, console, String.join("; ", risks)))
         return ExitCode.OK;
-      RotateAnswer response = client.rotate(RotateRequest.root(drop));
+      RotateAnswer response = client.rotate(RotateRequest.root(dropOldShards));
       console.out().println("The root key is now at epoch " + response.epoch()
           + (response.rotation() == null ? "." : ": " + response.rotation() + "."));
       console.notice(
@@ -58,13 +58,13 @@ public final class OperatorRotateRoot extends ClusterVerb {
     };
   }
 
-  private static List<String> risks(@Nullable RootKeyStatus key, boolean drop) {
+  private static List<String> risks(@Nullable RootKeyStatus key, boolean dropOldShards) {
     List<String> risks = new ArrayList<>();
     if (key != null && key.rotation() == null && key.recovery() != key.epoch())
       risks.add("the recovery shards of root epoch " + key.epoch() + " were never exported, and a rotation discards "
           + "them: unless you run 'spike operator recover' first, backups of that epoch can never be restored");
-    if (drop)
-      risks.add("after " + DROP + ", nobody has valid recovery shards: a total outage loses all data until you run "
+    if (dropOldShards)
+      risks.add("after " + DROP_OLD_RECOVERY + ", nobody has valid recovery shards: a total outage loses all data until you run "
           + "'spike operator recover'");
     return risks;
   }

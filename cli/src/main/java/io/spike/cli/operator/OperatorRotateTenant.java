@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 
 /**
@@ -16,11 +16,11 @@ import java.util.List;
  */
 public final class OperatorRotateTenant extends ClusterVerb {
 
-  private final boolean cipher;
+  private final boolean rotatesCipherKey;
 
-  private OperatorRotateTenant(boolean cipher) {
+  private OperatorRotateTenant(boolean rotatesCipherKey) {
     super(/* write= */ true);
-    this.cipher = cipher;
+    this.rotatesCipherKey = rotatesCipherKey;
   }
 
   /** {@code spike operator rotate tenant}: rotates the key that encrypts a tenant's data. */
@@ -34,8 +34,8 @@ public final class OperatorRotateTenant extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return cipher
+  protected Command declareCommand() {
+    return rotatesCipherKey
         ? Command.named("cipher", "[<name>]",
             "Rotate the key that 'spike cipher' uses for a tenant.",
             "Data encrypted with older keys can still be decrypted. Without a name, rotates the key of the system\n"
@@ -46,13 +46,13 @@ public final class OperatorRotateTenant extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(0, 1);
     String name = names.isEmpty() ? "" : names.getFirst();
     return client -> {
-      RotateAnswer response = client.rotate(cipher ? RotateRequest.cipher(name) : RotateRequest.tenant(name));
+      RotateAnswer response = client.rotate(rotatesCipherKey ? RotateRequest.cipher(name) : RotateRequest.tenant(name));
       console.out()
-          .println((cipher ? "The cipher key of epoch " : "The key of epoch ") + response.epoch() + " of "
+          .println((rotatesCipherKey ? "The cipher key of epoch " : "The key of epoch ") + response.epoch() + " of "
               + (name.isEmpty() ? "the system tenant" : name) + " is current"
               + (response.rotation() == null ? "." : ": " + response.rotation() + "."));
       return ExitCode.OK;

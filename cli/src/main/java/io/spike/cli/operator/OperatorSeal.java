@@ -6,7 +6,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike operator seal} command: makes all nodes wipe their keys from memory. */
 public final class OperatorSeal extends ClusterVerb {
@@ -16,7 +16,7 @@ public final class OperatorSeal extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(Command.named("seal", "",
         "Seal the cluster: all nodes wipe their keys from memory. Prompts for confirmation.",
         "The cluster stays sealed, even across restarts, until 'spike operator unseal' or 'spike "
@@ -24,7 +24,7 @@ public final class OperatorSeal extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     return client -> {
       if (!Confirmation.confirm(parsed, console, "Seal the cluster? All nodes will stop serving requests."))

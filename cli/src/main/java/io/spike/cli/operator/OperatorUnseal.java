@@ -5,7 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /**
  * The {@code spike operator unseal} command: makes the nodes rebuild the root key from the Keepers, the servers that
@@ -18,13 +18,13 @@ public final class OperatorUnseal extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("unseal", "", "Unseal the cluster using the shards that the Keepers hold.",
         "If too few Keepers have their shard, nothing changes; use 'spike operator restore' instead.");
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     return client -> {
       client.unseal();

@@ -40,7 +40,7 @@ final class RecoveryFiles {
         Files.createDirectories(directory,
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       }
-      if (!force && !all().isEmpty())
+      if (!force && !listFiles().isEmpty())
         throw CommandException.usage("the recovery directory " + directory
             + " is not empty; use --force to overwrite the recovery files in it.");
     } catch (NotDirectoryException _) {
@@ -50,7 +50,7 @@ final class RecoveryFiles {
     }
   }
 
-  private List<Path> all() throws IOException {
+  private List<Path> listFiles() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList();
     }
@@ -66,8 +66,8 @@ final class RecoveryFiles {
         write(file, RecoveryText.print(shard.getKey(), shard.getValue()));
         staged.add(file);
       }
-      force(directory);
-      for (Path old : all()) {
+      syncDirectory(directory);
+      for (Path old : listFiles()) {
         if (NAME.matcher(old.getFileName().toString()).matches())
           Files.delete(old);
       }
@@ -76,13 +76,13 @@ final class RecoveryFiles {
         Files.move(file, file.resolveSibling(name.substring(0, name.length() - ".new".length())),
             StandardCopyOption.ATOMIC_MOVE);
       }
-      force(directory);
+      syncDirectory(directory);
     } catch (IOException | UnsupportedOperationException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "the recovery files cannot be written: " + e + ".");
     }
   }
 
-  private static void force(Path directory) throws IOException {
+  private static void syncDirectory(Path directory) throws IOException {
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
       names.force(true);
     }

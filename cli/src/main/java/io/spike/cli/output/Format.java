@@ -3,7 +3,7 @@ package io.spike.cli.output;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -31,7 +31,7 @@ public enum Format {
   }
 
   /** The requested format; throws with SPIKE's message if it is invalid. */
-  public static Format of(Parsed parsed) throws CommandException {
+  public static Format of(ParsedArguments parsed) throws CommandException {
     return named(parsed.value(OPTION, ""));
   }
 

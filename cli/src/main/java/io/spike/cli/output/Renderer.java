@@ -81,7 +81,7 @@ public final class Renderer {
   }
 
   /** Prints one record of a stream: a line of JSON, or an item of a YAML list. */
-  public void record(Object document, Runnable text) {
+  public void printRecord(Object document, Runnable text) {
     if (format == Format.JSON) {
       printJson(document, 0);
     } else {
@@ -90,7 +90,7 @@ public final class Renderer {
   }
 
   /** Prints one element of a list as it arrives; {@link #endList} completes the list. */
-  public void element(Object document, Runnable text) {
+  public void printListElement(Object document, Runnable text) {
     if (format == Format.JSON) {
       String json = "\n" + new String(JsonText.indented(json(document), style.json), UTF_8);
       out.print((listStarted ? "," : "[") + json.replace("\n", "\n" + " ".repeat(style.json)));
@@ -110,7 +110,7 @@ public final class Renderer {
   }
 
   /** Prints one line of CSV (RFC 4180), as bytes because the console would escape the line ending. */
-  public void csv(List<String> cells) {
+  public void printCsvLine(List<String> cells) {
     out.writeBytes(cells.stream().map(Renderer::csvCell).collect(Collectors.joining(",", "", "\r\n")).getBytes(UTF_8));
   }
 

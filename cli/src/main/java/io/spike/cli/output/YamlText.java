@@ -16,7 +16,7 @@ final class YamlText {
   private static final Pattern PLAIN = Pattern
       .compile("[A-Za-z0-9_./$^()+<;][A-Za-z0-9_./$^()+ @=~;<>!%&*|?\\\\:-]*+");
   /** Plain scalars that would be parsed as another type. */
-  private static final Pattern TYPED = Pattern.compile("(?i)<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|[-+]?\\.inf"
+  private static final Pattern NON_STRING_SCALAR = Pattern.compile("(?i)<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|[-+]?\\.inf"
       + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?|0b[01_]+|0o?[0-7_]+|0x[0-9a-f_]+"
       + "|[0-9]+(:[0-5]?[0-9])+(\\.[0-9]*)?|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?");
 
@@ -38,16 +38,16 @@ final class YamlText {
   }
 
   /** Continues the current line. A map or list is aligned at {@code column}; a scalar belongs to the key or hyphen at {@code parentColumn}. */
-  private void write(@Nullable Object value, int column, int owner) {
+  private void write(@Nullable Object value, int column, int parentColumn) {
     String indent = "";
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         Object field = unwrap(entry.getValue());
         boolean list = field instanceof List<?> elements && !elements.isEmpty();
         boolean nested = list || (field instanceof Map<?, ?> fields && !fields.isEmpty());
-        int below = column + (list ? listIndent : mapIndent);
-        yaml.append(indent).append(key(entry.getKey())).append(nested ? ":\n" + " ".repeat(below) : ": ");
-        write(field, below, column);
+        int childColumn = column + (list ? listIndent : mapIndent);
+        yaml.append(indent).append(key(entry.getKey())).append(nested ? ":\n" + " ".repeat(childColumn) : ": ");
+        write(field, childColumn, column);
         indent = " ".repeat(column);
       }
     } else if (value instanceof List<?> list && !list.isEmpty()) {
@@ -57,7 +57,7 @@ final class YamlText {
         indent = " ".repeat(column);
       }
     } else {
-      yaml.append(scalar(value, Math.max(MIN_BLOCK_INDENT, owner + mapIndent))).append('\n');
+      yaml.append(scalar(value, Math.max(MIN_BLOCK_INDENT, parentColumn + mapIndent))).append('\n');
     }
   }
 
@@ -91,7 +91,7 @@ final class YamlText {
   }
 
   private static String string(String value, int blockIndent) {
-    if (TYPED.matcher(value).matches())
+    if (NON_STRING_SCALAR.matcher(value).matches())
       return doubleQuoted(value);
     if (PLAIN.matcher(value).matches() && !value.endsWith(" ") && !value.endsWith(":") && !value.contains(": "))
       return value;

@@ -3,7 +3,7 @@ package io.spike.cli.policy;
 import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer.Effect;
-import io.spike.cli.audit.Gaps;
+import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -12,7 +12,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.SpikeClient;
 import java.io.PrintStream;
@@ -54,7 +54,7 @@ public final class PolicyApply extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(PolicyArguments.addTo(Command.named("apply", "",
         "Create or update policies.",
         "Define one policy with --name, --spiffeid-pattern, --path-pattern and --permissions, or several in YAML or",
@@ -74,15 +74,15 @@ public final class PolicyApply extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     boolean files = parsed.has(FILE);
-    if (files && PolicyArguments.has(parsed))
+    if (files && PolicyArguments.hasAny(parsed))
       throw CommandException.usage(FILE + " cannot be used with flags that define a policy.");
     if (files && parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
           .usage(GlobalOptions.REQUEST_ID + " cannot be used with " + FILE + ", which is already safe to retry.");
-    parsed.requireFor(FILE, PRUNE);
+    parsed.rejectDependentsWithout(FILE, PRUNE);
     SortedMap<String, PutPolicyRequest> desired = new TreeMap<>();
     if (files) {
       desired.putAll(PolicyFiles.read(console, parsed.values(FILE)));
@@ -93,18 +93,18 @@ public final class PolicyApply extends ClusterVerb {
     return client -> apply(client, parsed, console, desired);
   }
 
-  private static int apply(SpikeClient client, Parsed parsed, Console console,
+  private static int apply(SpikeClient client, ParsedArguments parsed, Console console,
       SortedMap<String, PutPolicyRequest> desired) throws CommandException {
     PolicyWarnings.check(client, List.copyOf(desired.values()), parsed.has(STRICT), console);
     List<Difference> differences = differences(client.policies("", ""), desired, parsed.has(PRUNE));
     if (parsed.has(DRY_RUN)) {
       differences.forEach(difference -> print(console.out(), difference));
-      Gaps gaps = new Gaps();
+      AuditGapCollector gaps = new AuditGapCollector();
       if (parsed.has(SIMULATE))
         simulate(client, parsed, console, differences, gaps);
       return gaps.isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
     }
-    if (parsed.has(SIMULATE) && !isAccepted(client, parsed, console, differences))
+    if (parsed.has(SIMULATE) && !simulateAndConfirm(client, parsed, console, differences))
       return ExitCode.OK;
     List<Difference> deletions = differences.stream().filter(difference -> difference.after == null).toList();
     if (!deletions.isEmpty()) {
@@ -120,21 +120,21 @@ public final class PolicyApply extends ClusterVerb {
   }
 
   /** Prints the simulation, and prompts if access would change or the simulation is incomplete. */
-  private static boolean isAccepted(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
+  private static boolean simulateAndConfirm(SpikeClient client, ParsedArguments parsed, Console console, List<Difference> differences)
       throws CommandException {
-    return simulate(client, parsed, console, differences, new Gaps()) == ExitCode.OK
+    return simulate(client, parsed, console, differences, new AuditGapCollector()) == ExitCode.OK
         || Confirmation.confirm(parsed, console, "Apply anyway?");
   }
 
-  private static int simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences,
-      Gaps gaps)
+  private static int simulate(SpikeClient client, ParsedArguments parsed, Console console, List<Difference> differences,
+      AuditGapCollector gaps)
       throws CommandException {
     List<PutPolicyRequest> written = differences.stream().map(Difference::after).filter(Objects::nonNull)
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
-    List<Effect> effects = Simulation.effects(client, written, deleted, Simulation.since(parsed), gaps);
-    return Simulation.print(console, Format.HUMAN, effects, gaps);
+    List<Effect> effects = PolicyChangeSimulator.fetchEffects(client, written, deleted, PolicyChangeSimulator.since(parsed), gaps);
+    return PolicyChangeSimulator.print(console, Format.HUMAN, effects, gaps);
   }
 
   /** Writes come before deletions, so that renaming a policy does not interrupt access. */

@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,8 +21,8 @@ final class PolicyArguments {
   static final String PATH_PATTERN = "--path-pattern";
   static final String PERMISSIONS = "--permissions";
 
-  private static final List<String> ALL = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
-  private static final List<String> WORDS = List.of("read", "write", "list", "execute", "super", "put");
+  private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
+  private static final List<String> VALID_PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
 
   private PolicyArguments() {}
 
@@ -39,16 +39,16 @@ final class PolicyArguments {
   }
 
   /** Whether any of the flags was given. */
-  static boolean has(Parsed parsed) {
-    return ALL.stream().anyMatch(parsed::has);
+  static boolean hasAny(ParsedArguments parsed) {
+    return ALL_FLAGS.stream().anyMatch(parsed::has);
   }
 
   /** The policy that the flags describe; throws with SPIKE's message if one is missing. */
-  static PutPolicyRequest policy(Parsed parsed) throws CommandException {
-    List<String> missing = ALL.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing").toList();
+  static PutPolicyRequest policy(ParsedArguments parsed) throws CommandException {
+    List<String> missing = ALL_FLAGS.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing").toList();
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
-    return checked(parsed.value(NAME, ""), parsed.value(SPIFFE_ID_PATTERN, ""), parsed.value(PATH_PATTERN, ""),
+    return validatePolicy(parsed.value(NAME, ""), parsed.value(SPIFFE_ID_PATTERN, ""), parsed.value(PATH_PATTERN, ""),
         List.of(parsed.value(PERMISSIONS, "").split(",", -1)), "");
   }
 
@@ -57,42 +57,42 @@ final class PolicyArguments {
    *
    * @param errorPrefix an error prefix naming the source, ending in a colon; empty for the command line
    */
-  static PutPolicyRequest checked(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+  static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
       String errorPrefix) throws CommandException {
-    List<String> words = new ArrayList<>();
+    List<String> distinctPermissions = new ArrayList<>();
     for (String permission : permissions) {
-      String word = permission(permission.strip(), errorPrefix);
-      if (!words.contains(word))
-        words.add(word);
+      String word = requirePermission(permission.strip(), errorPrefix);
+      if (!distinctPermissions.contains(word))
+        distinctPermissions.add(word);
     }
     @Nullable
     String error = Stream
-        .of(Fault.of(Validation.policyName(name)), Fault.of(Validation.spiffeIdPattern(spiffeIdPattern)),
-            Fault.of(Validation.pathPattern(pathPattern)))
-        .map(Fault::text).filter(text -> !text.isEmpty()).findFirst()
+        .of(ValidationMessage.of(Validation.policyName(name)), ValidationMessage.of(Validation.spiffeIdPattern(spiffeIdPattern)),
+            ValidationMessage.of(Validation.pathPattern(pathPattern)))
+        .map(ValidationMessage::text).filter(text -> !text.isEmpty()).findFirst()
         .orElse(null);
     if (error != null)
       throw CommandException.usage(errorPrefix + error + ".");
-    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, words, OptionalLong.empty());
+    return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, distinctPermissions, OptionalLong.empty());
   }
 
   /** Returns the word; throws with SPIKE's message if it is not a permission. */
-  static String permission(String word, String errorPrefix) throws CommandException {
-    if (!WORDS.contains(word)) {
+  static String requirePermission(String word, String errorPrefix) throws CommandException {
+    if (!VALID_PERMISSIONS.contains(word)) {
       throw CommandException.usage(errorPrefix + "[access_invalid_permission] invalid permission: '" + word
-          + "'. valid permissions: '" + String.join(", ", WORDS) + "'");
+          + "'. valid permissions: '" + String.join(", ", VALID_PERMISSIONS) + "'");
     }
     return word;
   }
 
-  private record Fault(String text) {
-    private static Fault of(@Nullable String text) {
-      return new Fault(text == null ? "" : text);
+  private record ValidationMessage(String text) {
+    private static ValidationMessage of(@Nullable String text) {
+      return new ValidationMessage(text == null ? "" : text);
     }
   }
 
   /** The one name given, as an argument or by {@code --name}. */
-  static String name(Parsed parsed) throws CommandException {
+  static String name(ParsedArguments parsed) throws CommandException {
     List<String> arguments = parsed.arguments(0, 1);
     String name = arguments.isEmpty() ? parsed.value(NAME, "") : arguments.getFirst();
     if (!parsed.value(NAME, name).equals(name))

@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -25,7 +25,7 @@ public final class PolicyCreate extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return PolicyArguments.addTo(Command.named("create", "", "Create a policy. Fails if the name already exists.",
         "Requires --name, --spiffeid-pattern, --path-pattern and --permissions, or else --template and --tenant.",
         "Prints 'spike policy lint' findings as warnings. To update an existing policy, use 'spike policy apply'."
@@ -36,16 +36,16 @@ public final class PolicyCreate extends ClusterVerb {
         .with(Flag
             .value("TEMPLATE",
                 "template that provides the default name, patterns and permissions: "
-                    + String.join(", ", PolicyTemplate.words()),
+                    + String.join(", ", PolicyTemplate.cliNames()),
                 TEMPLATE)
-            .withChoices(PolicyTemplate.words().toArray(String[]::new)))
+            .withChoices(PolicyTemplate.cliNames().toArray(String[]::new)))
         .with(Flag.value("NAME", "tenant to fill into the template", TENANT));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    parsed.requireFor(TEMPLATE, TENANT);
+    parsed.rejectDependentsWithout(TEMPLATE, TENANT);
     PutPolicyRequest policy = parsed.has(TEMPLATE) ? fromTemplate(parsed, console) : PolicyArguments.policy(parsed);
     return client -> {
       try {
@@ -62,13 +62,13 @@ public final class PolicyCreate extends ClusterVerb {
     };
   }
 
-  private static PutPolicyRequest fromTemplate(Parsed parsed, Console console) throws CommandException {
-    PolicyTemplate template = PolicyTemplate.ofWord(parsed.value(TEMPLATE, "")).orElseThrow(() -> CommandException
-        .usage(TEMPLATE + " must be one of " + String.join(", ", PolicyTemplate.words()) + "."));
+  private static PutPolicyRequest fromTemplate(ParsedArguments parsed, Console console) throws CommandException {
+    PolicyTemplate template = PolicyTemplate.fromCliName(parsed.value(TEMPLATE, "")).orElseThrow(() -> CommandException
+        .usage(TEMPLATE + " must be one of " + String.join(", ", PolicyTemplate.cliNames()) + "."));
     String tenant = parsed.value(TENANT, "");
     if (!Validation.isTenantName(tenant))
       throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
-    return PolicyArguments.checked(parsed.value(PolicyArguments.NAME, template.name(tenant)),
+    return PolicyArguments.validatePolicy(parsed.value(PolicyArguments.NAME, template.policyName(tenant)),
         parsed.value(PolicyArguments.SPIFFE_ID_PATTERN,
             template.spiffeIdPattern(ClusterTrustDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),

@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.OptionalLong;
 
 /** The {@code spike policy delete} command: deletes an access policy after confirmation. */
@@ -18,14 +18,14 @@ public final class PolicyDelete extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(PolicyArguments.addName(Command.named("delete", "[name]",
         "Delete a policy. Prompts for confirmation.",
         "The access that it granted is revoked immediately on all nodes.")));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = PolicyArguments.name(parsed);
     return client -> {
       PolicyDetails policy = client.policy(name);

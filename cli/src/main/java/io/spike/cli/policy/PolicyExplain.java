@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.client.CallOptions;
@@ -30,7 +30,7 @@ public final class PolicyExplain extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(Command.named("explain", "",
         "Check whether an identity has a permission, and show the policy that grants it.",
         "Exits with 0 if allowed and 3 if denied. A denial also lists the policies that almost match." + "\n\nExample:"
@@ -45,19 +45,19 @@ public final class PolicyExplain extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     for (String flag : List.of(SPIFFE_ID, PATH, ACTION)) {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
     ExplainRequest request = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
-        PolicyArguments.permission(parsed.value(ACTION, ""), ""));
+        PolicyArguments.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);
     return client -> {
       ExplainAnswer response = client.explain(request);
@@ -71,8 +71,8 @@ public final class PolicyExplain extends ClusterVerb {
       ExplainAnswer.PolicyVersion policy = response.policy();
       out.println((response.allowed() ? "Allowed: " : "Denied: ") + response.reason()
           + (policy == null ? "" : ", written at " + policy.position()));
-      response.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
-          + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
+      response.near().forEach(closeMatch -> out.print("  policy " + closeMatch.policy().name() + " version "
+          + closeMatch.policy().version() + ", written at " + closeMatch.policy().position() + ", " + closeMatch.missing() + "\n"));
     });
   }
 }

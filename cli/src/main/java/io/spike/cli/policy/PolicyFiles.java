@@ -37,7 +37,7 @@ public final class PolicyFiles {
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
       "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions");
   /** Server-set or descriptive fields, which do not affect what a policy allows. */
-  private static final Set<String> INFORMATIONAL = Set.of("id", "createdat", "updatedat", "version", "idregex",
+  private static final Set<String> IGNORED_FIELDS = Set.of("id", "createdat", "updatedat", "version", "idregex",
       "pathregex", "description");
 
   private PolicyFiles() {}
@@ -47,7 +47,7 @@ public final class PolicyFiles {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
     for (String source : sources) {
       for (YamlFile.Mapping mapping : mappings(console, source)) {
-        PutPolicyRequest policy = policy(mapping.location(), mapping.fields());
+        PutPolicyRequest policy = parsePolicy(mapping.location(), mapping.fields());
         if (policies.put(policy.name(), policy) != null)
           throw CommandException
               .usage(mapping.location() + ": policy '" + policy.name() + "' is defined more than once.");
@@ -73,9 +73,9 @@ public final class PolicyFiles {
       }
       return files.values();
     } catch (UncheckedIOException e) {
-      throw unreadable(path, Objects.requireNonNull(e.getCause()));
+      throw unreadableError(path, Objects.requireNonNull(e.getCause()));
     } catch (IOException e) {
-      throw unreadable(path, e);
+      throw unreadableError(path, e);
     }
   }
 
@@ -94,23 +94,23 @@ public final class PolicyFiles {
           throw CommandException
               .usage(file + ": a policy file must be at most " + MAX_BYTES + " bytes, not " + size + ".");
       } catch (IOException e) {
-        throw unreadable(file, e);
+        throw unreadableError(file, e);
       }
       mappings.addAll(YamlFile.mappings(file.toString(), TextFile.read(file, file.toString()), "a policy"));
     }
     return mappings;
   }
 
-  private static CommandException unreadable(Path file, IOException e) {
+  private static CommandException unreadableError(Path file, IOException e) {
     return new CommandException(ExitCode.USAGE, "Error reading policy file: " + file + ": " + e.getMessage());
   }
 
   /** Builds a policy from these fields; errors name {@code file} and the field. */
-  public static PutPolicyRequest policy(String file, Map<?, ?> given) throws CommandException {
+  public static PutPolicyRequest parsePolicy(String file, Map<?, ?> given) throws CommandException {
     Map<String, @Nullable Object> fields = new HashMap<>();
     for (Map.Entry<?, ?> entry : given.entrySet()) {
       String spelling = String.valueOf(entry.getKey()).toLowerCase(Locale.ROOT);
-      if (INFORMATIONAL.contains(spelling))
+      if (IGNORED_FIELDS.contains(spelling))
         continue;
       String field = FIELDS.get(spelling);
       if (field == null)
@@ -119,7 +119,7 @@ public final class PolicyFiles {
       if (fields.put(field, entry.getValue()) != null)
         throw CommandException.usage(file + ": " + field + " is given twice, in different spellings; keep only one.");
     }
-    return PolicyArguments.checked(text(file, fields, "name"), text(file, fields, "spiffeidPattern"),
+    return PolicyArguments.validatePolicy(text(file, fields, "name"), text(file, fields, "spiffeidPattern"),
         text(file, fields, "pathPattern"), permissions(file, fields), file + ": ");
   }
 

@@ -12,7 +12,7 @@ import io.spike.cli.command.VersionArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -29,18 +29,18 @@ public final class PolicyGet extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(VersionArgument.addTo(PolicyArguments.addName(
         Command.named("get", "[name]", "Show a policy.")))));
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = PolicyArguments.name(parsed);
     Format format = Format.of(parsed);
     long version = VersionArgument.of(parsed);
@@ -57,11 +57,11 @@ public final class PolicyGet extends ClusterVerb {
       out.print("SPIFFE ID Pattern: " + policy.spiffeIdPattern() + "\nPath Pattern: " + policy.pathPattern() + "\n");
       out.print("Permissions: " + String.join(", ", policy.permissions()) + "\n");
       out.print(
-          "Created At: " + seconds(policy.createdAt()) + "\nUpdated At: " + seconds(policy.updatedAt()) + "\n\n");
+          "Created At: " + formatTime(policy.createdAt()) + "\nUpdated At: " + formatTime(policy.updatedAt()) + "\n\n");
     });
   }
 
-  private static String seconds(Instant time) {
+  private static String formatTime(Instant time) {
     return GoTime.format(time.truncatedTo(ChronoUnit.SECONDS));
   }
 

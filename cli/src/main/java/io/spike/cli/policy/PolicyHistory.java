@@ -10,7 +10,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -28,23 +28,23 @@ public final class PolicyHistory extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(PolicyArguments.addName(Command.named("history", "[name]",
         "Show who wrote or deleted each version of a policy, newest first.",
         "To see the contents of any version, use 'spike policy get --version'.")));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = PolicyArguments.name(parsed);
     Format format = Format.of(parsed);
     return client -> {
-      print(console.out(), format, all(client, name));
+      print(console.out(), format, fetchAllChanges(client, name));
       return ExitCode.OK;
     };
   }
 
-  private static List<Change> all(SpikeClient client, String name) {
+  private static List<Change> fetchAllChanges(SpikeClient client, String name) {
     List<Change> changes = new ArrayList<>();
     long next = 0;
     do {

@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import java.io.PrintStream;
@@ -26,7 +26,7 @@ public final class PolicyLint extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("lint", "[file]...", "Check policies for likely mistakes.",
         "Checks the active policies, or those in the given files and directories. Exits with 1 on any finding:",
         "  unanchored        a pattern can match a substring"
@@ -39,7 +39,7 @@ public final class PolicyLint extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> files = parsed.arguments(0, Integer.MAX_VALUE);
     List<PutPolicyRequest> policies = files.isEmpty()
         ? List.of()

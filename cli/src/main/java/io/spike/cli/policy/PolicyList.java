@@ -10,7 +10,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -26,19 +26,19 @@ public final class PolicyList extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(Command.named("list", "", "List the active policies.")
         .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.PATH_PATTERN))
         .with(Flag.value("RE", "list only policies with exactly this pattern", PolicyArguments.SPIFFE_ID_PATTERN))));
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     parsed.rejectTogether(PolicyArguments.PATH_PATTERN, PolicyArguments.SPIFFE_ID_PATTERN);
     Format format = Format.of(parsed);

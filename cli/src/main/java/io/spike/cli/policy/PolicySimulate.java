@@ -1,13 +1,13 @@
 package io.spike.cli.policy;
 
 import io.spike.api.PutPolicyRequest;
-import io.spike.cli.audit.Gaps;
+import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.time.Instant;
 import java.util.List;
@@ -26,8 +26,8 @@ public final class PolicySimulate extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return Format.addLongTo(Simulation.addTo(Command.named("simulate", "",
+  protected Command declareCommand() {
+    return Format.addLongTo(PolicyChangeSimulator.addTo(Command.named("simulate", "",
         "Show who would gain or lose access after a policy change, based on recent requests.",
         "Changes nothing. Exits with 10 if any access would change, otherwise with 9 if audit records were\n"
             + "unavailable, otherwise with 0." + "\n\nExamples:" + "\n  spike policy simulate -f policies/ --since 7d"
@@ -36,28 +36,28 @@ public final class PolicySimulate extends ClusterVerb {
             Flag.value("FILE", "policy file, or directory of .yaml, .yml and .json files; repeatable", "-f", FILE)
                 .repeatable())
         .with(
-            Flag.value("NAME", "simulate deleting this policy; repeatable", Simulation.WITHOUT).repeatable())));
+            Flag.value("NAME", "simulate deleting this policy; repeatable", PolicyChangeSimulator.WITHOUT).repeatable())));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
       throw CommandException.usage("this command does not support YAML; use --format json for one object per line.");
-    List<String> deleted = parsed.values(Simulation.WITHOUT);
+    List<String> deleted = parsed.values(PolicyChangeSimulator.WITHOUT);
     if (!parsed.has(FILE) && deleted.isEmpty())
       throw CommandException
-          .usage("specify changed policies with " + FILE + ", or deleted policies with " + Simulation.WITHOUT + ".");
+          .usage("specify changed policies with " + FILE + ", or deleted policies with " + PolicyChangeSimulator.WITHOUT + ".");
     List<PutPolicyRequest> written = parsed.has(FILE) ? read(parsed, console) : List.of();
-    Instant since = Simulation.since(parsed);
+    Instant since = PolicyChangeSimulator.since(parsed);
     return client -> {
-      Gaps gaps = new Gaps();
-      return Simulation.print(console, format, Simulation.effects(client, written, deleted, since, gaps), gaps);
+      AuditGapCollector gaps = new AuditGapCollector();
+      return PolicyChangeSimulator.print(console, format, PolicyChangeSimulator.fetchEffects(client, written, deleted, since, gaps), gaps);
     };
   }
 
-  private static List<PutPolicyRequest> read(Parsed parsed, Console console) throws CommandException {
+  private static List<PutPolicyRequest> read(ParsedArguments parsed, Console console) throws CommandException {
     SortedMap<String, PutPolicyRequest> policies = PolicyFiles.read(console, parsed.values(FILE));
     return List.copyOf(policies.values());
   }

@@ -17,35 +17,35 @@ public enum PolicyTemplate {
   TENANT_ADMIN("admin", "admin", "super");
 
   private final String role;
-  private final String identities;
+  private final String idPathPattern;
   private final String permission;
 
-  PolicyTemplate(String role, String identities, String permission) {
+  PolicyTemplate(String role, String idPathPattern, String permission) {
     this.role = role;
-    this.identities = identities;
+    this.idPathPattern = idPathPattern;
     this.permission = permission;
   }
 
   /** Its name on the command line. */
-  public String word() {
+  public String cliName() {
     return "tenant-" + role;
   }
 
-  public static List<String> words() {
-    return Arrays.stream(values()).map(PolicyTemplate::word).toList();
+  public static List<String> cliNames() {
+    return Arrays.stream(values()).map(PolicyTemplate::cliName).toList();
   }
 
-  public static Optional<PolicyTemplate> ofWord(String word) {
-    return Arrays.stream(values()).filter(template -> template.word().equals(word)).findFirst();
+  public static Optional<PolicyTemplate> fromCliName(String requestedName) {
+    return Arrays.stream(values()).filter(template -> template.cliName().equals(requestedName)).findFirst();
   }
 
   /** The policy's name for a tenant. */
-  public String name(String tenant) {
+  public String policyName(String tenant) {
     return tenant + "-" + role;
   }
 
   public String spiffeIdPattern(String trustDomain, String tenant) {
-    return "^spiffe://" + trustDomain.replace(".", "\\.") + "/tenant/" + tenant + "/" + identities + "$";
+    return "^spiffe://" + trustDomain.replace(".", "\\.") + "/tenant/" + tenant + "/" + idPathPattern + "$";
   }
 
   public String pathPattern(String tenant) {

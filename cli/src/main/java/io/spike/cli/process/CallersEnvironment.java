@@ -9,7 +9,7 @@ import java.util.Map;
 public final class CallersEnvironment {
 
   /** Prefix of the variables in which the launcher saves the caller's original values. */
-  private static final String CALLERS = "SPIKE_CALLERS_";
+  private static final String SAVED_VALUE_PREFIX = "SPIKE_CALLERS_";
 
   private CallersEnvironment() {}
 
@@ -18,7 +18,7 @@ public final class CallersEnvironment {
     List<String> names = new ArrayList<>(ForeignAgents.VARIABLES);
     names.add("LC_ALL");
     for (String name : names) {
-      String value = environment.remove(CALLERS + name);
+      String value = environment.remove(SAVED_VALUE_PREFIX + name);
       if (value != null && value.isEmpty()) {
         environment.remove(name);
       } else if (value != null) {

@@ -3,11 +3,11 @@ package io.spike.cli.secret;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.cli.command.GlobalOptions;
-import io.spike.cli.command.Moment;
+import io.spike.cli.command.PointInTimeParser;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -28,14 +28,14 @@ final class AttributeFlags {
   private static final String NOT_BEFORE = "--not-before";
   private static final String EXPIRATION_DATE = "--expiration-date";
 
-  private final Parsed parsed;
+  private final ParsedArguments parsed;
   private final @Nullable SecretType type;
   private final Map<String, String> labels;
   private final Map<String, String> annotations;
   private final @Nullable Instant notBefore;
   private final @Nullable Instant expirationDate;
 
-  private AttributeFlags(Parsed parsed) throws CommandException {
+  private AttributeFlags(ParsedArguments parsed) throws CommandException {
     Instant now = Instant.now();
     this.parsed = parsed;
     this.type = type(parsed);
@@ -63,7 +63,7 @@ final class AttributeFlags {
   }
 
   /** Empty if none of the flags is given. */
-  static Optional<AttributeFlags> of(Parsed parsed) throws CommandException {
+  static Optional<AttributeFlags> of(ParsedArguments parsed) throws CommandException {
     for (String flag : List.of(TYPE, SPIFFE_ID, LABEL, REMOVE_LABEL, ANNOTATION, REMOVE_ANNOTATION, NOT_BEFORE,
         EXPIRATION_DATE)) {
       if (parsed.has(flag)) {
@@ -76,7 +76,7 @@ final class AttributeFlags {
   }
 
   /** Null without the flag. */
-  static @Nullable SecretType type(Parsed parsed) throws CommandException {
+  static @Nullable SecretType type(ParsedArguments parsed) throws CommandException {
     try {
       return parsed.has(TYPE) ? SecretType.fromWire(parsed.value(TYPE, "")) : null;
     } catch (IllegalArgumentException e) {
@@ -84,7 +84,7 @@ final class AttributeFlags {
     }
   }
 
-  private static Map<String, String> pairs(Parsed parsed, String set, String remove) throws CommandException {
+  private static Map<String, String> pairs(ParsedArguments parsed, String set, String remove) throws CommandException {
     Map<String, String> pairs = parsed.pairs(set);
     for (String key : parsed.values(remove)) {
       if (pairs.containsKey(key))
@@ -93,20 +93,20 @@ final class AttributeFlags {
     return pairs;
   }
 
-  private static @Nullable Instant time(Parsed parsed, String flag, Instant now) throws CommandException {
+  private static @Nullable Instant time(ParsedArguments parsed, String flag, Instant now) throws CommandException {
     String text = parsed.value(flag, "none");
-    return text.equals("none") ? null : Moment.parseFuture(flag, text, now);
+    return text.equals("none") ? null : PointInTimeParser.parseFuture(flag, text, now);
   }
 
   SecretAttributes applyTo(SecretAttributes old) {
     SecretType next = type == null ? old.type() : type;
     return new SecretAttributes(next, parsed.value(SPIFFE_ID, next == SecretType.WORKLOAD ? old.spiffeId() : ""),
-        merged(old.labels(), labels, REMOVE_LABEL), merged(old.annotations(), annotations, REMOVE_ANNOTATION),
+        merge(old.labels(), labels, REMOVE_LABEL), merge(old.annotations(), annotations, REMOVE_ANNOTATION),
         parsed.has(NOT_BEFORE) ? notBefore : old.notBefore(),
         parsed.has(EXPIRATION_DATE) ? expirationDate : old.expirationDate());
   }
 
-  private Map<String, String> merged(Map<String, String> old, Map<String, String> set, String remove) {
+  private Map<String, String> merge(Map<String, String> old, Map<String, String> set, String remove) {
     Map<String, String> merged = new HashMap<>(old);
     merged.putAll(set);
     parsed.values(remove).forEach(merged::remove);
@@ -114,7 +114,7 @@ final class AttributeFlags {
   }
 
   /** The labels and annotations that are to be removed, but that {@code old} does not have. */
-  List<String> missingFrom(SecretAttributes old) {
+  List<String> removalsMissingFrom(SecretAttributes old) {
     return Stream
         .concat(parsed.values(REMOVE_LABEL).stream().filter(key -> !old.labels().containsKey(key)),
             parsed.values(REMOVE_ANNOTATION).stream().filter(key -> !old.annotations().containsKey(key)))
@@ -122,7 +122,7 @@ final class AttributeFlags {
   }
 
   /** A message of {@link io.spike.api.AttributeRules} in terms of the flags. */
-  static CommandException invalid(String message) {
+  static CommandException invalidAttributesError(String message) {
     return CommandException.usage("Invalid attributes: " + message.replaceFirst("^spiffeId", SPIFFE_ID)
         .replaceFirst("^expirationDate", EXPIRATION_DATE).replaceFirst("notBefore$", NOT_BEFORE) + ".");
   }

@@ -8,7 +8,7 @@ import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
@@ -26,7 +26,7 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
 
   /** Throws if the result would be invalid; changes nothing. */
   void check() throws CommandException {
-    merged(current());
+    mergeAndValidate(readCurrent());
   }
 
   /** Changes only the attributes. */
@@ -35,11 +35,11 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
   }
 
   /** Writes a version in the same atomic step. Returns its number and the keys of the previous version that it lacks. */
-  Written writeWith(RawJson data, OptionalLong cas) throws CommandException {
+  WrittenVersion writeWith(RawJson data, OptionalLong cas) throws CommandException {
     return write(data, cas);
   }
 
-  record Written(long version, List<String> lostKeys) {}
+  record WrittenVersion(long version, List<String> droppedKeys) {}
 
   /**
    * Returns the keys that {@code data} drops. Runs after the revision was read, so that the write fails if the secret is created or
@@ -62,11 +62,11 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return SecretDetails.failed(e.code());
-      throw Failures.of(e, false);
+      throw CallErrors.of(e, false);
     }
   }
 
-  private SecretInfo current() throws CommandException {
+  private SecretInfo readCurrent() throws CommandException {
     try {
       return CurrentSecret.metadata(client, path).secret();
     } catch (CommandException e) {
@@ -76,36 +76,36 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
     }
   }
 
-  private Written write(@Nullable RawJson data, OptionalLong cas) throws CommandException {
+  private WrittenVersion write(@Nullable RawJson data, OptionalLong cas) throws CommandException {
     for (int attempt = 1;; attempt++) {
-      SecretInfo old = current();
-      List<String> lostKeys = data == null ? List.of() : checkReplacement(data, cas);
+      SecretInfo old = readCurrent();
+      List<String> droppedKeys = data == null ? List.of() : checkReplacement(data, cas);
       if (cas.isPresent() && cas.getAsLong() != old.version())
-        throw new CommandException(ExitCode.CONFLICT, Failures.casFailed(old.version()));
-      try (WriteTypedRequest request = new WriteTypedRequest(path, merged(old), data == null ? null : data.bytes(),
+        throw new CommandException(ExitCode.CONFLICT, CallErrors.casFailureMessage(old.version()));
+      try (WriteTypedRequest request = new WriteTypedRequest(path, mergeAndValidate(old), data == null ? null : data.bytes(),
           old.revision(), null, null)) {
         SecretInfo written = client.call(SecretEndpoints.WRITE_TYPED, request).secret();
-        List<String> missing = flags.missingFrom(old.attributes());
+        List<String> missing = flags.removalsMissingFrom(old.attributes());
         if (!missing.isEmpty())
           console.notice("labels or annotations to remove were not found: " + String.join(", ", missing));
         // A future start is usually intended here, because the same command can set it.
         if (data != null && written.attributes().isExpired(Instant.now()))
           console.notice(AttributeRules.validityWarning(written.attributes(), Instant.now()));
-        return new Written(written.version(), lostKeys);
+        return new WrittenVersion(written.version(), droppedKeys);
       } catch (SpikeException e) {
         if (e.outcomeUnknown())
-          throw Folders.failure(e, path, "The write may have been applied; check with 'spike secret metadata get'.");
+          throw FolderOperations.writeError(e, path, "The write may have been applied; check with 'spike secret metadata get'.");
         if (e.kind() != SpikeException.Kind.CONFLICT || attempt == ATTEMPTS)
-          throw Failures.of(e, false);
+          throw CallErrors.of(e, false);
       }
     }
   }
 
-  private SecretAttributes merged(SecretInfo old) throws CommandException {
+  private SecretAttributes mergeAndValidate(SecretInfo old) throws CommandException {
     SecretAttributes attributes = flags.applyTo(old.attributes());
     String invalid = AttributeRules.check(path, attributes);
     if (invalid != null)
-      throw AttributeFlags.invalid(invalid);
+      throw AttributeFlags.invalidAttributesError(invalid);
     return attributes;
   }
 }

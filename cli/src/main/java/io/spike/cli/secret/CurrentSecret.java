@@ -9,7 +9,7 @@ import io.spike.api.SecretSettings;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.RawJson;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -37,9 +37,9 @@ public record CurrentSecret(SecretInfo info, RawJson data) implements AutoClosea
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return Optional.empty();
-      throw Failures.isOutsideValidity(e)
-          ? Folders.failure(e, path, "Reading it anyway requires the write permission.")
-          : Secrets.failure(e, path);
+      throw CallErrors.isOutsideValidity(e)
+          ? FolderOperations.writeError(e, path, "Reading it anyway requires the write permission.")
+          : SecretsByPath.errorForPath(e, path);
     }
   }
 
@@ -50,7 +50,7 @@ public record CurrentSecret(SecretInfo info, RawJson data) implements AutoClosea
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         return ABSENT;
-      throw Secrets.failure(e, path);
+      throw SecretsByPath.errorForPath(e, path);
     }
   }
 

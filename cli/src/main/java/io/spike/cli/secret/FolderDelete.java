@@ -7,32 +7,32 @@ import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
 
 /** Runs {@code spike secret delete --recursive}: soft-deletes all versions of every secret in a folder. */
-record FolderDelete(String prefix, Parsed parsed, Console console) implements ClusterVerb.Call {
+record FolderDelete(String prefix, ParsedArguments parsed, Console console) implements ClusterVerb.Call {
 
   @Override
   public int run(SpikeClient client) throws CommandException {
-    List<String> paths = Folders.secrets(client, prefix, path -> hasReadableVersion(client, path));
-    if (parsed.has(Folders.DRY_RUN)) {
+    List<String> paths = FolderOperations.listSecrets(client, prefix, path -> hasReadableVersion(client, path));
+    if (parsed.has(FolderOperations.DRY_RUN)) {
       paths.forEach(path -> console.out().println("would delete " + path));
       return ExitCode.OK;
     }
     if (!Confirmation.confirm(parsed, console,
-        "Delete all versions of " + Folders.count(paths.size()) + " under " + prefix + "?"))
+        "Delete all versions of " + FolderOperations.formatSecretCount(paths.size()) + " under " + prefix + "?"))
       return ExitCode.OK;
     for (int done = 0; done < paths.size(); done++) {
       String path = paths.get(done);
       try {
         client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()));
       } catch (SpikeException e) {
-        throw Folders.stopped(
-            Folders.failure(e, path, path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
+        throw FolderOperations.stoppedAtError(
+            FolderOperations.writeError(e, path, path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
             path, done, paths.size());
       }
       console.out().println("deleted " + path);

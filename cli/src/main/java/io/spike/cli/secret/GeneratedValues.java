@@ -4,7 +4,7 @@ import io.spike.api.Validation;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,8 +34,8 @@ final class GeneratedValues {
   }
 
   /** The values by key; the caller wipes them. */
-  static Map<String, byte[]> of(Parsed parsed) throws CommandException {
-    parsed.requireFor(GENERATE, ALPHABET);
+  static Map<String, byte[]> of(ParsedArguments parsed) throws CommandException {
+    parsed.rejectDependentsWithout(GENERATE, ALPHABET);
     String alphabet = alphabet(parsed.value(ALPHABET, "alphanumeric"));
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String argument : parsed.values(GENERATE)) {

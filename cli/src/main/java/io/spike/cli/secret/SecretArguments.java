@@ -5,7 +5,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -32,11 +32,11 @@ final class SecretArguments {
             .commaSeparated());
   }
 
-  static boolean hasVersions(Parsed parsed) {
+  static boolean hasVersions(ParsedArguments parsed) {
     return parsed.has(VERSIONS);
   }
 
-  static List<Long> versions(Parsed parsed) throws CommandException {
+  static List<Long> versions(ParsedArguments parsed) throws CommandException {
     List<Long> versions = new ArrayList<>();
     for (String text : parsed.value(VERSIONS, "0").split(",", -1)) {
       versions.add(parseVersion(text));
@@ -51,12 +51,12 @@ final class SecretArguments {
   }
 
   /** The expected current version; empty for any. */
-  static OptionalLong cas(Parsed parsed) throws CommandException {
+  static OptionalLong cas(ParsedArguments parsed) throws CommandException {
     return parsed.has(CAS) ? OptionalLong.of(parseVersion(parsed.value(CAS, ""))) : OptionalLong.empty();
   }
 
   /** The version that {@code flag} names; 0 without the flag. */
-  static long version(Parsed parsed, String flag) throws CommandException {
+  static long version(ParsedArguments parsed, String flag) throws CommandException {
     return parseVersion(parsed.value(flag, "0"));
   }
 

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,11 +20,11 @@ public final class SecretCopy extends ClusterVerb {
   private static final String OVERWRITE = "--overwrite";
   private static final String NO_METADATA = "--no-metadata";
 
-  private final boolean move;
+  private final boolean isMove;
 
-  private SecretCopy(boolean move) {
+  private SecretCopy(boolean isMove) {
     super(/* write= */ true);
-    this.move = move;
+    this.isMove = isMove;
   }
 
   public static SecretCopy copy() {
@@ -36,8 +36,8 @@ public final class SecretCopy extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    Command command = move
+  protected Command declareCommand() {
+    Command command = isMove
         ? Command.named("move", "<source> <destination>", "Move a secret or a folder.",
             "Copies the current version and the metadata, then soft-deletes all versions of the source.",
             "A source that is modified during the move is not deleted.",
@@ -49,39 +49,39 @@ public final class SecretCopy extends ClusterVerb {
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
             "interrupted command can be run again.",
             "\nExamples:\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run");
-    return command.with(Flag.toggle(verb() + " every secret in the folder <source>", "-r", Folders.RECURSIVE))
+    return command.with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
         .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
         .with(Flag.toggle("leave the destination's metadata as it is", NO_METADATA))
-        .with(Flag.toggle("show what would be done and change nothing", Folders.DRY_RUN));
+        .with(Flag.toggle("show what would be done and change nothing", FolderOperations.DRY_RUN));
   }
 
-  private String verb() {
-    return move ? "move" : "copy";
-  }
-
-  @Override
-  protected boolean isLongRunning(Parsed parsed) {
-    return parsed.has(Folders.RECURSIVE);
+  private String operationName() {
+    return isMove ? "move" : "copy";
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return parsed.has(FolderOperations.RECURSIVE);
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(2, 2);
     String source = SecretArguments.path(arguments.getFirst());
     String target = SecretArguments.path(arguments.getLast());
-    Folders.rejectRequestId(parsed);
-    if (!parsed.has(Folders.RECURSIVE)) {
+    FolderOperations.rejectRequestId(parsed);
+    if (!parsed.has(FolderOperations.RECURSIVE)) {
       String destination = SecretArguments
           .path(target.endsWith("/") ? target + source.substring(source.lastIndexOf('/') + 1) : target);
       if (destination.equals(source))
-        throw CommandException.usage("cannot " + verb() + " " + source + " onto itself.");
+        throw CommandException.usage("cannot " + operationName() + " " + source + " onto itself.");
       return client -> run(client, Map.of(source, destination), parsed, console);
     }
-    String from = Folders.prefix(source);
-    String to = Folders.prefix(target);
+    String from = FolderOperations.prefix(source);
+    String to = FolderOperations.prefix(target);
     if (to.startsWith(from))
-      throw CommandException.usage("cannot " + verb() + " the folder " + from + " into itself.");
-    return client -> run(client, destinations(Folders.secrets(client, from, _ -> false), from, to), parsed, console);
+      throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself.");
+    return client -> run(client, destinations(FolderOperations.listSecrets(client, from, _ -> false), from, to), parsed, console);
   }
 
   private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
@@ -90,55 +90,55 @@ public final class SecretCopy extends ClusterVerb {
       String destination = to + source.substring(from.length());
       String invalid = Validation.secretPath(destination);
       if (invalid != null)
-        throw CommandException.usage("cannot " + verb() + " " + source + ": the destination " + invalid + ".");
+        throw CommandException.usage("cannot " + operationName() + " " + source + ": the destination " + invalid + ".");
       // Possible when the destination is a parent folder. A second run would take the copy for a source.
       if (destination.startsWith(from))
-        throw CommandException.usage("cannot " + verb() + " the folder " + from + " into itself: " + source
+        throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself: " + source
             + " would become " + destination + ".");
       destinations.put(source, destination);
     }
     return destinations;
   }
 
-  private int run(SpikeClient client, Map<String, String> destinations, Parsed parsed, Console console)
+  private int run(SpikeClient client, Map<String, String> destinations, ParsedArguments parsed, Console console)
       throws CommandException {
-    List<Transfer> transfers = new ArrayList<>();
+    List<SecretCopyPlan> transfers = new ArrayList<>();
     for (Map.Entry<String, String> pair : destinations.entrySet()) {
-      transfers.add(Transfer.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
+      transfers.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
     }
-    List<String> conflicts = transfers.stream().filter(Transfer::overwrites)
-        .map(transfer -> transfer.destination() + (transfer.to().currentVersion() == 0 ? " (metadata only)" : ""))
+    List<String> conflicts = transfers.stream().filter(SecretCopyPlan::overwrites)
+        .map(transfer -> transfer.destination() + (transfer.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
           conflicts);
-    transfers.stream().filter(transfer -> transfer.from().newestVersion() > transfer.from().currentVersion())
+    transfers.stream().filter(transfer -> transfer.sourceMetadata().newestVersion() > transfer.sourceMetadata().currentVersion())
         .forEach(transfer -> console.notice("the newest version of " + transfer.source() + " is deleted, so version "
-            + transfer.from().currentVersion() + " is used; Vault clients will be able to read it at the destination"));
-    boolean dryRun = parsed.has(Folders.DRY_RUN);
+            + transfer.sourceMetadata().currentVersion() + " is used; Vault clients will be able to read it at the destination"));
+    boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     for (int done = 0; done < transfers.size(); done++) {
-      Transfer transfer = transfers.get(done);
+      SecretCopyPlan transfer = transfers.get(done);
       try {
         if (!dryRun)
           transfer.copy(client);
-        if (!dryRun && move)
+        if (!dryRun && isMove)
           transfer.deleteSource(client);
       } catch (CommandException e) {
-        throw parsed.has(Folders.RECURSIVE) ? Folders.stopped(e, transfer.source(), done, transfers.size()) : e;
+        throw parsed.has(FolderOperations.RECURSIVE) ? FolderOperations.stoppedAtError(e, transfer.source(), done, transfers.size()) : e;
       }
       console.out().println(describe(transfer, dryRun));
       console.out().flush();
     }
-    if (move && transfers.stream().anyMatch(transfer -> transfer.from().currentVersion() > 1))
+    if (isMove && transfers.stream().anyMatch(transfer -> transfer.sourceMetadata().currentVersion() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
     return ExitCode.OK;
   }
 
-  private String describe(Transfer transfer, boolean dryRun) {
-    String action = transfer.identical() && !move
+  private String describe(SecretCopyPlan transfer, boolean dryRun) {
+    String action = transfer.identical() && !isMove
         ? dryRun ? "would skip" : "skipped"
-        : dryRun ? "would " + verb() : move ? "moved" : "copied";
+        : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
     return action + " " + transfer.source() + " -> " + transfer.destination()
         + (transfer.identical() ? " (already identical)" : transfer.overwrites() ? " (overwrite)" : "");
   }

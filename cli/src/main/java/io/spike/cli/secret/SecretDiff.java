@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -39,7 +39,7 @@ public final class SecretDiff extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command
         .named("diff", "<path> [other-path]", "Show the keys that differ between two versions or two secrets.",
             "With one path and no flags, compares the previous version with the current one. Marks keys as added (+),",
@@ -54,40 +54,40 @@ public final class SecretDiff extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> paths = parsed.arguments(1, 2);
     String first = SecretArguments.path(paths.getFirst());
     String second = SecretArguments.path(paths.getLast());
     long fromVersion = SecretArguments.version(parsed, FROM);
     long toVersion = SecretArguments.version(parsed, TO);
-    AsOf moment = parsed.has(AS_OF) ? ReadArguments.moment(parsed, AS_OF) : null;
-    boolean previous = paths.size() == 1 && !parsed.has(FROM) && moment == null;
+    AsOf asOf = parsed.has(AS_OF) ? ReadArguments.parseAsOf(parsed, AS_OF) : null;
+    boolean comparesWithPrevious = paths.size() == 1 && !parsed.has(FROM) && asOf == null;
     Format format = Format.of(parsed);
     return client -> {
-      SpikeClient earlier = moment == null ? client : client.with(client.options().withAsOf(moment));
+      SpikeClient baselineClient = asOf == null ? client : client.with(client.options().withAsOf(asOf));
       try (TypedSecret to = TypedSecret.read(client, second, toVersion);
-          TypedSecret from = readFirst(earlier, first, previous ? previousVersion(client, to) : fromVersion,
+          TypedSecret from = readBaseline(baselineClient, first, comparesWithPrevious ? previousVersion(client, to) : fromVersion,
               parsed.value(AS_OF, ""))) {
         List<KeyChange> changes = changes(from.members(), to.members());
-        boolean values = parsed.has(SHOW_VALUES);
-        Fields document = new Fields().add("from", side(from)).add("to", side(to)).add("changes",
-            changes.stream().map(change -> fields(change, values)).toList());
-        new Renderer(console.out(), format, values ? Renderer.Style.SECRET : Renderer.Style.DEFAULT).print(document,
-            () -> print(console.out(), from, to, changes, values));
+        boolean showValues = parsed.has(SHOW_VALUES);
+        Fields document = new Fields().add("from", pathAndVersion(from)).add("to", pathAndVersion(to)).add("changes",
+            changes.stream().map(change -> fields(change, showValues)).toList());
+        new Renderer(console.out(), format, showValues ? Renderer.Style.SECRET : Renderer.Style.DEFAULT).print(document,
+            () -> print(console.out(), from, to, changes, showValues));
         return changes.isEmpty() ? ExitCode.OK : ExitCode.CHANGES;
       }
     };
   }
 
-  private static TypedSecret readFirst(SpikeClient client, String path, long version, String moment)
+  private static TypedSecret readBaseline(SpikeClient client, String path, long version, String asOf)
       throws CommandException {
     try {
       return TypedSecret.read(client, path, version);
     } catch (CommandException e) {
-      if (moment.isEmpty() || e.exitCode() != ExitCode.NOT_FOUND)
+      if (asOf.isEmpty() || e.exitCode() != ExitCode.NOT_FOUND)
         throw e;
       throw new CommandException(ExitCode.NOT_FOUND, "Resource not found: " + path + " had no readable version "
-          + (version == 0 ? "" : version + " ") + "as of " + moment + ".");
+          + (version == 0 ? "" : version + " ") + "as of " + asOf + ".");
     }
   }
 
@@ -105,28 +105,28 @@ public final class SecretDiff extends ClusterVerb {
         .filter(change -> change.from == null || change.to == null || !change.from.isEquivalent(change.to)).toList();
   }
 
-  private static Fields side(TypedSecret secret) {
+  private static Fields pathAndVersion(TypedSecret secret) {
     return new Fields().add("path", secret.path()).add("version", secret.version());
   }
 
-  private static Fields fields(KeyChange change, boolean values) {
+  private static Fields fields(KeyChange change, boolean showValues) {
     Fields fields = new Fields().add("key", change.key).add("change",
         change.from == null ? "added" : change.to == null ? "removed" : "changed");
-    if (values && change.from != null)
+    if (showValues && change.from != null)
       fields.add("from", change.from);
-    if (values && change.to != null)
+    if (showValues && change.to != null)
       fields.add("to", change.to);
     return fields;
   }
 
   private static void print(PrintStream out, TypedSecret from, TypedSecret to, List<KeyChange> changes,
-      boolean values) {
+      boolean showValues) {
     if (changes.isEmpty())
       return;
     out.println("--- " + from.path() + " (version " + from.version() + ")");
     out.println("+++ " + to.path() + " (version " + to.version() + ")");
     for (KeyChange change : changes) {
-      if (values) {
+      if (showValues) {
         printValue(out, "- " + change.key, change.from);
         printValue(out, "+ " + change.key, change.to);
       } else {

@@ -5,13 +5,13 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.command.VersionArgument;
-import io.spike.cli.env.Variables;
+import io.spike.cli.env.SecretEnvironment;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ public final class SecretGet extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     Command command = VersionArgument.addTo(
         Command.named("get", "<path> [key]", "Read a secret, or the value of one key.",
             "Adds a trailing newline to a value that has none, unless --raw or -o is given.",
@@ -50,7 +50,7 @@ public final class SecretGet extends ClusterVerb {
             "-f",
             FORMAT)
             .withChoices("human", "json", "yaml", ENV, DOTENV, DOCKER_ENV));
-    return ReadArguments.addTo(Variables.addTo(command))
+    return ReadArguments.addTo(SecretEnvironment.addTo(command))
         .with(Flag.value("KEY", "print only this key's value; same as the [key] argument", "-k", KEY))
         .with(Flag.toggle("treat all arguments as paths, to read several secrets", PATHS))
         .with(Flag.toggle("print JSON, or YAML with -f yaml, with the stored nesting and types", TYPED))
@@ -60,40 +60,40 @@ public final class SecretGet extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    boolean several = parsed.has(PATHS);
-    List<String> arguments = parsed.arguments(1, several ? Integer.MAX_VALUE : 2);
-    List<String> paths = several ? arguments : arguments.subList(0, 1);
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    boolean multiplePaths = parsed.has(PATHS);
+    List<String> arguments = parsed.arguments(1, multiplePaths ? Integer.MAX_VALUE : 2);
+    List<String> paths = multiplePaths ? arguments : arguments.subList(0, 1);
     for (String path : paths) {
       SecretArguments.path(path);
     }
-    String key = key(parsed, several ? List.of() : arguments.subList(1, arguments.size()));
+    String key = key(parsed, multiplePaths ? List.of() : arguments.subList(1, arguments.size()));
     long version = VersionArgument.of(parsed);
-    String name = parsed.value(FORMAT, "");
+    String formatName = parsed.value(FORMAT, "");
     if (parsed.has(TYPED)) {
-      parsed.rejectTogether(TYPED, RAW, BASE64, Variables.ENV_NAMES);
-      return new TypedGet(paths, several, version, key, TypedGet.format(name), parsed.value(OUT, ""), console);
+      parsed.rejectTogether(TYPED, RAW, BASE64, SecretEnvironment.ENV_NAMES);
+      return new TypedGet(paths, multiplePaths, version, key, TypedGet.format(formatName), parsed.value(OUT, ""), console);
     }
-    if (name.equals(ENV) || name.equals(DOTENV) || name.equals(DOCKER_ENV)) {
+    if (formatName.equals(ENV) || formatName.equals(DOTENV) || formatName.equals(DOCKER_ENV)) {
       if (parsed.has(RAW) || parsed.has(BASE64))
         throw CommandException.usage((parsed.has(RAW) ? RAW : BASE64) + " cannot be used with another output format.");
       return client -> {
-        try (Variables variables = new Variables(parsed, console)) {
+        try (SecretEnvironment variables = new SecretEnvironment(parsed, console)) {
           for (String path : paths) {
-            SecretValues values = Secrets.get(client, path, version, several);
+            SecretValues values = SecretsByPath.get(client, path, version, multiplePaths);
             if (key == null) {
               variables.add(path, values);
             } else {
               variables.add(path, key, values);
-              Secrets.value(values, key);
+              SecretsByPath.requireValue(values, key);
             }
           }
-          write(switch (name) {
+          write(switch (formatName) {
             case ENV -> variables.forShells();
             case DOTENV -> variables.forDotenv();
             default -> variables.forDocker();
@@ -102,39 +102,39 @@ public final class SecretGet extends ClusterVerb {
         }
       };
     }
-    if (parsed.has(Variables.ENV_NAMES))
-      throw CommandException.usage(Variables.ENV_NAMES + " requires -f env, dotenv or docker-env.");
-    Format format = Format.named(name, ENV, DOTENV, DOCKER_ENV);
+    if (parsed.has(SecretEnvironment.ENV_NAMES))
+      throw CommandException.usage(SecretEnvironment.ENV_NAMES + " requires -f env, dotenv or docker-env.");
+    Format format = Format.named(formatName, ENV, DOTENV, DOCKER_ENV);
     ValuePrinter printer = new ValuePrinter(format, console.out());
-    if (several) {
-      if (isExact(parsed))
+    if (multiplePaths) {
+      if (hasRawOutputFlag(parsed))
         throw CommandException
-            .usage(exactFlag(parsed) + " applies to a single value and cannot be used with " + PATHS + ".");
+            .usage(rawOutputFlag(parsed) + " applies to a single value and cannot be used with " + PATHS + ".");
       return client -> {
-        try (Secrets secrets = Secrets.get(client, paths, version)) {
+        try (SecretsByPath secrets = SecretsByPath.get(client, paths, version)) {
           printer.print(secrets, key);
           return ExitCode.OK;
         }
       };
     }
-    if (isExact(parsed))
-      checkExact(parsed, key, format);
+    if (hasRawOutputFlag(parsed))
+      checkRawOutputFlags(parsed, key, format);
     return client -> {
-      try (SecretValues values = Secrets.get(client, paths.getFirst(), version, false)) {
+      try (SecretValues values = SecretsByPath.get(client, paths.getFirst(), version, false)) {
         if (key == null) {
           printer.print(values);
-        } else if (isExact(parsed)) {
-          byte[] value = Secrets.value(values, key);
-          write(parsed.has(BASE64) ? decoded(key, value) : value, parsed, console);
+        } else if (hasRawOutputFlag(parsed)) {
+          byte[] value = SecretsByPath.requireValue(values, key);
+          write(parsed.has(BASE64) ? decodeBase64(key, value) : value, parsed, console);
         } else {
-          printer.print(Secrets.value(values, key));
+          printer.print(SecretsByPath.requireValue(values, key));
         }
         return ExitCode.OK;
       }
     };
   }
 
-  private static @Nullable String key(Parsed parsed, List<String> afterPath) throws CommandException {
+  private static @Nullable String key(ParsedArguments parsed, List<String> afterPath) throws CommandException {
     String argument = afterPath.isEmpty() ? null : afterPath.getFirst();
     if (argument != null && argument.isEmpty())
       throw CommandException.usage("the key is empty; is a shell variable unset? Omit it to print the whole secret.");
@@ -145,23 +145,23 @@ public final class SecretGet extends ClusterVerb {
     return parsed.value(KEY, "");
   }
 
-  private static boolean isExact(Parsed parsed) {
+  private static boolean hasRawOutputFlag(ParsedArguments parsed) {
     return parsed.has(RAW) || parsed.has(OUT) || parsed.has(BASE64);
   }
 
-  private static String exactFlag(Parsed parsed) {
+  private static String rawOutputFlag(ParsedArguments parsed) {
     return parsed.has(OUT) ? OUT : parsed.has(RAW) ? RAW : BASE64;
   }
 
-  private static void checkExact(Parsed parsed, @Nullable String key, Format format) throws CommandException {
+  private static void checkRawOutputFlags(ParsedArguments parsed, @Nullable String key, Format format) throws CommandException {
     if (key == null)
-      throw CommandException.usage(exactFlag(parsed) + " applies to a single value; specify its key after the path.");
+      throw CommandException.usage(rawOutputFlag(parsed) + " applies to a single value; specify its key after the path.");
     if (format != Format.HUMAN)
-      throw CommandException.usage(exactFlag(parsed) + " cannot be used with another output format.");
+      throw CommandException.usage(rawOutputFlag(parsed) + " cannot be used with another output format.");
   }
 
   /** Accepts line breaks, which the {@code base64} program writes. */
-  private static byte[] decoded(String key, byte[] value) throws CommandException {
+  private static byte[] decodeBase64(String key, byte[] value) throws CommandException {
     byte[] text = new byte[value.length];
     int length = 0;
     for (byte b : value) {
@@ -175,7 +175,7 @@ public final class SecretGet extends ClusterVerb {
     }
   }
 
-  private static void write(byte[] bytes, Parsed parsed, Console console) throws CommandException {
+  private static void write(byte[] bytes, ParsedArguments parsed, Console console) throws CommandException {
     OutputTarget.writeAll(parsed.value(OUT, ""), console, bytes);
   }
 }

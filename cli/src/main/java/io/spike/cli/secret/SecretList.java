@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -23,11 +23,11 @@ public final class SecretList extends ClusterVerb {
   private static final String ALL_BELOW = "--all-below";
   private static final String DELETED = "--deleted";
 
-  private final boolean find;
+  private final boolean isFind;
 
-  private SecretList(boolean find) {
+  private SecretList(boolean isFind) {
     super(/* write= */ false);
-    this.find = find;
+    this.isFind = isFind;
   }
 
   public static SecretList all() {
@@ -39,8 +39,8 @@ public final class SecretList extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    Command command = find
+  protected Command declareCommand() {
+    Command command = isFind
         ? Command.named("find", "<text>", "Find secrets whose path contains the text, ignoring case.")
         : SecretSearch.addTo(Command.named("list", "[folder]", "List all secret paths, or the contents of a folder.",
             "A folder is a path prefix up to a slash; '' is the top level. Subfolders are shown with a "
@@ -54,24 +54,24 @@ public final class SecretList extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> arguments = parsed.arguments(find ? 1 : 0, 1);
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> arguments = parsed.arguments(isFind ? 1 : 0, 1);
     String argument = arguments.isEmpty() ? "" : arguments.getFirst();
-    if (find && argument.isEmpty())
+    if (isFind && argument.isEmpty())
       throw CommandException.usage("the search text is empty; use 'spike secret list' to list all secrets.");
-    boolean deep = find || arguments.isEmpty() || parsed.has(ALL_BELOW);
-    String folder = find || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
+    boolean recursive = isFind || arguments.isEmpty() || parsed.has(ALL_BELOW);
+    String folder = isFind || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     if (SecretSearch.isRequested(parsed)) {
       parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);
       return SecretSearch.of(folder, parsed, console);
     }
     boolean deleted = parsed.has(DELETED);
-    ListNamesRequest request = new ListNamesRequest(find ? "" : folder, deep, find ? argument : "", deleted, "", 0);
+    ListNamesRequest request = new ListNamesRequest(isFind ? "" : folder, recursive, isFind ? argument : "", deleted, "", 0);
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
       if (!print(client, request, renderer, console) && arguments.isEmpty()) {
@@ -86,18 +86,18 @@ public final class SecretList extends ClusterVerb {
   /** Whether any name was printed. */
   private static boolean print(SpikeClient client, ListNamesRequest first, Renderer renderer, Console console)
       throws CommandException {
-    boolean any = false;
+    boolean printedAny = false;
     for (ListNamesRequest request = first;;) {
       ListNamesAnswer page = client.names(request);
       for (ListNamesAnswer.Name name : page.names()) {
-        renderer.element(
+        renderer.printListElement(
             first.withDeleted() ? new Fields().add("path", name.path()).add("deleted", name.deleted()) : name.path(),
             () -> console.out().print("- " + name.path() + (name.deleted() ? " (deleted)" : "") + "\n"));
       }
       console.flush();
-      any |= !page.names().isEmpty();
+      printedAny |= !page.names().isEmpty();
       if (page.next().isEmpty())
-        return any;
+        return printedAny;
       request = request.next(page);
     }
   }

@@ -16,7 +16,7 @@ import io.spike.cli.command.VersionArgument;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretMetadataGet extends ClusterVerb {
 
-  private static final String RULE = "-".repeat(50) + "\n";
+  private static final String SEPARATOR_LINE = "-".repeat(50) + "\n";
   private static final String EXPIRED = "expired";
 
   public SecretMetadataGet() {
@@ -48,7 +48,7 @@ public final class SecretMetadataGet extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return ReadArguments.addTo(Format.addTo(VersionArgument.addTo(
         Command.named("get", "<path>",
             "Show a secret's attributes, versions, timestamps, writers and key names, without values.",
@@ -57,32 +57,32 @@ public final class SecretMetadataGet extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     Format format = Format.of(parsed);
     long version = VersionArgument.of(parsed);
     return client -> {
       SecretDetails details = client.details(path);
-      Set<Long> known = details.versions().stream().map(Version::number).collect(Collectors.toSet());
-      long oldest = details.versions().reversed().stream().filter(one -> one.state() == State.LIVE)
+      Set<Long> knownVersions = details.versions().stream().map(Version::number).collect(Collectors.toSet());
+      long oldestVersion = details.versions().reversed().stream().filter(one -> one.state() == State.LIVE)
           .mapToLong(Version::number).findFirst().orElse(0);
-      boolean truncated = known.size() == Limits.MAX_VERSIONS_DESCRIBED;
+      boolean truncated = knownVersions.size() == Limits.MAX_VERSIONS_DESCRIBED;
       if (truncated && details.currentVersion() != 0) {
         // This call has fewer details but covers all versions. It fails if no version is live.
         SecretMetadataAnswer all = client.metadata(path, 0);
-        known.addAll(all.versions().keySet());
-        oldest = all.metadata().oldestVersion();
+        knownVersions.addAll(all.versions().keySet());
+        oldestVersion = all.metadata().oldestVersion();
       }
-      if (version != 0 && !known.contains(version))
+      if (version != 0 && !knownVersions.contains(version))
         throw new CommandException(ExitCode.NOT_FOUND, "Resource not found.");
       if (truncated)
         console.notice("showing only the newest " + Limits.MAX_VERSIONS_DESCRIBED + " versions");
-      print(console.out(), format, details, oldest, time(client.options().asOf()));
+      print(console.out(), format, details, oldestVersion, time(client.options().asOf()));
       return ExitCode.OK;
     };
   }
@@ -92,16 +92,16 @@ public final class SecretMetadataGet extends ClusterVerb {
     return asOf == null ? Instant.now() : asOf instanceof AsOf.When(Instant time) ? time : null;
   }
 
-  private static void print(PrintStream out, Format format, SecretDetails details, long oldest,
+  private static void print(PrintStream out, Format format, SecretDetails details, long oldestVersion,
       @Nullable Instant now) {
     List<Version> versions = details.versions().reversed();
     // Go's YAML package lowercases field names.
-    Fields yaml = document(details, oldest, name -> name.toLowerCase(Locale.ROOT));
-    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldest, name -> name), yaml,
-        () -> printText(out, details, versions, oldest, now));
+    Fields yaml = document(details, oldestVersion, name -> name.toLowerCase(Locale.ROOT));
+    new Renderer(out, format, Renderer.Style.GO).print(document(details, oldestVersion, name -> name), yaml,
+        () -> printText(out, details, versions, oldestVersion, now));
   }
 
-  private static Fields document(SecretDetails details, long oldest, UnaryOperator<String> naming) {
+  private static Fields document(SecretDetails details, long oldestVersion, UnaryOperator<String> naming) {
     Map<Long, Fields> versions = new LinkedHashMap<>();
     for (Version version : details.versions().reversed()) {
       Fields fields = new Fields(naming).add("createdTime", version.createdTime()).add("version", version.number())
@@ -111,7 +111,7 @@ public final class SecretMetadataGet extends ClusterVerb {
         fields.add("expiryTime", version.expiryTime());
       versions.put(version.number(), fields);
     }
-    Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion()).add("oldestVersion", oldest)
+    Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion()).add("oldestVersion", oldestVersion)
         .add("createdTime", details.createdTime()).add("updatedTime", details.updatedTime())
         .add("maxVersions", details.maxVersions())
         .add("readTime", details.readTime());
@@ -134,13 +134,13 @@ public final class SecretMetadataGet extends ClusterVerb {
         .add("notBefore", attributes.notBefore()).add("expirationDate", attributes.expirationDate());
   }
 
-  private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldest,
+  private static void printText(PrintStream out, SecretDetails details, List<Version> versions, long oldestVersion,
       @Nullable Instant now) {
-    out.print("\nMetadata:\n" + RULE);
+    out.print("\nMetadata:\n" + SEPARATOR_LINE);
     out.print("Current Version : " + details.currentVersion() + "\n");
-    out.print("Oldest Version  : " + oldest + "\n");
-    out.print("Created Time    : " + seconds(details.createdTime()) + "\n");
-    out.print("Last Updated    : " + seconds(details.updatedTime()) + "\n");
+    out.print("Oldest Version  : " + oldestVersion + "\n");
+    out.print("Created Time    : " + formatTime(details.createdTime()) + "\n");
+    out.print("Last Updated    : " + formatTime(details.updatedTime()) + "\n");
     out.print("Max Versions    : " + details.maxVersions() + "\n");
     if (details.casRequired())
       out.print("CAS Required    : true\n");
@@ -154,33 +154,33 @@ public final class SecretMetadataGet extends ClusterVerb {
     printTime(out, "Not Before      : ", attributes.notBefore());
     printTime(out, "Expiration Date : ", attributes.expirationDate());
     printTime(out, "Last Read       : ", details.readTime());
-    out.print(RULE);
+    out.print(SEPARATOR_LINE);
     printEntries(out, "Labels", attributes.labels());
     printEntries(out, "Annotations", attributes.annotations());
     printEntries(out, "Custom Metadata", details.customMetadata());
     if (versions.isEmpty())
       return;
-    out.print("\nSecret Versions:\n" + RULE);
+    out.print("\nSecret Versions:\n" + SEPARATOR_LINE);
     for (Version version : versions) {
       out.print("Version " + version.number() + ":\n");
-      out.print("  Created: " + seconds(version.createdTime()) + "\n");
-      Instant ended = version.endedTime();
+      out.print("  Created: " + formatTime(version.createdTime()) + "\n");
+      Instant endedAt = version.endedTime();
       Instant expiry = version.expiryTime();
       Instant date = attributes.expirationDate();
-      if (ended == null && date != null && (expiry == null || date.isBefore(expiry)))
+      if (endedAt == null && date != null && (expiry == null || date.isBefore(expiry)))
         expiry = date;
       String state = state(version, attributes, now);
-      if (ended != null)
-        out.print((ended.equals(expiry) ? "  Expired: " : "  Deleted: ") + seconds(ended) + "\n");
+      if (endedAt != null)
+        out.print((endedAt.equals(expiry) ? "  Expired: " : "  Deleted: ") + formatTime(endedAt) + "\n");
       else if (expiry != null)
-        out.print((state.equals(EXPIRED) ? "  Expired: " : "  Expires: ") + seconds(expiry) + "\n");
+        out.print((state.equals(EXPIRED) ? "  Expired: " : "  Expires: ") + formatTime(expiry) + "\n");
       out.print("  State:   " + state
           + (version.restorable() ? ", undelete -v " + version.number() + " restores it" : "") + "\n");
       if (!version.writtenBy().isEmpty())
         out.print("  Writer:  " + version.writtenBy() + "\n");
       if (!version.keys().isEmpty())
         out.print("  Keys:    " + String.join(", ", version.keys()) + "\n");
-      out.print(RULE);
+      out.print(SEPARATOR_LINE);
     }
   }
 
@@ -193,19 +193,19 @@ public final class SecretMetadataGet extends ClusterVerb {
 
   private static void printTime(PrintStream out, String label, @Nullable Instant time) {
     if (time != null)
-      out.print(label + seconds(time) + "\n");
+      out.print(label + formatTime(time) + "\n");
   }
 
   private static void printEntries(PrintStream out, String title, Map<String, String> entries) {
     if (entries.isEmpty())
       return;
-    out.print("\n" + title + ":\n" + RULE);
+    out.print("\n" + title + ":\n" + SEPARATOR_LINE);
     entries.forEach((key, value) -> out.print(Printable.line(key + ": " + value) + "\n"));
-    out.print(RULE);
+    out.print(SEPARATOR_LINE);
   }
 
   /** Go's {@code 2006-01-02 15:04:05 MST}, in UTC. */
-  private static String seconds(Instant time) {
+  private static String formatTime(Instant time) {
     return GoTime.format(time.truncatedTo(ChronoUnit.SECONDS)).replace('T', ' ').replace("Z", " UTC");
   }
 }

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class SecretMetadataPut extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return AttributeFlags.addTo(Command
         .named("put", "<path>", "Update a secret's type, labels, validity period, version settings or custom metadata.",
             "Whatever you do not name stays as it is. Do not store secrets in labels, annotations or custom metadata.",
@@ -48,7 +48,7 @@ public final class SecretMetadataPut extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     WriteMetadataRequest request = new WriteMetadataRequest(SecretArguments.path(parsed.arguments(1, 1).getFirst()),
         parsed.has(MAX_VERSIONS) ? Long.valueOf(parsed.number(MAX_VERSIONS)) : null, casRequired(parsed),
         lifetime(parsed), parsed.pairs(CUSTOM), parsed.values(REMOVE_CUSTOM));
@@ -77,7 +77,7 @@ public final class SecretMetadataPut extends ClusterVerb {
     try {
       warnings = client.writeMetadata(settings).warnings();
     } catch (SpikeException e) {
-      throw Folders.failure(e, settings.path(),
+      throw FolderOperations.writeError(e, settings.path(),
           e.outcomeUnknown() ? "Run the command again." : "Nothing was changed.");
     }
     try {
@@ -88,7 +88,7 @@ public final class SecretMetadataPut extends ClusterVerb {
     return warnings;
   }
 
-  private static @Nullable Boolean casRequired(Parsed parsed) throws CommandException {
+  private static @Nullable Boolean casRequired(ParsedArguments parsed) throws CommandException {
     if (!parsed.has(CAS_REQUIRED))
       return null;
     String text = parsed.value(CAS_REQUIRED, "");
@@ -98,7 +98,7 @@ public final class SecretMetadataPut extends ClusterVerb {
   }
 
   /** Converts days, which the API's durations do not have. */
-  private static @Nullable String lifetime(Parsed parsed) {
+  private static @Nullable String lifetime(ParsedArguments parsed) {
     if (!parsed.has(DELETE_VERSION_AFTER))
       return null;
     String text = parsed.value(DELETE_VERSION_AFTER, "");

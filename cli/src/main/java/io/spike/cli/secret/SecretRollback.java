@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.OptionalLong;
 
 /** The {@code spike secret rollback} command: writes the values of an earlier version as a new version. */
@@ -20,7 +20,7 @@ public final class SecretRollback extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return SecretArguments.addCas(Command
         .named("rollback", "<path>", "Write the values of an earlier version as a new version.",
             "Keeps JSON types and deletes no version. Exits with 5 if the secret changes in the meantime.",
@@ -29,7 +29,7 @@ public final class SecretRollback extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     long version = SecretArguments.version(parsed, VERSION);
     if (version == 0)

@@ -6,11 +6,11 @@ import io.spike.cli.command.ReadArguments;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.env.ChildProgram;
 import io.spike.cli.env.ProcessExec;
-import io.spike.cli.env.Variables;
+import io.spike.cli.env.SecretEnvironment;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.process.CallersEnvironment;
 import io.spike.cli.process.Platform;
 import io.spike.client.CallOptions;
@@ -31,8 +31,8 @@ public final class SecretRun extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return ReadArguments.addTo(Variables.addTo(
+  protected Command declareCommand() {
+    return ReadArguments.addTo(SecretEnvironment.addTo(
         Command.named("run", "<path>... -- <program> [argument]...",
             "Run a program with secrets as environment variables.",
             "Nothing is written to disk. If two secrets have the same key, the later one wins and a "
@@ -43,41 +43,41 @@ public final class SecretRun extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(0, Integer.MAX_VALUE);
-    int paths = arguments.size() - parsed.argumentsAfterDashes();
-    if (paths == 0 || paths == arguments.size())
+    int pathCount = arguments.size() - parsed.argumentsAfterDashes();
+    if (pathCount == 0 || pathCount == arguments.size())
       throw CommandException
           .usage("specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80");
-    for (String path : arguments.subList(0, paths)) {
+    for (String path : arguments.subList(0, pathCount)) {
       SecretArguments.path(path);
     }
     ProcessExec exec = Platform.LINUX ? new ProcessExec() : null;
     return client -> {
-      try (Variables variables = new Variables(parsed, console)) {
-        for (String path : arguments.subList(0, paths)) {
-          variables.add(path, Secrets.get(client, path, 0, true));
+      try (SecretEnvironment variables = new SecretEnvironment(parsed, console)) {
+        for (String path : arguments.subList(0, pathCount)) {
+          variables.add(path, SecretsByPath.get(client, path, 0, true));
         }
-        Map<String, String> callers = new HashMap<>(console.environment());
-        CallersEnvironment.restore(callers);
+        Map<String, String> callerEnvironment = new HashMap<>(console.environment());
+        CallersEnvironment.restore(callerEnvironment);
         if (!parsed.has(KEEP_TOKEN))
-          callers.remove(ActiveContext.TOKEN);
+          callerEnvironment.remove(ActiveContext.TOKEN);
         Map<String, byte[]> set = new HashMap<>();
-        callers.forEach((name, value) -> {
+        callerEnvironment.forEach((name, value) -> {
           if (!value.equals(console.environment().get(name)))
             set.put(name, value.getBytes(StandardCharsets.UTF_8));
         });
         set.putAll(variables.forPrograms());
         Set<String> unset = new HashSet<>(console.environment().keySet());
-        unset.removeAll(callers.keySet());
+        unset.removeAll(callerEnvironment.keySet());
         client.close();
         console.out().flush();
-        List<String> program = arguments.subList(paths, arguments.size());
+        List<String> program = arguments.subList(pathCount, arguments.size());
         if (exec == null)
           return ChildProgram.run(program, set, unset);
         throw exec.exec(program, set, unset);

@@ -9,12 +9,12 @@ import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.GoTime;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Moment;
+import io.spike.cli.command.PointInTimeParser;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Fields;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code spike secret list} with filters.
  *
- * @param within the value of {@code --expires-within}; empty for none
+ * @param expiresWithin the value of {@code --expires-within}; empty for none
  */
-record SecretSearch(String folder, @Nullable SecretType type, String selector, String within, Format format,
+record SecretSearch(String folder, @Nullable SecretType type, String selector, String expiresWithin, Format format,
     Console console) implements ClusterVerb.Call {
 
   static final String SELECTOR = "--selector";
@@ -46,11 +46,11 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
             EXPIRES_WITHIN));
   }
 
-  static boolean isRequested(Parsed parsed) {
+  static boolean isRequested(ParsedArguments parsed) {
     return parsed.has(AttributeFlags.TYPE) || parsed.has(SELECTOR) || parsed.has(EXPIRES_WITHIN);
   }
 
-  static SecretSearch of(String folder, Parsed parsed, Console console) throws CommandException {
+  static SecretSearch of(String folder, ParsedArguments parsed, Console console) throws CommandException {
     SecretSearch search = new SecretSearch(folder, AttributeFlags.type(parsed), parsed.value(SELECTOR, ""),
         parsed.value(EXPIRES_WITHIN, ""), Format.of(parsed), console);
     search.request(Instant.now());
@@ -59,7 +59,7 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
 
   private SearchSecretsRequest request(Instant now) throws CommandException {
     return new SearchSecretsRequest(folder, type, selector,
-        within.isEmpty() ? null : Moment.parseFuture(EXPIRES_WITHIN, within, now), "", 0);
+        expiresWithin.isEmpty() ? null : PointInTimeParser.parseFuture(EXPIRES_WITHIN, expiresWithin, now), "", 0);
   }
 
   @Override
@@ -67,19 +67,19 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
     Instant now = client.options().asOf() instanceof AsOf.When(Instant time) ? time : Instant.now();
     Renderer renderer = new Renderer(console.out(), format);
     Table table = new Table("PATH", "TYPE", "STATUS", "EXPIRES", "LABELS");
-    boolean any = false;
+    boolean foundAny = false;
     Set<String> skipped = new TreeSet<>();
     for (SearchSecretsRequest request = request(now);;) {
       SearchSecretsResponse page = client.call(SecretEndpoints.SEARCH_SECRETS, request);
-      page.secrets().forEach(secret -> renderer.element(document(secret), () -> table.row(row(secret, now))));
+      page.secrets().forEach(secret -> renderer.printListElement(document(secret), () -> table.row(row(secret, now))));
       console.flush();
-      any |= !page.secrets().isEmpty();
+      foundAny |= !page.secrets().isEmpty();
       skipped.addAll(page.skippedTenants());
       if (page.next().isEmpty())
         break;
       request = request.next(page);
     }
-    if (any && format == Format.HUMAN)
+    if (foundAny && format == Format.HUMAN)
       table.print(console.out());
     renderer.endList(() -> console.out().print("No secrets found.\n"));
     if (!skipped.isEmpty())

@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 
 /**
@@ -44,14 +44,14 @@ public final class SecretVersions extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
           "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
               + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
-          .with(Flag.toggle("delete all versions of every secret in the folder <path>", "-r", Folders.RECURSIVE))
-          .with(Flag.toggle("with -r, list the secrets and delete nothing", Folders.DRY_RUN));
+          .with(Flag.toggle("delete all versions of every secret in the folder <path>", "-r", FolderOperations.RECURSIVE))
+          .with(Flag.toggle("with -r, list the secrets and delete nothing", FolderOperations.DRY_RUN));
       case UNDELETE -> Command.named("undelete", "<path>", "Restore deleted versions of a secret.",
           "Without -v, restores the newest deleted version if the secret has no live version." + "\n\nExample:"
               + "\n  spike secret undelete app/db -v 2");
@@ -69,18 +69,18 @@ public final class SecretVersions extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
-    return parsed.has(Folders.RECURSIVE);
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return parsed.has(FolderOperations.RECURSIVE);
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    parsed.requireFor(Folders.RECURSIVE, Folders.DRY_RUN, "--yes");
-    if (parsed.has(Folders.RECURSIVE)) {
-      parsed.rejectTogether(Folders.RECURSIVE, "--versions", "--cas");
-      Folders.rejectRequestId(parsed);
-      return new FolderDelete(Folders.prefix(path), parsed, console);
+    parsed.rejectDependentsWithout(FolderOperations.RECURSIVE, FolderOperations.DRY_RUN, "--yes");
+    if (parsed.has(FolderOperations.RECURSIVE)) {
+      parsed.rejectTogether(FolderOperations.RECURSIVE, "--versions", "--cas");
+      FolderOperations.rejectRequestId(parsed);
+      return new FolderDelete(FolderOperations.prefix(path), parsed, console);
     }
     boolean all = parsed.has(ALL);
     if (all && SecretArguments.hasVersions(parsed))

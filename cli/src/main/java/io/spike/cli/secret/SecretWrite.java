@@ -13,7 +13,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +31,11 @@ public final class SecretWrite extends ClusterVerb {
   private static final String JSON = "--json";
   private static final String REMOVE = "--remove";
 
-  private final boolean patch;
+  private final boolean isPatch;
 
-  private SecretWrite(boolean patch) {
+  private SecretWrite(boolean isPatch) {
     super(/* write= */ true);
-    this.patch = patch;
+    this.isPatch = isPatch;
   }
 
   public static SecretWrite put() {
@@ -47,8 +47,8 @@ public final class SecretWrite extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    Command command = patch
+  protected Command declareCommand() {
+    Command command = isPatch
         ? Command.named("patch", "<path> [key=value]...", "Update or remove some keys of a secret and keep the others.",
             "Creates a new version. Values use the same syntax as in 'spike secret put'." + "\n\nExample:"
                 + "\n  spike secret patch app/db password=@password.txt --remove old-password")
@@ -64,7 +64,7 @@ public final class SecretWrite extends ClusterVerb {
                 + "\n  spike secret put app/config --json config.json"
                 + "\n  spike secret put app/key key=- --type workload --spiffe-id spiffe://example.org/shop"));
     return SecretArguments.addCas(GeneratedValues.addTo(command)
-        .with(Flag.value("FILE", patch
+        .with(Flag.value("FILE", isPatch
             ? "apply a JSON merge patch (RFC 7386), keeping its types; - is standard input"
             : "write a JSON object, keeping its nesting and types; - is standard input", JSON))
         .with(Flag.value("FILE", "read keys and values from a .env file; key=value arguments override them", ENV_FILE)
@@ -74,9 +74,9 @@ public final class SecretWrite extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     boolean valuesInFlags = parsed.has(ENV_FILE) || parsed.has(JSON) || parsed.has(GeneratedValues.GENERATE);
-    List<String> arguments = parsed.arguments(patch || valuesInFlags ? 1 : 2, Integer.MAX_VALUE);
+    List<String> arguments = parsed.arguments(isPatch || valuesInFlags ? 1 : 2, Integer.MAX_VALUE);
     String path = SecretArguments.path(arguments.getFirst());
     List<String> removed = parsed.values(REMOVE);
     OptionalLong cas = SecretArguments.cas(parsed);
@@ -86,14 +86,14 @@ public final class SecretWrite extends ClusterVerb {
       parsed.rejectTogether(JSON, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
       if (arguments.size() > 1)
         throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
-      byte[] json = JsonFile.object(parsed.value(JSON, ""), console);
+      byte[] json = JsonFile.readObject(parsed.value(JSON, ""), console);
       return flags.isPresent()
-          ? writeTyped(path, json, flags.get(), cas, console)
-          : writeJson(new WriteJsonRequest(path, json, patch, cas), console);
+          ? writeWithAttributes(path, json, flags.get(), cas, console)
+          : writeJson(new WriteJsonRequest(path, json, isPatch, cas), console);
     }
     SecretValues values = new ValueReader(console, parsed.has(LITERAL), parsed.has(RAW))
         .read(parsed.values(ENV_FILE), arguments.subList(1, arguments.size()), generated);
-    if (patch && values.isEmpty() && removed.isEmpty())
+    if (isPatch && values.isEmpty() && removed.isEmpty())
       throw CommandException.usage("nothing to change; specify key=value, " + ENV_FILE + " or " + REMOVE + " KEY.");
     for (String key : removed) {
       if (values.utf8(key) != null)
@@ -101,11 +101,11 @@ public final class SecretWrite extends ClusterVerb {
     }
     if (flags.isPresent()) {
       try (values) {
-        return writeTyped(path, ValuesJson.encode(values), flags.get(), cas, console);
+        return writeWithAttributes(path, ValuesJson.encode(values), flags.get(), cas, console);
       }
     }
     return client -> {
-      try (WriteSecretRequest request = new WriteSecretRequest(path, values, patch, removed, cas)) {
+      try (WriteSecretRequest request = new WriteSecretRequest(path, values, isPatch, removed, cas)) {
         WriteSecretAnswer response = client.write(request);
         console.out().println("OK");
         printWarnings(response, console);
@@ -125,12 +125,12 @@ public final class SecretWrite extends ClusterVerb {
     };
   }
 
-  private static Call writeTyped(String path, byte[] json, AttributeFlags flags, OptionalLong cas, Console console) {
+  private static Call writeWithAttributes(String path, byte[] json, AttributeFlags flags, OptionalLong cas, Console console) {
     return client -> {
       try (RawJson data = RawJson.of(json)) {
-        AttributeUpdate.Written written = new AttributeUpdate(client, path, flags, console).writeWith(data, cas);
+        AttributeUpdate.WrittenVersion written = new AttributeUpdate(client, path, flags, console).writeWith(data, cas);
         console.out().println("OK");
-        warnAboutDroppedKeys(written.version(), written.lostKeys(), console);
+        warnAboutDroppedKeys(written.version(), written.droppedKeys(), console);
       }
       return ExitCode.OK;
     };
@@ -148,8 +148,8 @@ public final class SecretWrite extends ClusterVerb {
       console.notice(response.warning());
     if (!response.missingKeys().isEmpty())
       console.notice("keys to remove were not found: " + String.join(", ", response.missingKeys()));
-    for (String neighbour : response.neighbours()) {
-      console.notice("another secret has a path that differs only in slashes: " + neighbour);
+    for (String similarPath : response.neighbours()) {
+      console.notice("another secret has a path that differs only in slashes: " + similarPath);
     }
   }
 }

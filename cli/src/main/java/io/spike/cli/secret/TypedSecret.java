@@ -25,7 +25,7 @@ record TypedSecret(String path, ReadJsonResponse response) implements AutoClosea
       if (e.kind() == SpikeException.Kind.NOT_FOUND && e.neighbour() == null && version != 0)
         throw new CommandException(ExitCode.NOT_FOUND, "Version " + version + " of " + path
             + " does not exist or is not readable; see 'spike secret metadata get " + ShellWord.of(path) + "'.");
-      throw Secrets.failure(e, path);
+      throw SecretsByPath.errorForPath(e, path);
     }
   }
 

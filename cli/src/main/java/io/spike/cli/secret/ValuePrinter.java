@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 record ValuePrinter(Format format, PrintStream out) {
 
   void print(byte[] value) {
-    printSingle(value, () -> text(value));
+    printSingle(value, () -> printValue(value));
   }
 
   void print(SecretValues values) throws CommandException {
     if (format == Format.HUMAN && values.isEmpty())
       throw SecretArguments.keyNotFound();
-    printSingle(values, () -> pairs(values));
+    printSingle(values, () -> printPairs(values));
   }
 
   /** SPIKE ends this YAML with an empty line. */
@@ -35,35 +35,35 @@ record ValuePrinter(Format format, PrintStream out) {
    *
    * @param key the only key to print, one value per line in the human format; null for all
    */
-  void print(Secrets secrets, @Nullable String key) throws CommandException {
+  void print(SecretsByPath secrets, @Nullable String key) throws CommandException {
     if (key == null) {
       renderer().print(secrets.byPath(), () -> secrets.byPath().forEach((path, all) -> {
         out.print(path + ":\n");
-        pairs(all);
+        printPairs(all);
         out.print("\n");
       }));
       return;
     }
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (Map.Entry<String, SecretValues> secret : secrets.byPath().entrySet()) {
-      values.put(secret.getKey(), Secrets.value(secret.getValue(), key));
+      values.put(secret.getKey(), SecretsByPath.requireValue(secret.getValue(), key));
     }
-    renderer().print(values, () -> values.values().forEach(this::text));
+    renderer().print(values, () -> values.values().forEach(this::printValue));
   }
 
   private Renderer renderer() {
     return new Renderer(out, format, Renderer.Style.SECRET);
   }
 
-  private void pairs(SecretValues values) {
+  private void printPairs(SecretValues values) {
     for (String name : values.names()) {
       out.print(name + ": ");
-      text(Objects.requireNonNull(values.utf8(name)));
+      printValue(Objects.requireNonNull(values.utf8(name)));
     }
   }
 
   /** Adds a newline unless the value ends in one. */
-  private void text(byte[] value) {
+  private void printValue(byte[] value) {
     out.write(value, 0, value.length);
     if (value.length == 0 || value[value.length - 1] != '\n')
       out.write('\n');

@@ -30,7 +30,7 @@ final class ValueReader {
   private final boolean literal;
   private final boolean raw;
   private @Nullable String stdinKey;
-  private boolean onCommandLine;
+  private boolean hasValueOnCommandLine;
 
   /**
    * Does no I/O.
@@ -76,14 +76,14 @@ final class ValueReader {
       if (generated.containsKey(key))
         throw CommandException.usage("the key '" + key + "' cannot be both set and generated.");
       byte[] value = value(key, pair.substring(equals + 1));
-      if (replacesAnother(explicit, key, value))
+      if (putAndDetectOverride(explicit, key, value))
         throw CommandException
             .usage("the key '" + key + "' is given more than once with different values; give it once.");
     }
     values.putAll(explicit);
     values.putAll(generated);
-    if (onCommandLine)
-      warn();
+    if (hasValueOnCommandLine)
+      warnAboutCommandLineValues();
     byte[] read = stdinKey == null ? null : values.get(stdinKey);
     if (read != null && read.length == 0)
       console.notice("standard input was empty, so '" + stdinKey + "' is empty; use --literal to store a dash");
@@ -92,26 +92,26 @@ final class ValueReader {
 
   private void merge(Map<String, byte[]> values, String file, Map<String, byte[]> read) {
     read.forEach((key, value) -> {
-      if (replacesAnother(values, key, value))
+      if (putAndDetectOverride(values, key, value))
         console.notice(file + " overrides the value of '" + key + "' from an earlier file");
     });
   }
 
   /** Puts the value; true if the key had a different one. */
-  private static boolean replacesAnother(Map<String, byte[]> values, String key, byte[] value) {
+  private static boolean putAndDetectOverride(Map<String, byte[]> values, String key, byte[] value) {
     byte[] earlier = values.put(key, value);
     return earlier != null && !Arrays.equals(earlier, value);
   }
 
   private byte[] value(String key, String text) throws CommandException {
     if (!literal && text.equals("-"))
-      return standardInput(key);
+      return readStdinValue(key);
     if (!literal && text.startsWith(BASE64))
-      return base64(key, text.substring(BASE64.length()));
+      return readFileAsBase64(key, text.substring(BASE64.length()));
     if (!literal && text.startsWith("@"))
-      return file(key, text.substring(1));
-    onCommandLine = true;
-    if (console.environmentIsTrue("SPIKE_NO_ARGV_SECRETS")) {
+      return readTextFile(key, text.substring(1));
+    hasValueOnCommandLine = true;
+    if (console.isVariableTrue("SPIKE_NO_ARGV_SECRETS")) {
       throw CommandException.usage("the value of '" + key
           + "' is on the command line, which SPIKE_NO_ARGV_SECRETS=true forbids; use " + key + "=- or " + key
           + "=@FILE.");
@@ -127,16 +127,16 @@ final class ValueReader {
     stdinKey = key;
   }
 
-  private byte[] standardInput(String key) throws CommandException {
+  private byte[] readStdinValue(String key) throws CommandException {
     claimStdin(key);
-    Optional<byte[]> typed = console.readHiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
-    if (typed.isPresent())
-      return text(key, raw ? typed.get() : withoutEmptyLines(typed.get()));
+    Optional<byte[]> promptInput = console.readHiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
+    if (promptInput.isPresent())
+      return readText(key, raw ? promptInput.get() : withoutEmptyLines(promptInput.get()));
     if (console.isStdinTerminal())
       console
           .hint("type the value of '" + key + "', then Ctrl-D on an empty line; use --literal to store a dash");
     try {
-      return text(key, console.in());
+      return readText(key, console.in());
     } catch (IOException e) {
       throw CommandException.usage("the value of '" + key + "' cannot be read from standard input: " + e.getMessage()
           + ".");
@@ -154,16 +154,16 @@ final class ValueReader {
     return rest;
   }
 
-  private byte[] file(String key, String name) throws CommandException {
-    return fromFile(key, name, in -> text(key, in));
+  private byte[] readTextFile(String key, String name) throws CommandException {
+    return fromFile(key, name, in -> readText(key, in));
   }
 
-  private byte[] base64(String key, String name) throws CommandException {
+  private byte[] readFileAsBase64(String key, String name) throws CommandException {
     return fromFile(key, name, in -> {
       byte[] bytes = in.readNBytes(Limits.MAX_VALUE_BYTES);
       byte[] text = Base64.getEncoder().encode(bytes);
       Arrays.fill(bytes, (byte) 0);
-      return limited(key, text);
+      return requireWithinLimit(key, text);
     });
   }
 
@@ -185,12 +185,12 @@ final class ValueReader {
   }
 
   /** Reads the whole stream, up to the value size limit. */
-  private byte[] text(String key, InputStream in) throws IOException, CommandException {
-    return text(key, in.readNBytes(Limits.MAX_VALUE_BYTES + 1));
+  private byte[] readText(String key, InputStream in) throws IOException, CommandException {
+    return readText(key, in.readNBytes(Limits.MAX_VALUE_BYTES + 1));
   }
 
-  private byte[] text(String key, byte[] bytes) throws CommandException {
-    limited(key, bytes);
+  private byte[] readText(String key, byte[] bytes) throws CommandException {
+    requireWithinLimit(key, bytes);
     if (Utf8.repair(bytes) != bytes) {
       throw CommandException.usage("the value of '" + key + "' is not valid UTF-8; store binary files with " + key
           + "=@base64:FILE and read them with 'spike secret get --base64'.");
@@ -198,7 +198,7 @@ final class ValueReader {
     return raw ? bytes : withoutLineEnd(bytes);
   }
 
-  private static byte[] limited(String key, byte[] bytes) throws CommandException {
+  private static byte[] requireWithinLimit(String key, byte[] bytes) throws CommandException {
     if (bytes.length > Limits.MAX_VALUE_BYTES)
       throw CommandException.usage("the value of '" + key + "' is longer than " + Limits.MAX_VALUE_BYTES + " bytes.");
     return bytes;
@@ -220,7 +220,7 @@ final class ValueReader {
     return trimmed;
   }
 
-  private void warn() {
+  private void warnAboutCommandLineValues() {
     console.hint("values on the command line are visible to every process on this machine and are saved in the "
         + "shell history; use key=- or key=@FILE instead");
   }

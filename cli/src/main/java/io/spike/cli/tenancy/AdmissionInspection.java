@@ -23,14 +23,14 @@ final class AdmissionInspection {
   private final Kubectl kubectl;
   private final List<String> soleTenants;
   /** The installed ones of the custom resource types above. */
-  private final List<String> types;
+  private final List<String> installedTypes;
   private final Set<String> failClosedWebhooks = new HashSet<>();
 
   private AdmissionInspection(Kubectl kubectl, Namespaces namespaces) throws CommandException {
     this.kubectl = kubectl;
-    soleTenants = namespaces.ofTenants().stream().filter(Namespace::isSoleTenant).map(Namespace::tenant).distinct()
+    soleTenants = namespaces.tenantNamespaces().stream().filter(Namespace::isSoleTenant).map(Namespace::tenant).distinct()
         .toList();
-    types = kubectl.existing("customresourcedefinitions.apiextensions.k8s.io",
+    installedTypes = kubectl.existingNames("customresourcedefinitions.apiextensions.k8s.io",
         Stream.concat(Stream.of(ASSIGN, VALIDATING_POLICIES, MUTATING_POLICIES),
             VALIDATIONS.stream().map(AdmissionInspection::constraintType)).toList());
     kubectl.forEach("validatingwebhookconfigurations.admissionregistration.k8s.io",
@@ -40,53 +40,53 @@ final class AdmissionInspection {
   }
 
   /** One engine is enough. If both are installed, describes the one that lacks less. */
-  static List<String> faults(Kubectl kubectl, Namespaces namespaces) throws CommandException {
+  static List<String> findViolations(Kubectl kubectl, Namespaces namespaces) throws CommandException {
     AdmissionInspection inspection = new AdmissionInspection(kubectl, namespaces);
-    List<List<String>> engines = new ArrayList<>();
-    if (inspection.types.stream().anyMatch(type -> type.endsWith(".gatekeeper.sh")))
-      engines.add(inspection.gatekeeper());
-    if (inspection.types.contains(VALIDATING_POLICIES))
-      engines.add(inspection.kyverno());
-    List<String> faults = new ArrayList<>(engines.stream().min(Comparator.comparingInt(List::size))
+    List<List<String>> violationsByEngine = new ArrayList<>();
+    if (inspection.installedTypes.stream().anyMatch(type -> type.endsWith(".gatekeeper.sh")))
+      violationsByEngine.add(inspection.gatekeeperViolations());
+    if (inspection.installedTypes.contains(VALIDATING_POLICIES))
+      violationsByEngine.add(inspection.kyvernoViolations());
+    List<String> violations = new ArrayList<>(violationsByEngine.stream().min(Comparator.comparingInt(List::size))
         .orElse(List.of("neither Gatekeeper nor Kyverno is installed")));
-    namespaces.ofTenants().stream().filter(Namespace::isExempt)
-        .forEach(namespace -> faults.add("namespace " + namespace.name() + " is exempt"));
-    return faults;
+    namespaces.tenantNamespaces().stream().filter(Namespace::isExempt)
+        .forEach(namespace -> violations.add("namespace " + namespace.name() + " is exempt"));
+    return violations;
   }
 
-  private List<String> gatekeeper() throws CommandException {
-    List<String> faults = new ArrayList<>();
+  private List<String> gatekeeperViolations() throws CommandException {
+    List<String> violations = new ArrayList<>();
     for (String name : VALIDATIONS) {
-      if (names(constraintType(name), constraint -> Set.of("", "deny")
+      if (matchingNames(constraintType(name), constraint -> Set.of("", "deny")
           .contains(constraint.text("spec", "enforcementAction"))).isEmpty())
-        faults.add("Gatekeeper constraint " + name + " is not enforced");
+        violations.add("Gatekeeper constraint " + name + " is not enforced");
     }
-    Set<String> mutations = names(ASSIGN, _ -> true);
+    Set<String> mutations = matchingNames(ASSIGN, _ -> true);
     soleTenants.stream().filter(tenant -> !mutations.containsAll(GatekeeperMutations.names(tenant)))
-        .forEach(tenant -> faults.add("Gatekeeper has no mutations for " + tenant));
+        .forEach(tenant -> violations.add("Gatekeeper has no mutations for " + tenant));
     if (!failClosedWebhooks.contains("validation.gatekeeper.sh"))
-      faults.add("Gatekeeper's webhook is missing or fails open");
-    return faults;
+      violations.add("Gatekeeper's webhook is missing or fails open");
+    return violations;
   }
 
-  private List<String> kyverno() throws CommandException {
-    List<String> faults = new ArrayList<>();
-    Set<String> enforced = names(VALIDATING_POLICIES,
+  private List<String> kyvernoViolations() throws CommandException {
+    List<String> violations = new ArrayList<>();
+    Set<String> enforced = matchingNames(VALIDATING_POLICIES,
         policy -> policy.texts("spec", "validationActions").contains("Deny")
             && !policy.text("spec", "failurePolicy").equals("Ignore")
             && !policy.text("spec", "evaluation", "admission", "enabled").equals("false"));
     VALIDATIONS.stream().filter(name -> !enforced.contains(name))
-        .forEach(name -> faults.add("Kyverno policy " + name + " is not enforced"));
-    if (!soleTenants.isEmpty() && !names(MUTATING_POLICIES, _ -> true).contains("tenant-placement"))
-      faults.add("Kyverno policy tenant-placement is missing");
+        .forEach(name -> violations.add("Kyverno policy " + name + " is not enforced"));
+    if (!soleTenants.isEmpty() && !matchingNames(MUTATING_POLICIES, _ -> true).contains("tenant-placement"))
+      violations.add("Kyverno policy tenant-placement is missing");
     if (failClosedWebhooks.stream().noneMatch(name -> name.startsWith("vpol.validate.kyverno.svc")))
-      faults.add("Kyverno's webhook is missing or fails open");
-    return faults;
+      violations.add("Kyverno's webhook is missing or fails open");
+    return violations;
   }
 
-  private Set<String> names(String type, Predicate<KubeObject> filter) throws CommandException {
+  private Set<String> matchingNames(String type, Predicate<KubeObject> filter) throws CommandException {
     Set<String> names = new HashSet<>();
-    if (types.contains(type)) {
+    if (installedTypes.contains(type)) {
       kubectl.forEach(type, object -> {
         if (filter.test(object))
           names.add(object.name());

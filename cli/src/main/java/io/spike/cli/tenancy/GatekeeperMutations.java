@@ -13,8 +13,8 @@ final class GatekeeperMutations {
   /** Gatekeeper limits the name of a mutation to 63 characters. */
   static final int MAX_TENANT_LENGTH = 63 - ".default-affinity".length();
 
-  private static final String TERMS = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
-  private static final String ELEMENT = "[key: \"" + Labels.TENANT + "\"]";
+  private static final String NODE_SELECTOR_TERMS = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
+  private static final String TENANT_KEY_SELECTOR = "[key: \"" + Labels.TENANT + "\"]";
 
   private GatekeeperMutations() {}
 
@@ -27,14 +27,14 @@ final class GatekeeperMutations {
   static String yaml(String tenant) {
     List<String> names = names(tenant);
     String requirement = "{key: %s, operator: In, values: [%s]}".formatted(Labels.TENANT, quoted(tenant));
-    return assign(names.get(0), tenant, TERMS, "[{matchExpressions: [" + requirement + "]}]")
-        + assign(names.get(1), tenant, TERMS + "[matchExpressions: *].matchExpressions" + ELEMENT, requirement)
-        + assign(names.get(2), tenant, "spec.tolerations" + ELEMENT,
+    return assignManifest(names.get(0), tenant, NODE_SELECTOR_TERMS, "[{matchExpressions: [" + requirement + "]}]")
+        + assignManifest(names.get(1), tenant, NODE_SELECTOR_TERMS + "[matchExpressions: *].matchExpressions" + TENANT_KEY_SELECTOR, requirement)
+        + assignManifest(names.get(2), tenant, "spec.tolerations" + TENANT_KEY_SELECTOR,
             "{key: %s, operator: Equal, value: %s, effect: NoSchedule}".formatted(Labels.TENANT, quoted(tenant)));
   }
 
   /** Only for new pods, because affinity is immutable. It overwrites nothing, so that a wrong value is rejected. */
-  private static String assign(String name, String tenant, String location, String value) {
+  private static String assignManifest(String name, String tenant, String location, String value) {
     return """
         ---
         apiVersion: mutations.gatekeeper.sh/v1

@@ -15,34 +15,34 @@ import java.util.Set;
 final class IssuerChecks {
 
   private static final String CATEGORY = "login";
-  private static final String DETAILS = "; 'spike auth issuer get NAME' has the details";
+  private static final String DETAILS_ADVICE = "; 'spike auth issuer get NAME' has the details";
 
   private final List<IssuerWarning> warnings = new ArrayList<>();
-  private final List<String> unchecked = new ArrayList<>();
+  private final List<String> uncheckedOwners = new ArrayList<>();
 
   private IssuerChecks() {}
 
   /** All are of level 1. Only the first can fail, because the others can be intended. */
   static List<CheckResult> run(SpikeClient client, List<TenantDetails> tenants) {
     IssuerChecks checks = new IssuerChecks();
-    checks.fetch(client, "");
-    tenants.forEach(tenant -> checks.fetch(client, tenant.name()));
+    checks.fetchWarnings(client, "");
+    tenants.forEach(tenant -> checks.fetchWarnings(client, tenant.name()));
     return List.of(
-        new CheckResult("issuer-open-to-outsiders", CATEGORY, 1, checks.issuers(IssuerWarning.OPEN_TO_OUTSIDERS),
-            "bind a claim that names your organization with 'spike auth issuer update'" + DETAILS),
-        advisory("issuer-without-bound-claim", checks.issuers(IssuerWarning.NO_BOUND_CLAIM),
-            "unless only your organization uses the issuer, bind a claim" + DETAILS),
-        advisory("issuer-unverified-email", checks.issuers(IssuerWarning.UNVERIFIED_EMAIL),
-            "use the claim sub instead of email, or bind email_verified=true" + DETAILS),
-        advisory("issuer-restricted-login", checks.issuers(IssuerWarning.RESTRICTED_LOGIN),
-            "interactive login at the tenant's own provider is limited or disabled" + DETAILS),
-        advisory("issuer-several-providers", checks.issuers(IssuerWarning.SEVERAL_PROVIDERS),
+        new CheckResult("issuer-open-to-outsiders", CATEGORY, 1, checks.issuersWithWarning(IssuerWarning.OPEN_TO_OUTSIDERS),
+            "bind a claim that names your organization with 'spike auth issuer update'" + DETAILS_ADVICE),
+        advisory("issuer-without-bound-claim", checks.issuersWithWarning(IssuerWarning.NO_BOUND_CLAIM),
+            "unless only your organization uses the issuer, bind a claim" + DETAILS_ADVICE),
+        advisory("issuer-unverified-email", checks.issuersWithWarning(IssuerWarning.UNVERIFIED_EMAIL),
+            "use the claim sub instead of email, or bind email_verified=true" + DETAILS_ADVICE),
+        advisory("issuer-restricted-login", checks.issuersWithWarning(IssuerWarning.RESTRICTED_LOGIN),
+            "interactive login at the tenant's own provider is limited or disabled" + DETAILS_ADVICE),
+        advisory("issuer-several-providers", checks.issuersWithWarning(IssuerWarning.SEVERAL_PROVIDERS),
             "each provider of a system issuer could capture logins at the others; move any that you do not trust to a tenant"),
-        advisory("issuer-not-checked", checks.unchecked,
+        advisory("issuer-not-checked", checks.uncheckedOwners,
             "check again when the tenant is active and within its request limit, and all nodes are upgraded"));
   }
 
-  private void fetch(SpikeClient client, String tenant) {
+  private void fetchWarnings(SpikeClient client, String tenant) {
     String owner = tenant.isEmpty() ? "system issuers" : tenant;
     try {
       IssuersAnswer response = client.call(AuthEndpoints.LIST_ISSUERS, new IssuerRequest(tenant, ""));
@@ -51,18 +51,18 @@ final class IssuerChecks {
             new IssuerWarning(warning.issuer() + (tenant.isEmpty() ? "" : " of " + tenant), warning.rule(),
                 warning.text())));
       } else if (!response.issuers().isEmpty()) {
-        unchecked.add(owner);
+        uncheckedOwners.add(owner);
       }
     } catch (SpikeException e) {
       // A server from before issuers responds with 400.
       if (!Set.of(SpikeException.Kind.CLOSED, SpikeException.Kind.QUOTA, SpikeException.Kind.INVALID)
           .contains(e.kind()))
         throw e;
-      unchecked.add(owner);
+      uncheckedOwners.add(owner);
     }
   }
 
-  private List<String> issuers(String rule) {
+  private List<String> issuersWithWarning(String rule) {
     return warnings.stream().filter(warning -> warning.rule().equals(rule)).map(IssuerWarning::issuer).distinct()
         .toList();
   }

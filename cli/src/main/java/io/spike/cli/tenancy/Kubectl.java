@@ -50,7 +50,7 @@ final class Kubectl {
   }
 
   /** The names of those of two or more cluster-scoped objects that exist. */
-  List<String> existing(String resource, List<String> names) throws CommandException {
+  List<String> existingNames(String resource, List<String> names) throws CommandException {
     List<String> arguments = new ArrayList<>(names);
     arguments.add("--ignore-not-found");
     List<String> found = new ArrayList<>();
@@ -63,11 +63,11 @@ final class Kubectl {
     Process process = start(resource, arguments);
     CompletableFuture<Process> exit = process.onExit().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((_, _) -> kill(process));
-    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> errors(process), Thread::startVirtualThread);
-    boolean listed = false;
+    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> readStderr(process), Thread::startVirtualThread);
+    boolean printedList = false;
     boolean valid = true;
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), process.getInputStream())) {
-      listed = readItems(json, action);
+      printedList = readItems(json, action);
     } catch (JacksonException _) {
       valid = false;
     }
@@ -79,7 +79,7 @@ final class Kubectl {
       throw failure(resource, errors.join());
     if (!valid)
       throw invalidOutput(resource);
-    return listed;
+    return printedList;
   }
 
   private Process start(String resource, List<String> arguments) throws CommandException {
@@ -109,11 +109,11 @@ final class Kubectl {
   }
 
   private static boolean readItems(JsonParser json, Consumer<KubeObject> action) {
-    boolean listed = false;
+    boolean printedList = false;
     json.nextToken();
     for (String field; (field = json.nextName()) != null;) {
       if (json.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
-        listed = true;
+        printedList = true;
         while (json.nextToken() != JsonToken.END_ARRAY) {
           action.accept(KubeObject.read(json));
         }
@@ -121,10 +121,10 @@ final class Kubectl {
         json.skipChildren();
       }
     }
-    return listed;
+    return printedList;
   }
 
-  private static String errors(Process process) {
+  private static String readStderr(Process process) {
     try (InputStream in = process.getErrorStream()) {
       String text = new String(in.readNBytes(MAX_ERROR_BYTES), UTF_8);
       in.transferTo(OutputStream.nullOutputStream());

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The isolation checks of a Kubernetes cluster. Levels are as in {@link Check}; level 3 adds none. */
+/** The isolation checks of a Kubernetes cluster. Levels are as in {@link StoreIsolationCheck}; level 3 adds none. */
 final class KubernetesChecks {
 
   private static final String ISOLATION = "isolation";
   private static final String FAIRNESS = "fairness";
-  private static final String APPLY = "apply the output of 'spike tenant manifests'";
-  private static final Set<String> FINISHED = Set.of("Succeeded", "Failed");
+  private static final String APPLY_MANIFESTS_ADVICE = "apply the output of 'spike tenant manifests'";
+  private static final Set<String> FINISHED_PHASES = Set.of("Succeeded", "Failed");
 
   private KubernetesChecks() {}
 
@@ -19,60 +19,60 @@ final class KubernetesChecks {
   static List<CheckResult> run(Kubectl kubectl, int level, Set<String> operators) throws CommandException {
     Namespaces namespaces = new Namespaces(kubectl);
     NodeInspection nodes = new NodeInspection(kubectl, namespaces);
-    SpikePods spike = new SpikePods();
+    SpikePods spikePods = new SpikePods();
     PodAddresses addresses = new PodAddresses();
     // Pods are listed only once, because that is the largest query.
     kubectl.forEach("pods", pod -> {
-      if (FINISHED.contains(pod.text("status", "phase")))
+      if (FINISHED_PHASES.contains(pod.text("status", "phase")))
         return;
       nodes.inspectPod(pod);
-      spike.add(pod);
+      spikePods.add(pod);
       Namespace namespace = namespaces.get(pod.namespace());
       if (namespace.hasTenant())
         pod.list("status", "podIPs").forEach(address -> addresses.add(address.text("ip"), namespace.tenant()));
     });
-    QuotaInspection quotas = new QuotaInspection(kubectl, namespaces, spike);
+    QuotaInspection quotas = new QuotaInspection(kubectl, namespaces, spikePods);
     NetworkInspection network = new NetworkInspection(kubectl, namespaces, addresses);
-    RbacInspection rbac = new RbacInspection(kubectl, namespaces, spike, operators);
+    RbacInspection rbac = new RbacInspection(kubectl, namespaces, spikePods, operators);
     List<CheckResult> results = new ArrayList<>(List.of(
-        new CheckResult("namespace-without-quota", FAIRNESS, 1, quotas.withoutCpuAndMemoryLimit(), APPLY),
+        new CheckResult("namespace-without-quota", FAIRNESS, 1, quotas.withoutCpuAndMemoryLimit(), APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-allows-preemption", FAIRNESS, 1, quotas.allowingPreemption(),
-            APPLY + ", and give SPIKE a priority class above those in --priority-class"),
-        new CheckResult("namespace-allows-cross-affinity", FAIRNESS, 1, quotas.allowingCrossNamespaceAffinity(), APPLY),
+            APPLY_MANIFESTS_ADVICE + ", and give SPIKE a priority class above those in --priority-class"),
+        new CheckResult("namespace-allows-cross-affinity", FAIRNESS, 1, quotas.allowingCrossNamespaceAffinity(), APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-without-limit-range", FAIRNESS, 1,
-            namespaces.lacking(kubectl, "limitranges", KubernetesChecks::setsDefaults), APPLY),
+            namespaces.tenantNamespacesWithout(kubectl, "limitranges", KubernetesChecks::setsDefaults), APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-without-pod-security", ISOLATION, 1,
-            namespaces.ofTenants().stream()
+            namespaces.tenantNamespaces().stream()
                 .filter(namespace -> !"restricted".equals(namespace.labels().get(Labels.POD_SECURITY)))
                 .map(Namespace::name).toList(),
             "kubectl label --overwrite namespace NAME " + Labels.POD_SECURITY + "=restricted"),
-        new CheckResult("namespace-without-default-deny", ISOLATION, 1, network.withoutDefaultDeny(), APPLY),
+        new CheckResult("namespace-without-default-deny", ISOLATION, 1, network.withoutDefaultDeny(), APPLY_MANIFESTS_ADVICE),
         new CheckResult("network-policy-open-ingress", ISOLATION, 1, network.openIngress(),
             "select the namespaces that may connect, or exclude the pod network from the ipBlock"),
-        new CheckResult("binding-to-everyone", ISOLATION, 1, rbac.toEveryone(),
+        new CheckResult("binding-to-everyone", ISOLATION, 1, rbac.bindingsToEveryone(),
             "bind the role to specific groups, or delete the binding"),
-        new CheckResult("binding-crosses-tenants", ISOLATION, 1, rbac.acrossTenants(),
+        new CheckResult("binding-crosses-tenants", ISOLATION, 1, rbac.bindingsAcrossTenants(),
             "delete the binding in the other tenant's namespace, or name the cluster's own staff with --operator"),
-        new CheckResult("binding-outside-tenant", ISOLATION, 1, rbac.outsideTenant(),
+        new CheckResult("binding-outside-tenant", ISOLATION, 1, rbac.bindingsOutsideTenant(),
             "replace it with a RoleBinding in the tenant's namespace, or name the cluster's own staff with --operator"),
-        new CheckResult("spike-in-tenant-namespace", ISOLATION, 1, rbac.controlSpike(),
+        new CheckResult("spike-in-tenant-namespace", ISOLATION, 1, rbac.bindingsThatControlSpike(),
             "move SPIKE to a namespace of its own, or name the cluster's own staff with --operator")));
     if (level < 2)
       return results;
     results.addAll(List.of(
-        new CheckResult("tenant-can-change-isolation", ISOLATION, 2, rbac.changeIsolation(),
+        new CheckResult("tenant-can-change-isolation", ISOLATION, 2, rbac.bindingsThatChangeIsolation(),
             "bind the role tenant-admin instead; the built-in admin and edit roles can change network policies"),
         new CheckResult("network-policy-open-egress", ISOLATION, 2, network.openEgress(),
             "restrict the rule to the destinations or ports that the tenant needs, or exclude the pod network from the ipBlock"),
-        new CheckResult("tenant-node-without-taint", ISOLATION, 2, nodes.untainted(),
+        new CheckResult("tenant-node-without-taint", ISOLATION, 2, nodes.untaintedNodes(),
             "kubectl taint --overwrite node NAME " + Labels.TENANT + "=TENANT:NoSchedule"),
-        new CheckResult("pod-on-wrong-node", ISOLATION, 2, nodes.misplaced(),
+        new CheckResult("pod-on-wrong-node", ISOLATION, 2, nodes.misplacedPods(),
             "install the admission policies and recreate the pod; label a node agent's namespace " + Labels.SYSTEM
                 + "=true"),
-        new CheckResult("pod-with-foreign-toleration", ISOLATION, 2, nodes.foreignTolerations(),
+        new CheckResult("pod-with-foreign-toleration", ISOLATION, 2, nodes.podsWithForeignTolerations(),
             "remove the toleration; label a node agent's namespace " + Labels.SYSTEM + "=true"),
         new CheckResult("admission-policy-missing", ISOLATION, 2,
-            nodes.hasReservedNodes() ? AdmissionInspection.faults(kubectl, namespaces) : List.of(),
+            nodes.hasReservedNodes() ? AdmissionInspection.findViolations(kubectl, namespaces) : List.of(),
             "install deploy/policies/gatekeeper or deploy/policies/kyverno, with webhooks that fail closed")));
     return results;
   }

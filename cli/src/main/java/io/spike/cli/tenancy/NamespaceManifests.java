@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param priorityClasses those that pods may use
  * @param spikeNamespace where Nexus runs
  */
-record NamespaceManifests(String tenant, String namespace, Profile profile, List<String> admins, List<String> viewers,
+record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins, List<String> viewers,
     Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, boolean soleTenant) {
 
   private static final String RBAC = "rbac.authorization.k8s.io";
@@ -115,7 +115,7 @@ record NamespaceManifests(String tenant, String namespace, Profile profile, List
         + rule("\"\"", "pods/ephemeralcontainers", "patch")
         + rule("apps", "deployments/scale, replicasets/scale, statefulsets/scale", "get, update, patch")
         // Kubernetes lets nobody grant a permission that they lack.
-        + rule(RBAC, "roles, rolebindings", profile == Profile.ENTERPRISE ? WRITE : READ);
+        + rule(RBAC, "roles, rolebindings", profile == TenantProfile.ENTERPRISE ? WRITE : READ);
     return role("tenant-admin", admin, admins) + role("tenant-viewer", workloadRules(READ), viewers);
   }
 

@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 final class Namespaces {
 
   private final Map<String, Namespace> byName = new TreeMap<>();
-  private final List<Namespace> ofTenants;
+  private final List<Namespace> tenantNamespaces;
 
   /** Throws if none belongs to a tenant, because every check would then pass. */
   Namespaces(Kubectl kubectl) throws CommandException {
     kubectl.forEach("namespaces",
         object -> byName.put(object.name(), new Namespace(object.name(), object.map("metadata", "labels"))));
-    ofTenants = byName.values().stream().filter(Namespace::hasTenant).toList();
-    if (ofTenants.isEmpty())
+    tenantNamespaces = byName.values().stream().filter(Namespace::hasTenant).toList();
+    if (tenantNamespaces.isEmpty())
       throw new CommandException(ExitCode.NOT_FOUND, "no namespace has the label " + Labels.TENANT
           + "; apply the output of 'spike tenant manifests', or select another cluster with --kube-context.");
   }
@@ -32,17 +32,17 @@ final class Namespaces {
   }
 
   /** Those that belong to a tenant, by name. */
-  List<Namespace> ofTenants() {
-    return ofTenants;
+  List<Namespace> tenantNamespaces() {
+    return tenantNamespaces;
   }
 
   /** The names of the tenants' namespaces in which no object of the resource type is {@code sufficient}. */
-  List<String> lacking(Kubectl kubectl, String resource, Predicate<KubeObject> sufficient) throws CommandException {
+  List<String> tenantNamespacesWithout(Kubectl kubectl, String resource, Predicate<KubeObject> sufficient) throws CommandException {
     Set<String> covered = new HashSet<>();
     kubectl.forEach(resource, object -> {
       if (sufficient.test(object))
         covered.add(object.namespace());
     });
-    return ofTenants.stream().map(Namespace::name).filter(name -> !covered.contains(name)).toList();
+    return tenantNamespaces.stream().map(Namespace::name).filter(name -> !covered.contains(name)).toList();
   }
 }

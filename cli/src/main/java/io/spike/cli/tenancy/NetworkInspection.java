@@ -13,7 +13,7 @@ import java.util.Set;
 final class NetworkInspection {
 
   /** Stands for a tenant that does not exist yet. Its name is not a valid label value. */
-  private static final Map<String, String> FUTURE_TENANT = Map.of(Labels.TENANT, "?");
+  private static final Map<String, String> UNKNOWN_TENANT_LABELS = Map.of(Labels.TENANT, "?");
   private static final int MAX_PORT = 65_535;
 
   private final Namespaces namespaces;
@@ -30,7 +30,7 @@ final class NetworkInspection {
   }
 
   List<String> withoutDefaultDeny() {
-    return namespaces.ofTenants().stream().map(Namespace::name)
+    return namespaces.tenantNamespaces().stream().map(Namespace::name)
         .filter(name -> !ingressDenied.contains(name) || !egressDenied.contains(name)).toList();
   }
 
@@ -61,13 +61,13 @@ final class NetworkInspection {
     if (spec.texts("policyTypes").contains("Egress")) {
       if (allPods)
         egressDenied.add(namespace.name());
-      if (spec.list("egress").stream().anyMatch(rule -> allPorts(rule) && isOpen(rule.list("to"), namespace.tenant())))
+      if (spec.list("egress").stream().anyMatch(rule -> coversAllPorts(rule) && isOpen(rule.list("to"), namespace.tenant())))
         openEgress.add(policy.qualifiedName());
     }
   }
 
   /** Whether the rule's ranges add up to all ports of a protocol. */
-  private static boolean allPorts(KubeObject rule) {
+  private static boolean coversAllPorts(KubeObject rule) {
     Map<String, BitSet> byProtocol = new HashMap<>();
     for (KubeObject range : rule.list("ports")) {
       if (!range.has("port"))
@@ -98,8 +98,8 @@ final class NetworkInspection {
     if (tenant.equals(required.get(Labels.TENANT)))
       return false;
     String name = required.get("kubernetes.io/metadata.name");
-    List<Namespace> candidates = name == null ? namespaces.ofTenants() : List.of(namespaces.get(name));
-    return matches(selector, FUTURE_TENANT) || candidates.stream()
+    List<Namespace> candidates = name == null ? namespaces.tenantNamespaces() : List.of(namespaces.get(name));
+    return matches(selector, UNKNOWN_TENANT_LABELS) || candidates.stream()
         .anyMatch(other -> other.hasTenant() && !other.tenant().equals(tenant) && matches(selector, other.labels()));
   }
 

@@ -16,18 +16,18 @@ final class NodeInspection {
 
   private final Namespaces namespaces;
   /** By node; empty for a shared node. */
-  private final Map<String, String> tenants = new HashMap<>();
+  private final Map<String, String> tenantByNode = new HashMap<>();
   private final Set<String> spikeNodes = new HashSet<>();
   private final boolean hasReservedNodes;
-  private final List<String> untainted = new ArrayList<>();
-  private final List<String> misplaced = new ArrayList<>();
-  private final List<String> foreignTolerations = new ArrayList<>();
+  private final List<String> untaintedNodes = new ArrayList<>();
+  private final List<String> misplacedPods = new ArrayList<>();
+  private final List<String> podsWithForeignTolerations = new ArrayList<>();
 
   NodeInspection(Kubectl kubectl, Namespaces namespaces) throws CommandException {
     this.namespaces = namespaces;
     kubectl.forEach("nodes", this::inspectNode);
-    hasReservedNodes = !spikeNodes.isEmpty() || namespaces.ofTenants().stream().anyMatch(Namespace::isSoleTenant)
-        || tenants.values().stream().anyMatch(tenant -> !tenant.isEmpty());
+    hasReservedNodes = !spikeNodes.isEmpty() || namespaces.tenantNamespaces().stream().anyMatch(Namespace::isSoleTenant)
+        || tenantByNode.values().stream().anyMatch(tenant -> !tenant.isEmpty());
   }
 
   /** Whether SPIKE or any tenant has nodes of its own, or should have. */
@@ -35,28 +35,28 @@ final class NodeInspection {
     return hasReservedNodes;
   }
 
-  List<String> untainted() {
-    return untainted;
+  List<String> untaintedNodes() {
+    return untaintedNodes;
   }
 
   /** Pods on another tenant's node, tenants' pods on SPIKE's nodes, and a sole tenant's pods on a shared node. */
-  List<String> misplaced() {
-    return misplaced;
+  List<String> misplacedPods() {
+    return misplacedPods;
   }
 
-  List<String> foreignTolerations() {
-    return foreignTolerations;
+  List<String> podsWithForeignTolerations() {
+    return podsWithForeignTolerations;
   }
 
   private void inspectNode(KubeObject node) {
     String tenant = node.text("metadata", "labels", Labels.TENANT);
-    tenants.put(node.name(), tenant);
+    tenantByNode.put(node.name(), tenant);
     if (node.at("metadata", "labels").has(Labels.POOL))
       spikeNodes.add(node.name());
     if (!tenant.isEmpty() && node.list("spec", "taints").stream()
         .noneMatch(taint -> taint.text("key").equals(Labels.TENANT) && taint.text("value").equals(tenant)
             && !taint.text("effect").equals("PreferNoSchedule")))
-      untainted.add(node.name());
+      untaintedNodes.add(node.name());
   }
 
   void inspectPod(KubeObject pod) {
@@ -65,13 +65,13 @@ final class NodeInspection {
     if (!inspected)
       return;
     String node = pod.text("spec", "nodeName");
-    String owner = tenants.get(node);
-    boolean foreign = owner != null && !owner.equals(namespace.tenant())
+    String owner = tenantByNode.get(node);
+    boolean isOnWrongNode = owner != null && !owner.equals(namespace.tenant())
         && (!owner.isEmpty() || namespace.isSoleTenant());
-    if (foreign || (namespace.hasTenant() && spikeNodes.contains(node)))
-      misplaced.add(pod.qualifiedName() + " on " + node);
+    if (isOnWrongNode || (namespace.hasTenant() && spikeNodes.contains(node)))
+      misplacedPods.add(pod.qualifiedName() + " on " + node);
     if (pod.list("spec", "tolerations").stream().anyMatch(toleration -> isForeign(toleration, namespace)))
-      foreignTolerations.add(pod.qualifiedName());
+      podsWithForeignTolerations.add(pod.qualifiedName());
   }
 
   private static boolean isForeign(KubeObject toleration, Namespace namespace) {

@@ -32,23 +32,23 @@ final class PodAddresses {
     }
   }
 
-  private final NavigableMap<BigInteger, String> tenants = new TreeMap<>();
+  private final NavigableMap<BigInteger, String> tenantByAddress = new TreeMap<>();
 
   void add(String address, String tenant) {
-    tenants.put(Range.of(address).first, tenant);
+    tenantByAddress.put(Range.of(address).first, tenant);
   }
 
   /** Whether the block, less its exceptions, includes a pod of any tenant but {@code tenant}. */
   boolean includesAnotherTenant(String cidr, List<String> except, String tenant) {
     Range block = Range.of(cidr);
     List<Range> exceptions = except.stream().map(Range::of).toList();
-    Map.Entry<BigInteger, String> pod = tenants.ceilingEntry(block.first);
+    Map.Entry<BigInteger, String> pod = tenantByAddress.ceilingEntry(block.first);
     while (pod != null && block.contains(pod.getKey())) {
       BigInteger address = pod.getKey();
       Range exception = exceptions.stream().filter(range -> range.contains(address)).findFirst().orElse(null);
       if (exception == null && !pod.getValue().equals(tenant))
         return true;
-      pod = tenants.higherEntry(exception == null ? address : exception.last);
+      pod = tenantByAddress.higherEntry(exception == null ? address : exception.last);
     }
     return false;
   }

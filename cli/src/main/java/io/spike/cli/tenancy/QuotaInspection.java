@@ -26,27 +26,27 @@ final class QuotaInspection {
   }
 
   private final List<String> tenantNamespaces;
-  private final Set<String> limited = new HashSet<>();
+  private final Set<String> namespacesWithLimits = new HashSet<>();
   /** By namespace, the scopes of each quota that allows no pods. */
-  private final Map<String, List<List<Scope>>> denied = new HashMap<>();
+  private final Map<String, List<List<Scope>>> zeroPodQuotaScopes = new HashMap<>();
   private final List<String> preemptingClasses = new ArrayList<>();
 
-  QuotaInspection(Kubectl kubectl, Namespaces namespaces, SpikePods spike) throws CommandException {
-    tenantNamespaces = namespaces.ofTenants().stream().map(Namespace::name).toList();
+  QuotaInspection(Kubectl kubectl, Namespaces namespaces, SpikePods spikePods) throws CommandException {
+    tenantNamespaces = namespaces.tenantNamespaces().stream().map(Namespace::name).toList();
     kubectl.forEach("resourcequotas", this::inspect);
     kubectl.forEach("priorityclasses.scheduling.k8s.io", priorityClass -> {
-      if (spike.areOutrankedBy(priorityClass))
+      if (spikePods.areOutrankedBy(priorityClass))
         preemptingClasses.add(priorityClass.name());
     });
   }
 
   List<String> withoutCpuAndMemoryLimit() {
-    return tenantNamespaces.stream().filter(namespace -> !limited.contains(namespace)).toList();
+    return tenantNamespaces.stream().filter(namespace -> !namespacesWithLimits.contains(namespace)).toList();
   }
 
   List<String> allowingCrossNamespaceAffinity() {
     return tenantNamespaces.stream()
-        .filter(namespace -> !denies(namespace, scope -> scope.name.equals("CrossNamespacePodAffinity"))).toList();
+        .filter(namespace -> !forbidsPods(namespace, scope -> scope.name.equals("CrossNamespacePodAffinity"))).toList();
   }
 
   /** Namespaces that can use a priority class above that of a Nexus or Keeper, each with those classes. */
@@ -54,7 +54,7 @@ final class QuotaInspection {
     List<String> findings = new ArrayList<>();
     for (String namespace : tenantNamespaces) {
       List<String> usable = preemptingClasses.stream()
-          .filter(name -> !denies(namespace, scope -> scope.matchesPriorityClass(name))).toList();
+          .filter(name -> !forbidsPods(namespace, scope -> scope.matchesPriorityClass(name))).toList();
       if (!usable.isEmpty())
         findings.add(namespace + " with " + String.join(" and ", usable));
     }
@@ -62,8 +62,8 @@ final class QuotaInspection {
   }
 
   /** A quota applies only to the pods that match all of its scopes. */
-  private boolean denies(String namespace, Predicate<Scope> matches) {
-    return denied.getOrDefault(namespace, List.of()).stream().anyMatch(scopes -> scopes.stream().allMatch(matches));
+  private boolean forbidsPods(String namespace, Predicate<Scope> matches) {
+    return zeroPodQuotaScopes.getOrDefault(namespace, List.of()).stream().anyMatch(scopes -> scopes.stream().allMatch(matches));
   }
 
   private void inspect(KubeObject quota) {
@@ -75,8 +75,8 @@ final class QuotaInspection {
         .toList();
     if (scopes.isEmpty() && Stream.of("cpu", "memory")
         .allMatch(name -> hard.has(name) || hard.has("requests." + name) || hard.has("limits." + name)))
-      limited.add(quota.namespace());
+      namespacesWithLimits.add(quota.namespace());
     if (hard.text("pods").equals("0") || hard.text("count/pods").equals("0"))
-      denied.computeIfAbsent(quota.namespace(), _ -> new ArrayList<>()).add(scopes);
+      zeroPodQuotaScopes.computeIfAbsent(quota.namespace(), _ -> new ArrayList<>()).add(scopes);
   }
 }

@@ -29,7 +29,7 @@ final class RbacInspection {
   private static final Set<String> SELF_REVIEWS = Set.of("selfsubjectaccessreviews", "selfsubjectrulesreviews",
       "selfsubjectreviews");
   /** Cluster-scoped resources that say nothing about any tenant. */
-  private static final Set<String> CATALOGS = Set.of("storageclasses", "ingressclasses", "priorityclasses",
+  private static final Set<String> PUBLIC_RESOURCES = Set.of("storageclasses", "ingressclasses", "priorityclasses",
       "runtimeclasses", "clustertrustbundles");
 
   /** What a role permits. */
@@ -45,18 +45,18 @@ final class RbacInspection {
   /** @param binding {@code NAMESPACE/NAME}, or the name of a ClusterRoleBinding */
   private record Grant(String binding, Namespace namespace, Access access) {}
 
-  /** @param home the namespace of a service account or of a group of them; otherwise empty */
-  private record Subject(String kind, String name, String home) {
+  /** @param homeNamespace the namespace of a service account or of a group of them; otherwise empty */
+  private record Subject(String kind, String name, String homeNamespace) {
 
     static Subject of(KubeObject subject, String bindingNamespace) {
       String name = subject.text("name");
       if (subject.text("kind").equals("ServiceAccount")) {
-        String home = subject.text("namespace").isEmpty() ? bindingNamespace : subject.text("namespace");
-        return new Subject("ServiceAccount", home + "/" + name, home);
+        String homeNamespace = subject.text("namespace").isEmpty() ? bindingNamespace : subject.text("namespace");
+        return new Subject("ServiceAccount", homeNamespace + "/" + name, homeNamespace);
       }
       String[] parts = name.split(":", -1);
-      boolean accounts = name.startsWith("system:serviceaccount:") || name.startsWith("system:serviceaccounts:");
-      return new Subject(subject.text("kind"), name, accounts ? parts[2] : "");
+      boolean isServiceAccount = name.startsWith("system:serviceaccount:") || name.startsWith("system:serviceaccounts:");
+      return new Subject(subject.text("kind"), name, isServiceAccount ? parts[2] : "");
     }
 
     String label() {
@@ -65,51 +65,51 @@ final class RbacInspection {
   }
 
   private final Namespaces namespaces;
-  private final SpikePods spike;
+  private final SpikePods spikePods;
   private final Map<String, Access> roles = new HashMap<>();
   private final Map<Subject, List<Grant>> grants = new TreeMap<>(Comparator.comparing(Subject::label));
-  private final List<String> toEveryone = new ArrayList<>();
-  private final List<String> acrossTenants = new ArrayList<>();
-  private final List<String> outsideTenant = new ArrayList<>();
-  private final List<String> changeIsolation = new ArrayList<>();
-  private final List<String> controlSpike = new ArrayList<>();
+  private final List<String> bindingsToEveryone = new ArrayList<>();
+  private final List<String> bindingsAcrossTenants = new ArrayList<>();
+  private final List<String> bindingsOutsideTenant = new ArrayList<>();
+  private final List<String> bindingsThatChangeIsolation = new ArrayList<>();
+  private final List<String> bindingsThatControlSpike = new ArrayList<>();
 
   /** @param operators users and groups that belong to no tenant, wherever they are bound */
-  RbacInspection(Kubectl kubectl, Namespaces namespaces, SpikePods spike, Set<String> operators)
+  RbacInspection(Kubectl kubectl, Namespaces namespaces, SpikePods spikePods, Set<String> operators)
       throws CommandException {
-    this.spike = spike;
+    this.spikePods = spikePods;
     this.namespaces = namespaces;
     kubectl.forEach("roles." + RBAC + ",clusterroles." + RBAC, role -> roles.put(role.qualifiedName(), access(role)));
     kubectl.forEach("rolebindings." + RBAC + ",clusterrolebindings." + RBAC, this::add);
     grants.forEach((subject, granted) -> {
       if (EVERYONE.contains(subject.name)) {
-        report(toEveryone, subject, granted, _ -> true);
-      } else if (!subject.home.isEmpty() || !(operators.contains(subject.name) || subject.name.startsWith("system:"))) {
+        report(bindingsToEveryone, subject, granted, _ -> true);
+      } else if (!subject.homeNamespace.isEmpty() || !(operators.contains(subject.name) || subject.name.startsWith("system:"))) {
         inspect(subject, granted);
       }
     });
   }
 
-  List<String> toEveryone() {
-    return toEveryone;
+  List<String> bindingsToEveryone() {
+    return bindingsToEveryone;
   }
 
-  List<String> acrossTenants() {
-    return acrossTenants;
+  List<String> bindingsAcrossTenants() {
+    return bindingsAcrossTenants;
   }
 
   /** Tenants' subjects with access to the whole cluster, or to a namespace of no tenant. */
-  List<String> outsideTenant() {
-    return outsideTenant;
+  List<String> bindingsOutsideTenant() {
+    return bindingsOutsideTenant;
   }
 
-  List<String> changeIsolation() {
-    return changeIsolation;
+  List<String> bindingsThatChangeIsolation() {
+    return bindingsThatChangeIsolation;
   }
 
   /** Tenants' subjects that can take SPIKE's identities, because Nexus or Keeper runs in a tenant's namespace. */
-  List<String> controlSpike() {
-    return controlSpike;
+  List<String> bindingsThatControlSpike() {
+    return bindingsThatControlSpike;
   }
 
   private void add(KubeObject binding) {
@@ -127,22 +127,22 @@ final class RbacInspection {
   private void inspect(Subject subject, List<Grant> granted) {
     Set<String> tenants = granted.stream().map(Grant::namespace).filter(Namespace::hasTenant).map(Namespace::tenant)
         .collect(Collectors.toCollection(TreeSet::new));
-    Namespace home = namespaces.get(subject.home);
+    Namespace homeNamespace = namespaces.get(subject.homeNamespace);
     // Service accounts outside tenants' namespaces are the platform's controllers, such as the sync controller.
-    if (subject.home.isEmpty() ? tenants.isEmpty() : !home.hasTenant())
+    if (subject.homeNamespace.isEmpty() ? tenants.isEmpty() : !homeNamespace.hasTenant())
       return;
     // Nothing says which tenant a user or group belongs to, so all of its bindings are listed.
-    if (home.hasTenant() || tenants.size() > 1)
-      report(acrossTenants, subject, granted,
-          grant -> grant.namespace.hasTenant() && !grant.namespace.tenant().equals(home.tenant()));
-    report(outsideTenant, subject, granted, grant -> !grant.namespace.hasTenant());
-    report(changeIsolation, subject, granted, grant -> grant.namespace.hasTenant() && grant.access == Access.ISOLATION);
-    report(controlSpike, subject, granted,
-        grant -> grant.namespace.hasTenant() && spike.runIn(grant.namespace) && grant.access != Access.READ);
+    if (homeNamespace.hasTenant() || tenants.size() > 1)
+      report(bindingsAcrossTenants, subject, granted,
+          grant -> grant.namespace.hasTenant() && !grant.namespace.tenant().equals(homeNamespace.tenant()));
+    report(bindingsOutsideTenant, subject, granted, grant -> !grant.namespace.hasTenant());
+    report(bindingsThatChangeIsolation, subject, granted, grant -> grant.namespace.hasTenant() && grant.access == Access.ISOLATION);
+    report(bindingsThatControlSpike, subject, granted,
+        grant -> grant.namespace.hasTenant() && spikePods.hasPodIn(grant.namespace) && grant.access != Access.READ);
   }
 
-  private static void report(List<String> findings, Subject subject, List<Grant> granted, Predicate<Grant> faulty) {
-    List<String> bindings = granted.stream().filter(faulty).map(Grant::binding).toList();
+  private static void report(List<String> findings, Subject subject, List<Grant> granted, Predicate<Grant> isViolation) {
+    List<String> bindings = granted.stream().filter(isViolation).map(Grant::binding).toList();
     if (!bindings.isEmpty())
       findings.add(subject.label() + " through " + String.join(" and ", bindings));
   }
@@ -160,7 +160,7 @@ final class RbacInspection {
       return Access.ISOLATION;
     boolean readOnly = READS.containsAll(rule.texts("verbs"));
     boolean isPublic = rule.texts("resources").stream()
-        .allMatch(resource -> SELF_REVIEWS.contains(resource) || (readOnly && CATALOGS.contains(resource)));
+        .allMatch(resource -> SELF_REVIEWS.contains(resource) || (readOnly && PUBLIC_RESOURCES.contains(resource)));
     if (isPublic && !rule.texts("nonResourceURLs").contains("*"))
       return Access.PUBLIC;
     if (!readOnly)

@@ -26,7 +26,7 @@ final class SpikePods {
     }
   }
 
-  boolean runIn(Namespace namespace) {
+  boolean hasPodIn(Namespace namespace) {
     return namespaces.contains(namespace.name());
   }
 

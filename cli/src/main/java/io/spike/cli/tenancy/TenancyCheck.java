@@ -8,7 +8,7 @@ import io.spike.cli.connection.ClusterTrustDomain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,19 +25,19 @@ public final class TenancyCheck implements Verb {
   private static final String OPERATOR = "--operator";
   private static final int MAX_LEVEL = 3;
 
-  private final Verb store = new StoreCheckCommand();
+  private final Verb storeCheck = new StoreCheckCommand();
 
   @Override
   public Command command() {
-    return store.command();
+    return storeCheck.command();
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    parsed.requireFor(KUBERNETES, KUBECONFIG, KUBE_CONTEXT, OPERATOR);
+    parsed.rejectDependentsWithout(KUBERNETES, KUBECONFIG, KUBE_CONTEXT, OPERATOR);
     if (!parsed.has(KUBERNETES))
-      return store.run(parsed, console);
+      return storeCheck.run(parsed, console);
     if (parsed.has(GlobalOptions.CONTEXT))
       throw CommandException
           .usage("--context selects a SPIKE cluster; with " + KUBERNETES + ", use " + KUBE_CONTEXT + ".");
@@ -55,7 +55,7 @@ public final class TenancyCheck implements Verb {
         KubernetesChecks.run(kubectl, level, Set.copyOf(parsed.values(OPERATOR))));
   }
 
-  private static int level(Parsed parsed) throws CommandException {
+  private static int level(ParsedArguments parsed) throws CommandException {
     int level = parsed.number(LEVEL);
     if (level < 1 || level > MAX_LEVEL)
       throw CommandException.usage(LEVEL + " must be between 1 and " + MAX_LEVEL + ", not " + level + ".");
@@ -69,7 +69,7 @@ public final class TenancyCheck implements Verb {
     }
 
     @Override
-    protected Command declare() {
+    protected Command declareCommand() {
       return Format.addTo(Command.named("check", "", """
           Run read-only checks of tenant isolation in the store or in Kubernetes.
           Level 1 applies to every shared cluster, level 2 to tenants that do not trust each other, and level 3
@@ -87,7 +87,7 @@ public final class TenancyCheck implements Verb {
     }
 
     @Override
-    protected Call prepare(Parsed parsed, Console console) throws CommandException {
+    protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
       int level = level(parsed);
       Format format = Format.of(parsed);
       String trustDomain = ClusterTrustDomain.of(parsed, console);

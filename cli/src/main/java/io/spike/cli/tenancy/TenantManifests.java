@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ public final class TenantManifests implements Verb {
       .compile("(requests|limits)\\.(cpu|memory|ephemeral-storage)|requests\\.storage|(requests\\.)?hugepages-\\w+"
           + "|pods|services(\\.(loadbalancers|nodeports))?|secrets|configmaps|persistentvolumeclaims"
           + "|replicationcontrollers|resourcequotas");
-  private static final Pattern DIVISIBLE = Pattern
+  private static final Pattern FRACTIONAL_RESOURCE = Pattern
       .compile("(requests\\.|limits\\.|hugepages-).*|.*/requests\\.storage");
   private static final Pattern QUANTITY = Pattern.compile("\\d+(\\.\\d+)?([KMGTPE]i|[mkMGTPE])?");
 
@@ -43,8 +43,8 @@ public final class TenantManifests implements Verb {
 
         Example:
           spike tenant manifests acme --namespace acme-web --quota requests.cpu=4 | kubectl apply -f -""")
-        .with(Flag.value("NAME", "the default quota and permissions: " + String.join(", ", Profile.ids()), PROFILE)
-            .withChoices(Profile.ids()).withDefault(Profile.ENTERPRISE.id()))
+        .with(Flag.value("NAME", "the default quota and permissions: " + String.join(", ", TenantProfile.ids()), PROFILE)
+            .withChoices(TenantProfile.ids()).withDefault(TenantProfile.ENTERPRISE.id()))
         .with(Flag.value("NAME", "a namespace of the tenant; repeatable (default: <name>)", NAMESPACE).commaSeparated())
         .with(Flag.value("GROUP", "a Kubernetes group that manages workloads; repeatable (default: <name>-admins)",
             ADMIN_GROUP).repeatable())
@@ -60,15 +60,15 @@ public final class TenantManifests implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
-    String tenant = requireLabel("the tenant name", parsed.arguments(1, 1).getFirst());
-    parsed.requireFor(SOLE_TENANT, GATEKEEPER);
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
+    String tenant = requireDnsLabel("the tenant name", parsed.arguments(1, 1).getFirst());
+    parsed.rejectDependentsWithout(SOLE_TENANT, GATEKEEPER);
     if (parsed.has(GATEKEEPER) && tenant.length() > GatekeeperMutations.MAX_TENANT_LENGTH)
       throw CommandException
           .usage(GATEKEEPER + " requires a tenant name of at most " + GatekeeperMutations.MAX_TENANT_LENGTH
               + " characters; use a shorter name, or Kyverno.");
-    Profile profile = Profile.of(parsed.value(PROFILE, ""));
-    String spikeNamespace = requireLabel(SPIKE_NAMESPACE, parsed.value(SPIKE_NAMESPACE, ""));
+    TenantProfile profile = TenantProfile.of(parsed.value(PROFILE, ""));
+    String spikeNamespace = requireDnsLabel(SPIKE_NAMESPACE, parsed.value(SPIKE_NAMESPACE, ""));
     List<String> admins = groups(parsed, ADMIN_GROUP, profile, tenant + "-admins");
     List<String> viewers = groups(parsed, VIEWER_GROUP, profile, tenant + "-viewers");
     Map<String, String> quota = quota(parsed, profile);
@@ -84,12 +84,12 @@ public final class TenantManifests implements Verb {
     return ExitCode.OK;
   }
 
-  private static List<String> namespaces(Parsed parsed, String tenant, String spikeNamespace) throws CommandException {
+  private static List<String> namespaces(ParsedArguments parsed, String tenant, String spikeNamespace) throws CommandException {
     List<String> namespaces = parsed.has(NAMESPACE)
         ? parsed.values(NAMESPACE).stream().flatMap(list -> List.of(list.split(",", -1)).stream()).distinct().toList()
         : List.of(tenant);
     for (String namespace : namespaces) {
-      requireLabel(NAMESPACE, namespace);
+      requireDnsLabel(NAMESPACE, namespace);
       if (namespace.equals(spikeNamespace))
         throw CommandException.usage("SPIKE runs in the namespace '" + namespace
             + "', and the tenant could take its identities there; choose another with " + NAMESPACE + ".");
@@ -100,7 +100,7 @@ public final class TenantManifests implements Verb {
     return namespaces;
   }
 
-  private static List<String> groups(Parsed parsed, String flag, Profile profile, String defaultValue)
+  private static List<String> groups(ParsedArguments parsed, String flag, TenantProfile profile, String defaultValue)
       throws CommandException {
     if (!parsed.has(flag))
       return List.of(defaultValue);
@@ -116,7 +116,7 @@ public final class TenantManifests implements Verb {
     return parsed.values(flag).stream().distinct().toList();
   }
 
-  private static Map<String, String> quota(Parsed parsed, Profile profile) throws CommandException {
+  private static Map<String, String> quota(ParsedArguments parsed, TenantProfile profile) throws CommandException {
     Map<String, String> quota = profile.quota();
     for (Map.Entry<String, String> limit : parsed.pairs(QUOTA).entrySet()) {
       String resource = limit.getKey();
@@ -127,14 +127,14 @@ public final class TenantManifests implements Verb {
       if (!QUANTITY.matcher(limit.getValue()).matches())
         throw CommandException.usage(
             QUOTA + " " + resource + ": '" + limit.getValue() + "' is not a quantity such as 4, 500m or 8Gi.");
-      if (!DIVISIBLE.matcher(resource).matches() && !limit.getValue().matches("\\d+k?"))
+      if (!FRACTIONAL_RESOURCE.matcher(resource).matches() && !limit.getValue().matches("\\d+k?"))
         throw CommandException.usage(QUOTA + " " + resource + ": '" + limit.getValue() + "' is not a whole number.");
       quota.put(resource, limit.getValue());
     }
     return quota;
   }
 
-  private static List<String> priorityClasses(Parsed parsed) throws CommandException {
+  private static List<String> priorityClasses(ParsedArguments parsed) throws CommandException {
     for (String name : parsed.values(PRIORITY_CLASS)) {
       // A quota evaluates its scopes as a label selector.
       if (!KubernetesNames.isSubdomain(name) || !KubernetesNames.isLabelValue(name))
@@ -147,7 +147,7 @@ public final class TenantManifests implements Verb {
     return parsed.values(PRIORITY_CLASS).stream().distinct().toList();
   }
 
-  private static String requireLabel(String what, String name) throws CommandException {
+  private static String requireDnsLabel(String what, String name) throws CommandException {
     if (!KubernetesNames.isDnsLabel(name))
       throw CommandException.usage(what + " '" + name + "' is not valid in Kubernetes: use 1 to 63 lowercase letters,"
           + " digits and hyphens, and start and end with a letter or digit.");

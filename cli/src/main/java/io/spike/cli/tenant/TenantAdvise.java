@@ -6,7 +6,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
 
 /** {@code spike tenant advise}: recommends an isolation model. Works offline. */
@@ -32,7 +32,7 @@ public final class TenantAdvise implements Verb {
   }
 
   @Override
-  public int run(Parsed parsed, Console console) throws CommandException {
+  public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     console.out().print(isYes(parsed, console, ISOLATION, "Do tenants require complete administrative isolation?")
         ? isYes(parsed, console, EXTERNAL, "Are they external customers or competitors?")
@@ -49,7 +49,7 @@ public final class TenantAdvise implements Verb {
     return ExitCode.OK;
   }
 
-  private static boolean isYes(Parsed parsed, Console console, String flag, String question) throws CommandException {
+  private static boolean isYes(ParsedArguments parsed, Console console, String flag, String question) throws CommandException {
     String reply = parsed.has(flag) ? parsed.value(flag, "") : prompt(console, flag, question);
     return switch (reply) {
       case "yes", "y" -> true;

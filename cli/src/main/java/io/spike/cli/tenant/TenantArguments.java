@@ -5,7 +5,7 @@ import io.spike.api.TenantRequest;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class TenantArguments {
     return command
         .with(Flag
             .value("WORD", "descriptive category, such as enterprise, with no effect on behavior; '' for none", CLASS)
-            .orEmpty())
+            .allowingEmpty())
         .with(Flag.value("NAME=TEXT", "set a label; repeatable; replaces all existing labels", LABEL).repeatable())
         .with(Flag.value("NAME=N", "set a quota on one of: "
             + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))
@@ -37,39 +37,39 @@ final class TenantArguments {
   }
 
   /** The one name given. */
-  static String name(Parsed parsed) throws CommandException {
+  static String name(ParsedArguments parsed) throws CommandException {
     return parsed.arguments(1, 1).getFirst();
   }
 
-  static TenantRequest request(String name, Parsed parsed) throws CommandException {
+  static TenantRequest request(String name, ParsedArguments parsed) throws CommandException {
     Map<String, Long> limits = new TreeMap<>();
     for (Map.Entry<String, String> limit : parsed.pairs(LIMIT).entrySet()) {
-      limits.put(limit.getKey(), number(limit.getKey(), limit.getValue()));
+      limits.put(limit.getKey(), parseLimit(limit.getKey(), limit.getValue()));
     }
     return new TenantRequest(name, parsed.has(CLASS) ? parsed.value(CLASS, "") : null,
-        parsed.has(LABEL) ? parsed.pairs(LABEL) : null, limits, closed(parsed), "", List.of());
+        parsed.has(LABEL) ? parsed.pairs(LABEL) : null, limits, parseClosedFlag(parsed), "", List.of());
   }
 
   /** Parses a limit's value; throws for an unknown limit or an invalid number. */
-  static long number(String limit, String value) throws CommandException {
+  static long parseLimit(String limit, String value) throws CommandException {
     try {
       TenantLimit.fromWire(limit);
       long number = Long.parseLong(value);
       if (number >= 0)
         return number;
     } catch (NumberFormatException _) {
-      throw noNumber(limit, value);
+      throw invalidLimitError(limit, value);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
-    throw noNumber(limit, value);
+    throw invalidLimitError(limit, value);
   }
 
-  private static CommandException noNumber(String limit, String value) {
+  private static CommandException invalidLimitError(String limit, String value) {
     return CommandException.usage("limit " + limit + " must be a whole number of 0 or more, not '" + value + "'.");
   }
 
-  private static @Nullable Boolean closed(Parsed parsed) throws CommandException {
+  private static @Nullable Boolean parseClosedFlag(ParsedArguments parsed) throws CommandException {
     return switch (parsed.value(CLOSED, "")) {
       case "" -> null;
       case "true" -> true;

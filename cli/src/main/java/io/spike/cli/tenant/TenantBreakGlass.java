@@ -9,7 +9,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import java.time.Duration;
 
 /**
@@ -27,7 +27,7 @@ public final class TenantBreakGlass extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("break-glass", "<name>", "Grant superusers temporary access to the values of a closed tenant.",
         "The requester, reason and expiry are audited; the tenant's auditor sees them in 'spike tenant grants'."
             + "\n\nExample:" + "\n  spike tenant break-glass acme --reason 'incident 4711' --for 1h")
@@ -36,22 +36,22 @@ public final class TenantBreakGlass extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     String reason = parsed.value(REASON, "").strip();
     if (reason.isEmpty() || !parsed.has(FOR))
       throw CommandException.usage("a reason and a duration are required: " + REASON + " TEXT " + FOR + " TIME.");
-    Duration time = time(parsed.value(FOR, ""));
+    Duration duration = parseDuration(parsed.value(FOR, ""));
     return client -> {
-      Grant grant = client.tenants().breakGlass(name, reason, time);
-      console.out().println(time.isZero()
+      Grant grant = client.tenants().breakGlass(name, reason, duration);
+      console.out().println(duration.isZero()
           ? "Tenant " + name + " is closed to superusers again."
           : "Superusers can access the values of tenant " + name + " until " + GoTime.format(grant.until()) + ".");
       return ExitCode.OK;
     };
   }
 
-  private static Duration time(String text) throws CommandException {
+  private static Duration parseDuration(String text) throws CommandException {
     try {
       return text.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(text, MAX_DURATION);
     } catch (IllegalArgumentException e) {

@@ -11,7 +11,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class TenantErase extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("erase", "<name>", "Permanently erase a tenant's keys and values from every node.",
         "Prompts for the name to confirm. The tenant's log entries remain, and all proofs stay valid. "
             + "Once every",
@@ -44,7 +44,7 @@ public final class TenantErase extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     if (!name.equals(parsed.has(CONFIRM) ? parsed.value(CONFIRM, "") : promptForName(console, name)))
       throw CommandException.usage("The confirmation does not match '" + name + "'; nothing was erased.");
@@ -61,7 +61,7 @@ public final class TenantErase extends ClusterVerb {
         try (Progress _ = Progress.start(console, "waiting for every node to erase its files")) {
           tenant = awaitCertificate(client, tenant, timeout);
         }
-        write(client, tenant, file, console);
+        writeCertificate(client, tenant, file, console);
       } else if (tenant.certificate() == 0) {
         console.notice("the nodes are now purging the tenant from their files; for an erasure certificate, run this "
             + "again with " + CERTIFICATE + " FILE");
@@ -87,10 +87,10 @@ public final class TenantErase extends ClusterVerb {
 
   private static TenantDetails awaitCertificate(SpikeClient client, TenantDetails erased, Duration timeout)
       throws CommandException {
-    long end = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     TenantDetails tenant = erased;
     while (tenant.certificate() == 0) {
-      if (System.nanoTime() - end > 0)
+      if (System.nanoTime() - deadlineNanos > 0)
         throw new CommandException(ExitCode.UNAVAILABLE,
             "Timed out waiting for all nodes to purge the tenant's data; run this command again later, or "
                 + "with a longer --timeout.");
@@ -105,7 +105,7 @@ public final class TenantErase extends ClusterVerb {
     return tenant;
   }
 
-  private static void write(SpikeClient client, TenantDetails tenant, String file, Console console)
+  private static void writeCertificate(SpikeClient client, TenantDetails tenant, String file, Console console)
       throws CommandException {
     OutputTarget.writeAll(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
   }

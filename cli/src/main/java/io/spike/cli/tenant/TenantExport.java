@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.Tenants;
 import java.io.IOException;
 
@@ -26,7 +26,7 @@ public final class TenantExport extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("export", "<name>", "Export a tenant to a file that only the destination cluster can decrypt.",
         "The file contains all secret versions, policies, limits, labels and audit retention settings. It does",
         "not contain keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
@@ -38,7 +38,7 @@ public final class TenantExport extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     String importKey = parsed.textOrFile(FOR, console.directory());
     String out = parsed.value(OUT, "");

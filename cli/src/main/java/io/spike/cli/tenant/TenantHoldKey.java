@@ -2,13 +2,13 @@ package io.spike.cli.tenant;
 
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeException;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
@@ -36,7 +36,7 @@ public final class TenantHoldKey extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("hold-key", "<name>",
         "Protect a tenant with a key that operators do not hold, and print its shards once. Requires the tenant's administrator (pilot) role.",
         "After a full cluster outage or 'spike tenant seal', only a threshold of these shards can unseal the",
@@ -47,20 +47,20 @@ public final class TenantHoldKey extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
           .usage(GlobalOptions.REQUEST_ID + " cannot be used with hold-key, which creates new shards each time.");
-    int shares = number(parsed, SHARDS, 5);
-    int threshold = number(parsed, THRESHOLD, 3);
-    if (threshold > shares)
-      throw CommandException.usage(THRESHOLD + " " + threshold + " exceeds the number of shards, " + shares + ".");
+    int shardCount = parseShardCount(parsed, SHARDS, 5);
+    int threshold = parseShardCount(parsed, THRESHOLD, 3);
+    if (threshold > shardCount)
+      throw CommandException.usage(THRESHOLD + " " + threshold + " exceeds the number of shards, " + shardCount + ".");
     return client -> {
       SortedMap<Integer, byte[]> shards = new TreeMap<>();
       try {
         // Print the shards before switching keys, so that the tenant never depends on shards that nobody has.
-        generateAndPrintShards(console, threshold, shares, shards);
+        generateAndPrintShards(console, threshold, shardCount, shards);
         client.tenants().holdKey(name, threshold, shards);
       } catch (SpikeException e) {
         console.notice(e.outcomeUnknown()
@@ -69,34 +69,34 @@ public final class TenantHoldKey extends ClusterVerb {
                 + "shards are valid"
             : "these shards are not valid; the key of tenant " + name + " is unchanged");
         // A retry has different shards, so reusing the request ID would prove nothing.
-        throw Failures.of(e, false);
+        throw CallErrors.of(e, false);
       } finally {
         shards.values().forEach(shard -> Arrays.fill(shard, (byte) 0));
       }
-      console.notice("any " + threshold + " of these " + shares + " shards unseal tenant " + name
+      console.notice("any " + threshold + " of these " + shardCount + " shards unseal tenant " + name
           + ". Give them to different people; they cannot be shown again");
       return ExitCode.OK;
     };
   }
 
-  private static int number(Parsed parsed, String flag, int defaultValue) throws CommandException {
+  private static int parseShardCount(ParsedArguments parsed, String flag, int defaultValue) throws CommandException {
     String text = parsed.value(flag, String.valueOf(defaultValue));
     if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MAX_SHARDS)
       throw CommandException.usage(flag + " must be a whole number from 1 to " + MAX_SHARDS + ", not '" + text + "'.");
     return Integer.parseInt(text);
   }
 
-  private static void generateAndPrintShards(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
+  private static void generateAndPrintShards(Console console, int threshold, int shardCount, SortedMap<Integer, byte[]> shardsByIndex)
       throws CommandException {
     SecureRandom random = new SecureRandom();
-    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.newShareSet(key, threshold, shardCount, random)) {
       List<Shard> shards = shareSet.shards(key);
       for (Shard shard : shards) {
         byte[] text = ShardText.print(shard);
         console.out().write(text, 0, text.length);
         console.out().println();
         Arrays.fill(text, (byte) 0);
-        all.put(shard.index(), shard.value().copy());
+        shardsByIndex.put(shard.index(), shard.value().copy());
         shard.close();
       }
     }

@@ -5,7 +5,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /**
  * The {@code spike tenant import-key} command: prints the public key for which another cluster encrypts a tenant that
@@ -18,7 +18,7 @@ public final class TenantImportKey extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("import-key", "",
         "Print this cluster's public key for tenant imports.",
         "Pass it to 'spike tenant export --for' on the source cluster. The key is not secret and does "
@@ -26,7 +26,7 @@ public final class TenantImportKey extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     return client -> {
       console.out().println(client.tenants().importKey());

@@ -15,7 +15,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Table;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class TenantRestore extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(Command.named("restore", "<name>",
         "Roll back a tenant's secrets to an earlier point in time.",
         "Accepts a tenant, a folder such as tenants/acme/team-a/, or one secret. Shows the differences without",
@@ -50,38 +50,38 @@ public final class TenantRestore extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     String path = name.indexOf('/') < 0 ? "tenants/" + name + "/" : name;
     if (!parsed.has(AS_OF))
       throw CommandException.usage(AS_OF + " is required; give a log position (1.42), a timestamp, a date or a time "
           + "ago (2h).");
-    AsOf moment = ReadArguments.moment(parsed, AS_OF);
+    AsOf asOf = ReadArguments.parseAsOf(parsed, AS_OF);
     return client -> {
-      Plan plan = differences(client, path, moment.toString());
+      Plan plan = differences(client, path, asOf.toString());
       if (plan.changes.isEmpty()) {
-        console.out().println("Nothing to roll back: all secrets match their state at " + plan.to + ".");
+        console.out().println("Nothing to roll back: all secrets match their state at " + plan.targetPosition + ".");
         return ExitCode.OK;
       }
       print(console, plan.changes);
-      long restorable = plan.changes.stream().filter(change -> !isUnrestorable(change)).count();
+      long restorableCount = plan.changes.stream().filter(change -> !isUnrestorable(change)).count();
       if (parsed.has(DRY_RUN))
-        return restorable == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
-      if (restorable == 0 || !Confirmation.confirm(parsed, console,
-          "Roll back " + restorable + (restorable == 1 ? " secret" : " secrets") + " to " + plan.to + "?"))
-        return restorable == 0 ? ExitCode.CONFLICT : ExitCode.OK;
-      Plan result = sendPaged(client, new TenantRestoreRequest(plan.path, plan.to, plan.seen, "", false));
+        return restorableCount == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
+      if (restorableCount == 0 || !Confirmation.confirm(parsed, console,
+          "Roll back " + restorableCount + (restorableCount == 1 ? " secret" : " secrets") + " to " + plan.targetPosition + "?"))
+        return restorableCount == 0 ? ExitCode.CONFLICT : ExitCode.OK;
+      Plan result = sendPaged(client, new TenantRestoreRequest(plan.path, plan.targetPosition, plan.plannedAtPosition, "", false));
       List<Change> conflicts = result.changes.stream().filter(change -> change.becomes() == Becomes.CONFLICT).toList();
       if (!conflicts.isEmpty())
         print(console, conflicts);
       console.out().println(result.changes.stream().filter(change -> !isUnrestorable(change)).count() + " of "
-          + result.changes.size() + " rolled back to " + plan.to + ".");
+          + result.changes.size() + " rolled back to " + plan.targetPosition + ".");
       return result.changes.stream().anyMatch(TenantRestore::isUnrestorable) ? ExitCode.CONFLICT : ExitCode.OK;
     };
   }
 
   /** The combined result of all pages. */
-  private record Plan(String path, String to, String seen, List<Change> changes) {}
+  private record Plan(String path, String targetPosition, String plannedAtPosition, List<Change> changes) {}
 
   /** The differences for the secret at this path or, if there is none, for the folder. */
   private static Plan differences(SpikeClient client, String path, String to) throws CommandException {
@@ -124,16 +124,16 @@ public final class TenantRestore extends ClusterVerb {
 
   private static void print(Console console, List<Change> changes) {
     Table table = new Table("SECRET", "CURRENT", "TARGET", "RESULT");
-    changes.forEach(change -> table.row(change.path(), version(change.now()), version(change.then()),
+    changes.forEach(change -> table.row(change.path(), formatVersion(change.now()), formatVersion(change.then()),
         switch (change.becomes()) {
-          case WRITE -> "a new version with the values of " + version(change.then());
+          case WRITE -> "a new version with the values of " + formatVersion(change.then());
           case DELETE -> "deleted";
           case LOST, CONFLICT -> "unchanged: " + change.why();
         }));
     table.print(console.out());
   }
 
-  private static String version(long number) {
+  private static String formatVersion(long number) {
     return number == 0 ? "none" : "version " + number;
   }
 }

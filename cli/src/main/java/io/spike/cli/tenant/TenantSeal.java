@@ -7,7 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 
 /** The {@code spike tenant seal} command: makes all nodes wipe one tenant's keys from memory. */
 public final class TenantSeal extends ClusterVerb {
@@ -17,7 +17,7 @@ public final class TenantSeal extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(Command.named("seal", "<name>",
         "Seal a tenant: all nodes wipe its keys from memory until 'spike tenant unseal'.",
         "Its data stays stored and encrypted. Other tenants are not affected.",
@@ -25,7 +25,7 @@ public final class TenantSeal extends ClusterVerb {
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     return client -> {
       if (console.isInteractive() && !isConfirmed(parsed, console, client.tenants().get(name)))
@@ -35,8 +35,8 @@ public final class TenantSeal extends ClusterVerb {
     };
   }
 
-  private static boolean isConfirmed(Parsed parsed, Console console, TenantDetails tenant) throws CommandException {
-    return tenant.shards() == 0 || tenant.state().equals("sealed") || Confirmation.warn(parsed, console,
+  private static boolean isConfirmed(ParsedArguments parsed, Console console, TenantDetails tenant) throws CommandException {
+    return tenant.shards() == 0 || tenant.state().equals("sealed") || Confirmation.warnAndConfirm(parsed, console,
         "unsealing tenant " + tenant.name() + " takes " + tenant.threshold() + " of its key holders' " + tenant.shards()
             + " shards, and its data is lost without them; if any are missing, run 'spike tenant hold-key' first");
   }

@@ -8,7 +8,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.util.List;
 import java.util.Set;
@@ -19,15 +19,15 @@ import java.util.Set;
  */
 public final class TenantShow extends ClusterVerb {
 
-  private static final String PARTS = "--parts";
+  private static final String SCOPES_ONLY = "--parts";
   /** States in which a tenant's keys, and so its scope names, are available. */
-  private static final Set<String> WITH_KEYS = Set.of("active", "suspended");
+  private static final Set<String> STATES_WITH_KEYS = Set.of("active", "suspended");
 
-  private final String name;
+  private final String subcommand;
 
-  private TenantShow(String name) {
+  private TenantShow(String subcommand) {
     super(/* write= */ false);
-    this.name = name;
+    this.subcommand = subcommand;
   }
 
   public static TenantShow list() {
@@ -43,46 +43,46 @@ public final class TenantShow extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    return Format.addTo(switch (name) {
-      case "list" -> Command.named(name, "", "List tenants.");
-      case "show" -> Command.named(name, "<name>", "Show a tenant's state, labels, limits and usage.");
-      default -> Command.named(name, "[<name>]", "Show usage and limits for one tenant or all tenants.",
+  protected Command declareCommand() {
+    return Format.addTo(switch (subcommand) {
+      case "list" -> Command.named(subcommand, "", "List tenants.");
+      case "show" -> Command.named(subcommand, "<name>", "Show a tenant's state, labels, limits and usage.");
+      default -> Command.named(subcommand, "[<name>]", "Show usage and limits for one tenant or all tenants.",
           "Byte counts are stored sizes, including encryption overhead.")
           .with(
               Flag.toggle(
                   "show only the tenant's folders that have their own limits; a folder's administrator can also use this",
-                  PARTS));
+                  SCOPES_ONLY));
     });
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> names = switch (name) {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> names = switch (subcommand) {
       case "list" -> parsed.arguments(0, 0);
       case "show" -> parsed.arguments(1, 1);
       default -> parsed.arguments(0, 1);
     };
     Format format = Format.of(parsed);
-    boolean showScopes = name.equals("usage") && parsed.has(PARTS);
+    boolean showScopes = subcommand.equals("usage") && parsed.has(SCOPES_ONLY);
     if (showScopes && names.isEmpty())
-      throw CommandException.usage(PARTS + " requires a tenant name.");
+      throw CommandException.usage(SCOPES_ONLY + " requires a tenant name.");
     return client -> {
       if (showScopes) {
-        ScopeText.print(console.out(), format, client.tenants().parts(names.getFirst()));
+        ScopeUsagePrinter.print(console.out(), format, client.tenants().parts(names.getFirst()));
       } else if (names.isEmpty()) {
         print(console, format, client.tenants().list());
       } else {
         TenantDetails tenant = client.tenants().get(names.getFirst());
-        if (name.equals("usage") && format == Format.HUMAN) {
-          TenantText.usage(console.out(), List.of(tenant), false);
-          List<Part> limited = WITH_KEYS.contains(tenant.state()) ? client.tenants().parts(tenant.name()) : List.of();
-          if (!limited.isEmpty()) {
+        if (subcommand.equals("usage") && format == Format.HUMAN) {
+          TenantPrinter.printUsage(console.out(), List.of(tenant), false);
+          List<Part> scopesWithLimits = STATES_WITH_KEYS.contains(tenant.state()) ? client.tenants().parts(tenant.name()) : List.of();
+          if (!scopesWithLimits.isEmpty()) {
             console.out().println();
-            ScopeText.print(console.out(), format, limited);
+            ScopeUsagePrinter.print(console.out(), format, scopesWithLimits);
           }
         } else {
-          TenantText.print(console.out(), format, tenant);
+          TenantPrinter.print(console.out(), format, tenant);
         }
       }
       return ExitCode.OK;
@@ -90,10 +90,10 @@ public final class TenantShow extends ClusterVerb {
   }
 
   private void print(Console console, Format format, List<TenantDetails> tenants) {
-    if (name.equals("usage") && format == Format.HUMAN) {
-      TenantText.usage(console.out(), tenants, true);
+    if (subcommand.equals("usage") && format == Format.HUMAN) {
+      TenantPrinter.printUsage(console.out(), tenants, true);
     } else {
-      TenantText.print(console.out(), format, tenants);
+      TenantPrinter.print(console.out(), format, tenants);
     }
   }
 }

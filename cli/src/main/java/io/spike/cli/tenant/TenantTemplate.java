@@ -29,11 +29,11 @@ record TenantTemplate(TenantRequest request) {
   static final List<String> BUILT_IN = List.of("enterprise", "kubernetes-as-a-service", "software-as-a-service");
 
   private static final Set<String> FIELDS = Set.of("class", "labels", "limits", "policies");
-  private static final String TENANT = "{tenant}";
+  private static final String TENANT_PLACEHOLDER = "{tenant}";
 
   /** For one tenant; {@code source} is a file or, if there is none, the name of a shipped template. */
   static TenantTemplate read(Path base, String source, String tenant) throws CommandException {
-    String text = text(base.resolve(source), source).replace(TENANT, tenant);
+    String text = readTemplateText(base.resolve(source), source).replace(TENANT_PLACEHOLDER, tenant);
     List<YamlFile.Mapping> documents = YamlFile.mappings(source, text, "a template");
     if (documents.size() > 1)
       throw CommandException.usage(source + ": a template must be one document, not " + documents.size() + ".");
@@ -48,7 +48,7 @@ record TenantTemplate(TenantRequest request) {
     Map<String, Long> limits = new TreeMap<>();
     for (Map.Entry<?, ?> limit : map(source, fields, "limits").entrySet()) {
       String name = limit.getKey().toString();
-      limits.put(name, TenantArguments.number(name, String.valueOf(limit.getValue())));
+      limits.put(name, TenantArguments.parseLimit(name, String.valueOf(limit.getValue())));
     }
     Object tenantClass = fields.get("class");
     return new TenantTemplate(new TenantRequest(tenant, tenantClass == null ? null : tenantClass.toString(),
@@ -56,7 +56,7 @@ record TenantTemplate(TenantRequest request) {
   }
 
   /** This template, overridden by {@code flags}. */
-  TenantRequest with(TenantRequest flags) {
+  TenantRequest overriddenBy(TenantRequest flags) {
     Map<String, Long> limits = new TreeMap<>(request.limits());
     limits.putAll(flags.limits());
     return new TenantRequest(request.name(),
@@ -65,7 +65,7 @@ record TenantTemplate(TenantRequest request) {
         request.policies());
   }
 
-  private static String text(Path file, String source) throws CommandException {
+  private static String readTemplateText(Path file, String source) throws CommandException {
     try {
       if (Files.exists(file))
         return TextFile.read(file, source);
@@ -99,7 +99,7 @@ record TenantTemplate(TenantRequest request) {
     for (Object each : list) {
       if (!(each instanceof Map<?, ?> fields))
         throw CommandException.usage(source + ": a policy must be a map of fields.");
-      policies.add(PolicyFiles.policy(source, fields));
+      policies.add(PolicyFiles.parsePolicy(source, fields));
     }
     return policies;
   }

@@ -9,7 +9,7 @@ import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.Tenants;
 import java.util.Optional;
 
@@ -23,14 +23,14 @@ public final class TenantUnseal extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command.named("unseal", "<name>", "Unseal a sealed tenant on all nodes.",
         "For a tenant-held key ('spike tenant hold-key'), prompts for shards without echoing them, or reads one",
         "per line from standard input. Key holders can each run this command until the threshold is reached.");
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     return client -> {
       Tenants tenants = client.tenants();
@@ -40,14 +40,14 @@ public final class TenantUnseal extends ClusterVerb {
         console.out().println("Tenant " + name + " is " + state + ".");
         return ExitCode.OK;
       }
-      Optional<RestoreAnswer> last = console.isStdinTerminal()
+      Optional<RestoreAnswer> lastResponse = console.isStdinTerminal()
           ? submitFromPrompts(console, tenants, name)
           : submitFromStdin(console, tenants, name);
-      if (last.isPresent() && last.get().restored()) {
+      if (lastResponse.isPresent() && lastResponse.get().restored()) {
         console.out().println("Tenant " + name + " is " + tenants.get(name).state() + ".");
       } else {
         console.out().println("Tenant " + name + " is sealed. Shards still needed: "
-            + last.map(RestoreAnswer::remaining).orElse(tenant.threshold()) + ".");
+            + lastResponse.map(RestoreAnswer::remaining).orElse(tenant.threshold()) + ".");
       }
       return ExitCode.OK;
     };
@@ -56,29 +56,29 @@ public final class TenantUnseal extends ClusterVerb {
   /** Prompts for shards until enough are entered or the user has no more. */
   private static Optional<RestoreAnswer> submitFromPrompts(Console console, Tenants tenants, String name)
       throws CommandException {
-    RestoreAnswer last = submitShard(console, tenants, name,
+    RestoreAnswer lastResponse = submitShard(console, tenants, name,
         ShardReader.readOne(console, "Shard of tenant " + name + ": "));
-    while (!last.restored()) {
+    while (!lastResponse.restored()) {
       Optional<RestoreRequest> next = ShardReader.promptOptional(console,
-          "Next shard (" + last.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
+          "Next shard (" + lastResponse.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
       if (next.isEmpty())
         break;
-      last = submitShard(console, tenants, name, next.get());
+      lastResponse = submitShard(console, tenants, name, next.get());
     }
-    return Optional.of(last);
+    return Optional.of(lastResponse);
   }
 
   private static Optional<RestoreAnswer> submitFromStdin(Console console, Tenants tenants, String name)
       throws CommandException {
-    RestoreAnswer last = null;
+    RestoreAnswer lastResponse = null;
     for (RestoreRequest shard : ShardReader.readAll(console)) {
-      if (last != null && last.restored()) {
+      if (lastResponse != null && lastResponse.restored()) {
         shard.close();
       } else {
-        last = submitShard(console, tenants, name, shard);
+        lastResponse = submitShard(console, tenants, name, shard);
       }
     }
-    return Optional.ofNullable(last);
+    return Optional.ofNullable(lastResponse);
   }
 
   private static RestoreAnswer submitShard(Console console, Tenants tenants, String name, RestoreRequest shard) {

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import java.util.List;
 
@@ -18,13 +18,13 @@ import java.util.List;
 public final class TenantWrite extends ClusterVerb {
 
   private static final String TEMPLATE = "--template";
-  private static final String PART = "--part";
+  private static final String SCOPE_FOLDER = "--part";
 
-  private final boolean creates;
+  private final boolean isCreate;
 
-  private TenantWrite(boolean creates) {
+  private TenantWrite(boolean isCreate) {
     super(/* write= */ true);
-    this.creates = creates;
+    this.isCreate = isCreate;
   }
 
   public static TenantWrite create() {
@@ -36,8 +36,8 @@ public final class TenantWrite extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
-    Command command = creates
+  protected Command declareCommand() {
+    Command command = isCreate
         ? Command.named("create", "<name>", "Create a tenant with its own keys, policies and limits.",
             "Its secrets are stored under tenants/NAME/. A name consists of lowercase letters, digits and "
                 + "hyphens,\n" + "and can never be reused." + "\n\nExample:"
@@ -50,24 +50,24 @@ public final class TenantWrite extends ClusterVerb {
                 + "\n\nExample:"
                 + "\n  spike tenant update acme --part team-a --limit secrets=10")
             .with(
-                Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a", PART));
+                Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a", SCOPE_FOLDER));
     return Format.addTo(TenantArguments.addTo(command));
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     TenantRequest flags = TenantArguments.request(name, parsed);
     Format format = Format.of(parsed);
-    if (parsed.has(PART)) {
-      return updateScope(name, parsed.value(PART, ""), flags, format, console);
+    if (parsed.has(SCOPE_FOLDER)) {
+      return updateScope(name, parsed.value(SCOPE_FOLDER, ""), flags, format, console);
     }
     TenantRequest request = parsed.has(TEMPLATE)
-        ? TenantTemplate.read(console.directory(), parsed.value(TEMPLATE, ""), name).with(flags)
+        ? TenantTemplate.read(console.directory(), parsed.value(TEMPLATE, ""), name).overriddenBy(flags)
         : flags;
     return client -> {
-      TenantText.print(console.out(), format,
-          creates ? client.tenants().create(request) : client.tenants().update(request));
+      TenantPrinter.print(console.out(), format,
+          isCreate ? client.tenants().create(request) : client.tenants().update(request));
       return ExitCode.OK;
     };
   }
@@ -77,9 +77,9 @@ public final class TenantWrite extends ClusterVerb {
     TenantRequest limits = new TenantRequest(tenant, null, null, flags.limits(), null, "", List.of());
     if (flags.limits().isEmpty() || !flags.equals(limits))
       throw CommandException
-          .usage(PART + " requires at least one --limit and cannot be used with other tenant settings.");
+          .usage(SCOPE_FOLDER + " requires at least one --limit and cannot be used with other tenant settings.");
     return client -> {
-      ScopeText.print(console.out(), format, List.of(client.tenants().limitPart(tenant, scope, flags.limits())));
+      ScopeUsagePrinter.print(console.out(), format, List.of(client.tenants().limitPart(tenant, scope, flags.limits())));
       return ExitCode.OK;
     };
   }

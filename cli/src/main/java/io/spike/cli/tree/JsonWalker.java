@@ -51,8 +51,8 @@ final class JsonWalker {
   private final String file;
   private final char[] text;
   private final JsonParser parser;
-  private final List<String> reported = new ArrayList<>();
-  private int errors;
+  private final List<String> errorMessages = new ArrayList<>();
+  private int errorCount;
 
   JsonWalker(String file, String content) {
     this.file = file;
@@ -66,7 +66,7 @@ final class JsonWalker {
   }
 
   /** Calls {@code reader} on the top-level value, then throws if there were errors. */
-  void document(Consumer<Field> reader) throws CommandException {
+  void readDocument(Consumer<Field> reader) throws CommandException {
     try (parser) {
       parser.nextToken();
       reader.accept(new Field(null, "", Math.max(1, line())));
@@ -79,15 +79,15 @@ final class JsonWalker {
       var location = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
       error(location.getLineNr(), "invalid JSON at column " + location.getColumnNr());
     }
-    if (errors > reported.size())
-      reported.add("and " + (errors - reported.size()) + " more.");
-    if (errors > 0)
-      throw new CommandException(ExitCode.USAGE, "Nothing was changed: the file is invalid.", reported);
+    if (errorCount > errorMessages.size())
+      errorMessages.add("and " + (errorCount - errorMessages.size()) + " more.");
+    if (errorCount > 0)
+      throw new CommandException(ExitCode.USAGE, "Nothing was changed: the file is invalid.", errorMessages);
   }
 
   /** Calls {@code reader} on each member's value, which it must consume; false if the field is not an object. */
-  boolean object(Field field, Consumer<Field> reader) {
-    if (!is(JsonToken.START_OBJECT)) {
+  boolean readObject(Field field, Consumer<Field> reader) {
+    if (!isAtToken(JsonToken.START_OBJECT)) {
       reject(field, "must be a JSON object");
       return false;
     }
@@ -106,34 +106,34 @@ final class JsonWalker {
 
   /** The current string; null after an error. */
   @Nullable
-  String string(Field field) {
-    if (is(JsonToken.VALUE_STRING))
+  String readString(Field field) {
+    if (isAtToken(JsonToken.VALUE_STRING))
       return parser.getString();
     reject(field, "must be a string");
     return null;
   }
 
   /** The current string or object as it is written in the file, in UTF-8. */
-  byte[] verbatim(Field field) {
+  byte[] readRawValue(Field field) {
     int start = (int) parser.currentTokenLocation().getCharOffset();
-    skipUnique(field);
+    skipAndCheckDuplicates(field);
     parser.finishToken();
     return Utf8.encode(text, start, (int) parser.currentLocation().getCharOffset() - start);
   }
 
   /** Does not name a duplicate, because the names inside a value can be secret too. */
-  private void skipUnique(Field field) {
-    if (!is(JsonToken.START_OBJECT) && !is(JsonToken.START_ARRAY))
+  private void skipAndCheckDuplicates(Field field) {
+    if (!isAtToken(JsonToken.START_OBJECT) && !isAtToken(JsonToken.START_ARRAY))
       return;
     Set<String> names = new HashSet<>();
     while (!parser.nextToken().isStructEnd()) {
-      if (is(JsonToken.PROPERTY_NAME) && !names.add(parser.currentName()))
+      if (isAtToken(JsonToken.PROPERTY_NAME) && !names.add(parser.currentName()))
         error(new Field(field.parent, field.name, line()), "has a key that appears more than once");
-      skipUnique(field);
+      skipAndCheckDuplicates(field);
     }
   }
 
-  boolean is(JsonToken token) {
+  boolean isAtToken(JsonToken token) {
     return parser.currentToken() == token;
   }
 
@@ -148,12 +148,12 @@ final class JsonWalker {
   }
 
   private void error(int line, String message) {
-    if (++errors <= MAX_REPORTED)
-      reported.add(file + ", line " + line + ": " + message + ".");
+    if (++errorCount <= MAX_REPORTED)
+      errorMessages.add(file + ", line " + line + ": " + message + ".");
   }
 
-  int errors() {
-    return errors;
+  int errorCount() {
+    return errorCount;
   }
 
   private int line() {

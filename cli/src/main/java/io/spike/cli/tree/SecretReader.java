@@ -41,8 +41,8 @@ final class SecretReader {
 
   /** Empty if it is invalid. */
   Optional<SecretTree.Secret> read(SecretLocation location) {
-    int before = json.errors();
-    if (!json.object(secret, this::member))
+    int errorsBefore = json.errorCount();
+    if (!json.readObject(secret, this::readMember))
       return Optional.empty();
     for (String required : List.of("type", "value")) {
       if (!fields.containsKey(required))
@@ -51,40 +51,40 @@ final class SecretReader {
     String invalid = Validation.secretPath(location.path());
     if (invalid != null)
       json.error(secret, "is not a valid name: its " + invalid);
-    if (json.errors() > before)
+    if (json.errorCount() > errorsBefore)
       return Optional.empty();
     SecretAttributes attributes = new SecretAttributes(type, spiffeId, labels, annotations, times.get("notBefore"),
         times.get("expirationDate"));
-    report(AttributeRules.check(location.path(), attributes));
+    reportError(AttributeRules.check(location.path(), attributes));
     // The rule's own message quotes the key, and the names inside a value can be secret too.
     if (AttributeRules.keys(type, data.members().keySet()) != null)
-      report("value has a key that Kubernetes does not allow: use only letters, digits, '-', '_' and '.'");
+      reportError("value has a key that Kubernetes does not allow: use only letters, digits, '-', '_' and '.'");
     return Optional.of(
         new SecretTree.Secret(location, attributes, data, times.get("creationTimestamp"), times.get("lastUpdated")));
   }
 
-  private void member(Field field) {
+  private void readMember(Field field) {
     fields.put(field.name(), field);
     switch (field.name()) {
-      case "type" -> type(field);
-      case "value" -> value(field);
+      case "type" -> readType(field);
+      case "value" -> readValue(field);
       case "metadata" -> {
         if (isSet())
-          json.object(field, this::metadata);
+          json.readObject(field, this::readMetadataMember);
       }
-      case "spiffeId" -> spiffeId = Objects.requireNonNullElse(isSet() ? json.string(field) : null, "");
-      case "expirationDate", "notBefore" -> time(field);
+      case "spiffeId" -> spiffeId = Objects.requireNonNullElse(isSet() ? json.readString(field) : null, "");
+      case "expirationDate", "notBefore" -> readTime(field);
       default -> json.reject(field,
           "is not a known field; expected type, value, metadata, spiffeId, expirationDate or notBefore");
     }
   }
 
-  private void metadata(Field field) {
+  private void readMetadataMember(Field field) {
     fields.putIfAbsent(field.name(), field);
     switch (field.name()) {
-      case "labels" -> strings(field, labels);
-      case "annotations" -> strings(field, annotations);
-      case "creationTimestamp", "lastUpdated" -> time(field);
+      case "labels" -> readStringMap(field, labels);
+      case "annotations" -> readStringMap(field, annotations);
+      case "creationTimestamp", "lastUpdated" -> readTime(field);
       default -> json.reject(field,
           "is not a known field; expected labels, annotations, creationTimestamp or lastUpdated");
     }
@@ -92,27 +92,27 @@ final class SecretReader {
 
   /** An optional field can be null. */
   private boolean isSet() {
-    return !json.is(JsonToken.VALUE_NULL);
+    return !json.isAtToken(JsonToken.VALUE_NULL);
   }
 
-  private void type(Field field) {
-    String name = json.string(field);
+  private void readType(Field field) {
+    String name = json.readString(field);
     try {
       if (name != null)
         type = SecretType.fromWire(name);
     } catch (IllegalArgumentException e) {
-      report(e.getMessage());
+      reportError(e.getMessage());
     }
   }
 
-  private void value(Field field) {
-    boolean isString = json.is(JsonToken.VALUE_STRING);
-    if (!isString && !json.is(JsonToken.START_OBJECT)) {
+  private void readValue(Field field) {
+    boolean isString = json.isAtToken(JsonToken.VALUE_STRING);
+    if (!isString && !json.isAtToken(JsonToken.START_OBJECT)) {
       json.reject(field, "must be a string or a JSON object");
       return;
     }
     // A request also nests the data one level deeper, so this finds what the server cannot parse.
-    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(json.verbatim(field)).endObject()
+    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(json.readRawValue(field)).endObject()
         .finish();
     try {
       RawJson parsed = RawJson.parse(wrapped);
@@ -124,27 +124,27 @@ final class SecretReader {
       json.error(field, "must be at most " + Limits.MAX_VALUE_BYTES + " bytes as JSON, not " + data.length());
   }
 
-  private void strings(Field object, Map<String, String> entries) {
+  private void readStringMap(Field object, Map<String, String> entries) {
     if (isSet())
-      json.object(object, entry -> entries.put(entry.name(), Objects.requireNonNullElse(json.string(entry), "")));
+      json.readObject(object, entry -> entries.put(entry.name(), Objects.requireNonNullElse(json.readString(entry), "")));
   }
 
-  private void time(Field field) {
-    String text = isSet() ? json.string(field) : null;
+  private void readTime(Field field) {
+    String text = isSet() ? json.readString(field) : null;
     if (text == null)
       return;
     try {
       // Python's utcnow().isoformat(), for one, leaves out the offset.
       Instant time = OffsetDateTime.parse(text.matches(".*T[0-9:.]+") ? text + "Z" : text).toInstant();
       times.put(field.name(), time);
-      report(AttributeRules.time(field.name(), time));
+      reportError(AttributeRules.time(field.name(), time));
     } catch (DateTimeException _) {
       json.error(field, "must be a timestamp such as 2026-01-02T03:04:05Z");
     }
   }
 
   /** Records a message that starts with the name of a field, at that field. */
-  private void report(@Nullable String message) {
+  private void reportError(@Nullable String message) {
     if (message == null)
       return;
     String[] parts = message.split(" ", 2);

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parsed file of {@code spike apply} and {@code spike export}: secrets by tenant, cluster and namespace.
  *
- * @param scopes the folder of each cluster that the file names, even if it lists no secret there; for a partial
+ * @param pruneFolders the folder of each cluster that the file names, even if it lists no secret there; for a partial
  *     cluster, the folders of its namespaces instead
  * @param namespaces the folder of each namespace that the file names, even if it lists no secret there
  * @param secrets in file order
  */
-record SecretTree(List<String> scopes, Set<String> namespaces, List<Secret> secrets) {
+record SecretTree(List<String> pruneFolders, Set<String> namespaces, List<Secret> secrets) {
 
   /** Marks a cluster of which the file describes only the namespaces that it names. */
   static final String PARTIAL = "partial";

@@ -10,8 +10,8 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
-import io.spike.cli.secret.Folders;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class TreeApply extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Confirmation.addTo(Command.named("apply", "", "Create or update secrets from a JSON file.",
         "The file is a tree of tenants, clusters, namespaces and secrets, as 'spike export' writes it.",
         "An invalid file changes nothing. Unchanged secrets are not rewritten, so the command is safe to run again.",
@@ -48,73 +48,73 @@ public final class TreeApply extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     if (!parsed.has(FILE))
       throw CommandException.usage("specify one file with -f FILE, or -f - for standard input.");
-    Folders.rejectRequestId(parsed);
+    FolderOperations.rejectRequestId(parsed);
     String file = parsed.value(FILE, "");
     SecretTree tree = TreeReader.read(file.equals("-") ? "standard input" : file,
         TextFile.read(file, console, SecretTree.MAX_BYTES));
     return client -> {
-      List<Change> plan = plan(client, tree, parsed.has(PRUNE), console);
+      List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())
         console.notice("the file lists no secrets");
       if (!parsed.has(DRY_RUN))
         return isConfirmed(parsed, console, tree, plan) ? apply(client, plan, console) : ExitCode.OK;
       plan.forEach(change -> console.out().println(change.describe(true)));
-      return plan.stream().anyMatch(Change::isDrift) ? ExitCode.CHANGES : ExitCode.OK;
+      return plan.stream().anyMatch(PlannedSecretChange::isDrift) ? ExitCode.CHANGES : ExitCode.OK;
     };
   }
 
-  private static List<Change> plan(SpikeClient client, SecretTree tree, boolean prune, Console console)
+  private static List<PlannedSecretChange> plan(SpikeClient client, SecretTree tree, boolean prune, Console console)
       throws CommandException {
-    List<Change> plan = new ArrayList<>();
+    List<PlannedSecretChange> plan = new ArrayList<>();
     try (Progress progress = Progress.start(console, "comparing", "secrets", tree.secrets().size())) {
-      Parallel.map(tree.secrets(), secret -> Change.plan(client, secret), change -> {
+      ParallelRequests.map(tree.secrets(), secret -> PlannedSecretChange.plan(client, secret), change -> {
         plan.add(change);
         progress.advance(1);
       });
       if (prune)
-        Parallel.map(unlisted(client, tree, console), path -> Change.prune(client, path), plan::add);
+        ParallelRequests.map(findUnlistedSecrets(client, tree, console), path -> PlannedSecretChange.prune(client, path), plan::add);
     } catch (CommandException e) {
       throw e.withDetail("Nothing was changed.");
     }
     return plan;
   }
 
-  private static List<String> unlisted(SpikeClient client, SecretTree tree, Console console) throws CommandException {
+  private static List<String> findUnlistedSecrets(SpikeClient client, SecretTree tree, Console console) throws CommandException {
     List<String> paths = new ArrayList<>();
-    Set<String> compared = tree.secrets().stream().map(SecretTree.Secret::location)
+    Set<String> comparedFolders = tree.secrets().stream().map(SecretTree.Secret::location)
         .flatMap(location -> Stream.of(SecretLocation.clusterFolder(location.tenant(), location.cluster()),
             namespaceFolder(location)))
         .collect(Collectors.toSet());
-    Parallel.map(tree.scopes(), folder -> Map.entry(folder, Folders.live(client, folder)), listing -> {
+    ParallelRequests.map(tree.pruneFolders(), folder -> Map.entry(folder, FolderOperations.listLiveSecrets(client, folder)), listing -> {
       // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
-      if (listing.getValue().isEmpty() && !compared.contains(listing.getKey()))
+      if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
         console.notice("nothing to prune in " + listing.getKey()
             + ": no secrets that you may list were found; if you expected some, check your permissions and whether the tenant is sealed");
       paths.addAll(listing.getValue());
     });
     int found = paths.size();
     if (paths.removeIf(path -> SecretTree.locate(path).isEmpty()))
-      console.notice("not pruning " + Folders.count(found - paths.size()) + " outside the hierarchy");
+      console.notice("not pruning " + FolderOperations.formatSecretCount(found - paths.size()) + " outside the hierarchy");
     paths.removeAll(tree.secrets().stream().map(secret -> secret.location().path()).collect(Collectors.toSet()));
     return paths;
   }
 
   /** A file that was written for some namespaces, but is not marked as partial, would empty all others. */
-  private static boolean isConfirmed(Parsed parsed, Console console, SecretTree tree, List<Change> plan)
+  private static boolean isConfirmed(ParsedArguments parsed, Console console, SecretTree tree, List<PlannedSecretChange> plan)
       throws CommandException {
-    List<String> emptied = plan.stream().filter(change -> change.desired() == null)
+    List<String> emptiedNamespaces = plan.stream().filter(change -> change.desired() == null)
         .flatMap(change -> SecretTree.locate(change.path()).stream()).filter(location -> !location.isGlobal())
         .map(TreeApply::namespaceFolder).filter(folder -> !tree.namespaces().contains(folder)).distinct().toList();
-    return emptied.isEmpty() || Confirmation.warn(parsed, console,
-        PRUNE + " deletes all secrets in namespaces that the file does not name: " + String.join(", ", emptied)
+    return emptiedNamespaces.isEmpty() || Confirmation.warnAndConfirm(parsed, console,
+        PRUNE + " deletes all secrets in namespaces that the file does not name: " + String.join(", ", emptiedNamespaces)
             + "; to keep them, add \"" + SecretTree.PARTIAL + "\": true to the cluster in the file");
   }
 
@@ -122,22 +122,22 @@ public final class TreeApply extends ClusterVerb {
     return SecretTree.namespaceFolder(location.tenant(), location.cluster(), location.namespace());
   }
 
-  private static int apply(SpikeClient client, List<Change> plan, Console console) throws CommandException {
-    List<Change> done = new ArrayList<>();
-    Consumer<Change> report = change -> {
+  private static int apply(SpikeClient client, List<PlannedSecretChange> plan, Console console) throws CommandException {
+    List<PlannedSecretChange> done = new ArrayList<>();
+    Consumer<PlannedSecretChange> report = change -> {
       done.add(change);
       console.out().println(change.describe(false));
       console.out().flush();
     };
     try {
       // Prune only after all writes have succeeded, so that a renamed secret is never missing under both names.
-      Parallel.map(plan.stream().filter(change -> change.desired() != null).toList(), change -> change.apply(client),
+      ParallelRequests.map(plan.stream().filter(change -> change.desired() != null).toList(), change -> change.apply(client),
           report);
-      Parallel.map(plan.stream().filter(change -> change.desired() == null).toList(), change -> change.apply(client),
+      ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(), change -> change.apply(client),
           report);
     } catch (CommandException e) {
-      throw e.withDetail("Stopped after " + done.stream().filter(Change::isDrift).count() + " of "
-          + plan.stream().filter(Change::isDrift).count() + " changes. Run the command again to continue.");
+      throw e.withDetail("Stopped after " + done.stream().filter(PlannedSecretChange::isDrift).count() + " of "
+          + plan.stream().filter(PlannedSecretChange::isDrift).count() + " changes. Run the command again to continue.");
     }
     return ExitCode.OK;
   }

@@ -3,14 +3,14 @@ package io.spike.cli.tree;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.Failures;
+import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -27,8 +27,8 @@ public final class TreeExport extends ClusterVerb {
   private static final String CLUSTER = "--cluster";
   private static final String NAMESPACE = "--namespace";
   private static final String OUT = "--out";
-  private static final String NOTHING = "Nothing was exported.";
-  private static final String NARROW = NOTHING + " To export only a part, use " + TENANT + ", " + CLUSTER + " or "
+  private static final String NOTHING_EXPORTED = "Nothing was exported.";
+  private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT + ", " + CLUSTER + " or "
       + NAMESPACE + ".";
 
   public TreeExport() {
@@ -36,7 +36,7 @@ public final class TreeExport extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return ReadArguments.addTo(Command.named("export", "", "Write secrets as a JSON file that 'spike apply' reads.",
         "The output has the values in plain text, including those of expired and not yet valid secrets.",
         "If a selected secret cannot be read, the command fails and writes nothing.",
@@ -49,22 +49,22 @@ public final class TreeExport extends ClusterVerb {
   }
 
   @Override
-  protected CallOptions options(Parsed parsed, CallOptions common) throws CommandException {
-    return ReadArguments.of(parsed, common);
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     String invalid = parsed.has(TENANT) ? Validation.tenantName(parsed.value(TENANT, "")) : null;
     if (invalid != null)
       throw CommandException.usage(TENANT + " " + invalid + ".");
-    Selection selection = new Selection(parsed.value(TENANT, ""), segment(parsed, CLUSTER), segment(parsed, NAMESPACE));
+    ExportSelection selection = new ExportSelection(parsed.value(TENANT, ""), segment(parsed, CLUSTER), segment(parsed, NAMESPACE));
     String out = parsed.value(OUT, "");
     return client -> {
       byte[] file = export(client, selection, console);
@@ -77,28 +77,28 @@ public final class TreeExport extends ClusterVerb {
     };
   }
 
-  private static String segment(Parsed parsed, String flag) throws CommandException {
+  private static String segment(ParsedArguments parsed, String flag) throws CommandException {
     String name = parsed.value(flag, "");
     if (parsed.has(flag) && !SecretTree.isSegment(name))
       throw CommandException.usage(flag + " must be one path segment.");
     return name;
   }
 
-  private static byte[] export(SpikeClient client, Selection selection, Console console) throws CommandException {
+  private static byte[] export(SpikeClient client, ExportSelection selection, Console console) throws CommandException {
     List<SecretTree.Secret> secrets = List.of();
     try {
-      secrets = new Snapshot(client, selection, console).read();
+      secrets = new ExportSnapshot(client, selection, console).read();
       // To a caller who has only policies, a sealed tenant looks empty.
       if (secrets.isEmpty() && !selection.isEverything())
         throw new CommandException(ExitCode.NOT_FOUND,
             "No secrets that you may list were found; check the names, your permissions and the tenant's state.");
       byte[] file = TreeWriter.write(secrets, !selection.namespace().isEmpty());
-      Snapshot.requireWithinLimit(file.length);
+      ExportSnapshot.requireWithinLimit(file.length);
       return file;
     } catch (SpikeException e) {
-      throw Failures.of(e, false).withDetail(NOTHING);
+      throw CallErrors.of(e, false).withDetail(NOTHING_EXPORTED);
     } catch (CommandException e) {
-      throw e.withDetail(e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.UNAVAILABLE ? NOTHING : NARROW);
+      throw e.withDetail(e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.UNAVAILABLE ? NOTHING_EXPORTED : NARROW_SELECTION_ADVICE);
     } finally {
       secrets.forEach(secret -> secret.data().close());
     }

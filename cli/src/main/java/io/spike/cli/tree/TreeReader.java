@@ -16,7 +16,7 @@ import tools.jackson.core.JsonToken;
 final class TreeReader {
 
   private final JsonWalker json;
-  private final List<String> scopes = new ArrayList<>();
+  private final List<String> pruneFolders = new ArrayList<>();
   private final Set<String> namespaces = new HashSet<>();
   private final List<SecretTree.Secret> secrets = new ArrayList<>();
   private boolean hasTenants;
@@ -30,58 +30,58 @@ final class TreeReader {
   /** Throws with all errors, calling the file {@code name}. */
   static SecretTree read(String name, String content) throws CommandException {
     TreeReader reader = new TreeReader(new JsonWalker(name, TextFile.requireDecrypted(name, content)));
-    reader.json.document(reader::root);
-    return new SecretTree(reader.scopes, reader.namespaces, reader.secrets);
+    reader.json.readDocument(reader::readRoot);
+    return new SecretTree(reader.pruneFolders, reader.namespaces, reader.secrets);
   }
 
-  private void root(Field root) {
-    only(root, "tenants", tenants -> {
+  private void readRoot(Field root) {
+    readSingleFieldObject(root, "tenants", tenants -> {
       hasTenants = true;
-      json.object(tenants, this::tenant);
+      json.readObject(tenants, this::readTenant);
     });
-    if (!hasTenants && json.errors() == 0)
+    if (!hasTenants && json.errorCount() == 0)
       json.error(root.child("tenants"), "is required");
   }
 
-  private void tenant(Field tenant) {
+  private void readTenant(Field tenant) {
     String invalid = Validation.tenantName(tenant.name());
     if (invalid != null) {
       json.reject(tenant, invalid);
     } else {
-      only(tenant, "clusters", all -> segments(all, cluster -> cluster(tenant.name(), cluster)));
+      readSingleFieldObject(tenant, "clusters", all -> readPathSegments(all, cluster -> readCluster(tenant.name(), cluster)));
     }
   }
 
-  private void cluster(String tenant, Field cluster) {
-    List<String> named = new ArrayList<>();
+  private void readCluster(String tenant, Field cluster) {
+    List<String> namespaceFolders = new ArrayList<>();
     partial = false;
-    json.object(cluster, field -> {
+    json.readObject(cluster, field -> {
       switch (field.name()) {
-        case "namespaces" -> segments(field, namespace -> {
-          named.add(SecretTree.namespaceFolder(tenant, cluster.name(), namespace.name()));
-          only(namespace, "secrets", all -> secrets(all, tenant, cluster.name(), namespace.name()));
+        case "namespaces" -> readPathSegments(field, namespace -> {
+          namespaceFolders.add(SecretTree.namespaceFolder(tenant, cluster.name(), namespace.name()));
+          readSingleFieldObject(namespace, "secrets", all -> readSecrets(all, tenant, cluster.name(), namespace.name()));
         });
         case SecretTree.PARTIAL -> {
-          partial = json.is(JsonToken.VALUE_TRUE);
-          if (!partial && !json.is(JsonToken.VALUE_FALSE))
+          partial = json.isAtToken(JsonToken.VALUE_TRUE);
+          if (!partial && !json.isAtToken(JsonToken.VALUE_FALSE))
             json.reject(field, "must be true or false");
         }
-        case "global_secrets" -> secrets(field, tenant, cluster.name(), "");
+        case "global_secrets" -> readSecrets(field, tenant, cluster.name(), "");
         default -> json.reject(field, "is not a known field; expected namespaces, global_secrets or partial");
       }
     });
-    namespaces.addAll(named);
-    scopes.addAll(partial ? named : List.of(SecretLocation.clusterFolder(tenant, cluster.name())));
+    namespaces.addAll(namespaceFolders);
+    pruneFolders.addAll(partial ? namespaceFolders : List.of(SecretLocation.clusterFolder(tenant, cluster.name())));
   }
 
-  private void secrets(Field all, String tenant, String cluster, String namespace) {
-    segments(all, secret -> new SecretReader(json, secret)
+  private void readSecrets(Field all, String tenant, String cluster, String namespace) {
+    readPathSegments(all, secret -> new SecretReader(json, secret)
         .read(new SecretLocation(tenant, cluster, namespace, secret.name())).ifPresent(secrets::add));
   }
 
   /** An object that can have one field. */
-  private void only(Field object, String name, Consumer<Field> reader) {
-    json.object(object, field -> {
+  private void readSingleFieldObject(Field object, String name, Consumer<Field> reader) {
+    json.readObject(object, field -> {
       if (field.name().equals(name)) {
         reader.accept(field);
       } else {
@@ -91,8 +91,8 @@ final class TreeReader {
   }
 
   /** An object whose names become path segments. */
-  private void segments(Field object, Consumer<Field> reader) {
-    json.object(object, field -> {
+  private void readPathSegments(Field object, Consumer<Field> reader) {
+    json.readObject(object, field -> {
       String invalid = Validation.secretPath(field.name());
       if (!SecretTree.isSegment(field.name())) {
         json.reject(field, "is not a valid name: use one path segment, without '/' and other than '.' and '..'");

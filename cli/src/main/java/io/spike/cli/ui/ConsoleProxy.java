@@ -80,20 +80,20 @@ public final class ConsoleProxy implements AutoCloseable {
       return rejection;
     String path = exchange.getRequestURI().getRawPath();
     if (path.equals(SESSION_PATH) && exchange.getRequestMethod().equals("POST")) {
-      return presents(exchange, linkToken) && linkUsed.compareAndSet(false, true)
+      return hasBearerToken(exchange, linkToken) && linkUsed.compareAndSet(false, true)
           ? Response.of(200, "text/plain", sessionToken.getBytes(UTF_8))
           : invalidToken();
     }
     if (ConsoleSite.serves(path))
       return site.serve(exchange.getRequestMethod(), path);
-    return presents(exchange, sessionToken) ? api.forward(exchange) : invalidToken();
+    return hasBearerToken(exchange, sessionToken) ? api.forward(exchange) : invalidToken();
   }
 
   private static Response invalidToken() {
     return ApiForwarder.failure(ErrorCode.ACCESS_UNAUTHORIZED, "invalid token; run 'spike ui' for a new link");
   }
 
-  private static boolean presents(HttpExchange exchange, String token) {
+  private static boolean hasBearerToken(HttpExchange exchange, String token) {
     String header = exchange.getRequestHeaders().getFirst("Authorization");
     return header != null && MessageDigest.isEqual(("Bearer " + token).getBytes(UTF_8), header.getBytes(UTF_8));
   }

@@ -7,7 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.login.Browser;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -27,7 +27,7 @@ public final class Ui extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Command
         .named("ui", "", "Open the web console with your identity.",
             "Serves the console on 127.0.0.1 until it is interrupted, and prints a link that works once."
@@ -37,12 +37,12 @@ public final class Ui extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     var _ = parsed.arguments(0, 0);
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException.usage("the console sends many requests; omit " + GlobalOptions.REQUEST_ID + ".");
@@ -51,7 +51,7 @@ public final class Ui extends ClusterVerb {
       throw CommandException.usage(PORT + " must be a number from 0 to " + MAX_PORT + ".");
     return client -> {
       try (ConsoleProxy proxy = ConsoleProxy.start(Integer.parseInt(port), client)) {
-        console.notice("serving the console" + identity(client) + "; Ctrl-C ends the session. This link works once:");
+        console.notice("serving the console" + identitySuffix(client) + "; Ctrl-C ends the session. This link works once:");
         console.out().println(proxy.link());
         console.out().flush();
         if (!parsed.has(NO_BROWSER))
@@ -68,7 +68,7 @@ public final class Ui extends ClusterVerb {
   }
 
   /** Fails for a wrong address or credential, but not for a sealed cluster, whose status the console can show. */
-  private static String identity(SpikeClient client) {
+  private static String identitySuffix(SpikeClient client) {
     try {
       return " as " + client.whoAmI().spiffeId();
     } catch (SpikeException e) {

@@ -17,7 +17,7 @@ final class ChangeHook implements AutoCloseable {
   private final String command;
   private final @Nullable Context context;
   private final Console console;
-  private final Semaphore pending = new Semaphore(0);
+  private final Semaphore pendingTriggers = new Semaphore(0);
   private final Thread thread;
 
   /** @param context from {@code --context}; null if not given */
@@ -29,14 +29,14 @@ final class ChangeHook implements AutoCloseable {
   }
 
   void trigger() {
-    pending.release();
+    pendingTriggers.release();
   }
 
   private void runOnTriggers() {
     try {
       while (true) {
-        pending.acquire();
-        pending.drainPermits();
+        pendingTriggers.acquire();
+        pendingTriggers.drainPermits();
         run();
       }
     } catch (InterruptedException _) {
@@ -49,7 +49,7 @@ final class ChangeHook implements AutoCloseable {
     CallersEnvironment.restore(program.environment());
     // The command usually reads the changed secret, so it uses the same cluster and credential.
     if (context != null)
-      ActiveContext.select(context, program.environment());
+      ActiveContext.selectInEnvironment(context, program.environment());
     try {
       int exit = program.start().waitFor();
       if (exit != 0)

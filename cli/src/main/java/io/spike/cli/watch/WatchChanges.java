@@ -13,7 +13,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
-import io.spike.cli.line.Parsed;
+import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.ShellWord;
@@ -43,7 +43,7 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   @Override
-  protected Command declare() {
+  protected Command declareCommand() {
     return Format.addTo(Command.named("watch", "[path]", "Stream changes to secrets and policies until interrupted.",
         "Watches one secret or a folder recursively; without a path, all secrets and policies that "
             + "you can read.",
@@ -56,12 +56,12 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLongRunning(Parsed parsed) {
+  protected boolean isLongRunning(ParsedArguments parsed) {
     return true;
   }
 
   @Override
-  protected Call prepare(Parsed parsed, Console console) throws CommandException {
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(0, 1);
     Format format = Format.of(parsed);
     if (format == Format.YAML)
@@ -95,7 +95,7 @@ public final class WatchChanges extends ClusterVerb {
     };
   }
 
-  private static Set<Include> include(Parsed parsed) throws CommandException {
+  private static Set<Include> include(ParsedArguments parsed) throws CommandException {
     Set<Include> include = EnumSet.noneOf(Include.class);
     if (parsed.has(INCLUDE)) {
       for (String word : parsed.value(INCLUDE, "").split(",", -1)) {
@@ -109,7 +109,7 @@ public final class WatchChanges extends ClusterVerb {
     return include;
   }
 
-  private static @Nullable Position from(Parsed parsed) throws CommandException {
+  private static @Nullable Position from(ParsedArguments parsed) throws CommandException {
     try {
       return parsed.has(FROM) ? Position.parse(parsed.value(FROM, "")) : null;
     } catch (IllegalArgumentException e) {
@@ -118,7 +118,7 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, Change change) {
-    new Renderer(out, format).record(RawJson.of(WatchCodecs.CHANGE.encode(change)), () -> out.println(change.position()
+    new Renderer(out, format).printRecord(RawJson.of(WatchCodecs.CHANGE.encode(change)), () -> out.println(change.position()
         + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
         + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining())));
   }

@@ -94,7 +94,7 @@ public final class FakeWitness implements AutoCloseable {
       reply(exchange, 400, "");
     } else if (old != size) {
       reply(exchange, 409, size + "\n");
-    } else if (old > 0 && !Proofs.isPrefix(root, old, newRoot, newer, proof)) {
+    } else if (old > 0 && !Proofs.verifyConsistency(root, old, newRoot, newer, proof)) {
       reply(exchange, old == newer ? 409 : 422, old == newer ? size + "\n" : "");
     } else {
       size = newer;

@@ -14,7 +14,7 @@ import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
@@ -85,7 +85,7 @@ public final class TestAuditLog implements AutoCloseable {
       }
       log.store.unsealing().unseal(key.duplicate());
     }
-    log.propose(log.store.control().distributed(SUPERUSER, 1));
+    log.propose(log.store.controlProposals().recordShardsDistributed(SUPERUSER, 1));
     log.append(0, new TenantMutation.CreateTenant("pepsi"));
     int pepsi = log.store.tenants().number("pepsi").orElseThrow();
     log.append(pepsi, write("db/creds"));
@@ -122,14 +122,14 @@ public final class TestAuditLog implements AutoCloseable {
   }
 
   private void append(int tenant, Mutation mutation) throws IOException {
-    propose(store.requests().encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(),
+    propose(store.requestProposals().encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(),
         List.of(mutation)));
   }
 
   private void sign() throws IOException {
     clock += SECOND;
-    propose(store.control().checkpoint(SUPERUSER));
-    checkpoints.add(store.log().head().checkpoint());
+    propose(store.controlProposals().checkpoint(SUPERUSER));
+    checkpoints.add(store.log().checkpointState().checkpoint());
   }
 
   private void propose(byte[] proposal) throws IOException {
@@ -138,21 +138,21 @@ public final class TestAuditLog implements AutoCloseable {
 
   private void apply(byte[] batch) throws IOException {
     batches.add(batch);
-    RaftPosition at = new RaftPosition(1, store.replica().applied().index() + 1);
+    RaftPosition at = new RaftPosition(1, store.replica().appliedPosition().index() + 1);
     byte[] reply = store.replica().apply(at, batch);
-    if (!(Outcome.decode(BatchFrame.outcomes(reply).getFirst()) instanceof Outcome.Accepted)) {
-      throw new AssertionError("refused: " + Outcome.decode(BatchFrame.outcomes(reply).getFirst()));
+    if (!(Outcome.decode(BatchFrame.decodeOutcomes(reply).getFirst()) instanceof Outcome.Accepted)) {
+      throw new AssertionError("refused: " + Outcome.decode(BatchFrame.decodeOutcomes(reply).getFirst()));
     }
   }
 
   /** The log's public key. */
   public String key() {
-    return Prover.key(Optional.ofNullable(store.state().cluster())).orElseThrow();
+    return Prover.logPublicKey(Optional.ofNullable(store.state().cluster())).orElseThrow();
   }
 
   /** The number of entries that the newest checkpoint covers. */
   public long size() {
-    return store.log().head().size();
+    return store.log().checkpointState().treeSize();
   }
 
   /** All signed checkpoints, oldest first. */
@@ -162,7 +162,7 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** The newest checkpoint and its consistency proof from {@code size}, as JSON. */
   public String consistency(long size) {
-    return new String(AuditCodecs.CONSISTENCY_PROOF.encode(new Prover(store).consistency(size, 0).orElseThrow()),
+    return new String(AuditCodecs.CONSISTENCY_PROOF.encode(new Prover(store).proveConsistency(size, 0).orElseThrow()),
         UTF_8);
   }
 
@@ -174,7 +174,7 @@ public final class TestAuditLog implements AutoCloseable {
   /** Like {@link #recordAccesses()}, with records numbered from {@code first}. */
   public long recordAccesses(long first) throws IOException {
     List<byte[]> records = List.of(record("db/creds"), record("db/other"));
-    propose(store.accesses().propose(0, SUPERUSER, "nexus-1", START, first, records));
+    propose(store.accessRecords().buildProposal(0, SUPERUSER, "nexus-1", START, first, records));
     long sequence = store.state().sequence();
     sign();
     return sequence;
@@ -187,8 +187,8 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** Raises the log to the level that has retention and tenant settings. */
   private void upgrade() throws IOException {
-    while (store.state().initialized().featureLevel() < 3) {
-      propose(store.control().featureLevel(SUPERUSER));
+    while (store.state().requireCluster().featureLevel() < 3) {
+      propose(store.controlProposals().raiseFeatureLevel(SUPERUSER));
     }
   }
 
@@ -198,7 +198,7 @@ public final class TestAuditLog implements AutoCloseable {
     append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
     append(0, write("later"));
-    propose(store.expired().propose(new ExpiredRecords.Category(0, RetentionHead.Records.ANSWERS), List.of(sequence),
+    propose(store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(0, RetentionState.RecordKind.ANSWERS), List.of(sequence),
         SUPERUSER));
     sign();
   }
@@ -222,17 +222,17 @@ public final class TestAuditLog implements AutoCloseable {
     }
     append(pepsi, write("it's --node 'x"));
     append(pepsi,
-        Mutation.of(MountTable.NAME, new MetadataCommand.WriteMetadata(0),
+        Mutation.of(MountTable.RECORD_NAME, new MetadataCommand.WriteMetadata(0),
             MountTable.EMPTY.with("kv/", "kv/").encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(
-        store.requests().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN),
+        store.requestProposals().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN),
             "presented",
             clock + SECOND, store.state(), List.of(write("by-token"))));
-    propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
+    propose(store.accessRecords().buildProposal(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
         new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
             "other", START, "api_not_found", 0, 2, clock, PRESENTER, LOGIN).encode())));
     sign();
@@ -241,12 +241,12 @@ public final class TestAuditLog implements AutoCloseable {
   /** Runs each query against a node's index of the entries under the newest checkpoint. */
   public List<List<Found>> search(List<AuditQuery> queries, Path directory) throws IOException {
     try (AuditIndex index = store.auditIndex(directory)) {
-      index.apply(store.log().withPayloads(1, size()));
+      index.apply(store.log().readEntries(1, size()));
       List<List<Found>> all = new ArrayList<>();
       for (AuditQuery query : queries) {
         List<Found> found = new ArrayList<>();
         String tenant = query.tenant();
-        index.read()
+        index.newReader()
             .scan(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
                 query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
                 query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
@@ -279,7 +279,7 @@ public final class TestAuditLog implements AutoCloseable {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
       pages.add(
-          new Prover(store).history(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next,
+          new Prover(store).proveTenantHistory(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next,
               max));
     }
     return pages;
@@ -288,7 +288,7 @@ public final class TestAuditLog implements AutoCloseable {
   /** The proof of a span, as JSON. */
   public String span(long first, long last) {
     Prover prover = new Prover(store);
-    return new String(AuditCodecs.SPAN.encode(prover.span(first, last, prover.support(first, last))), UTF_8);
+    return new String(AuditCodecs.SPAN.encode(prover.proveSpan(first, last, prover.findSupportingEntries(first, last))), UTF_8);
   }
 
   public AuditBundle bundle(long sequence) {

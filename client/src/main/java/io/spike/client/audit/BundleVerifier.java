@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BundleVerifier {
 
-  static final int DESCRIPTOR = 1;
-  private static final int SALT = 32;
+  static final int DESCRIPTOR_PAYLOAD = 1;
+  private static final int SALT_BYTES = 32;
 
   private BundleVerifier() {}
 
@@ -31,11 +31,11 @@ public final class BundleVerifier {
    * @param head the signed tree head, which may also have other signatures
    * @param size the number of entries that the head covers
    * @param sequence the entry's sequence number
-   * @param record the entry in readable form, fully covered by the signature
+   * @param toAuditRecord the entry in readable form, fully covered by the signature
    * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer, also covered by the signature;
    *     otherwise empty
    */
-  public record Proven(String log, String head, long size, long sequence, AuditRecord record, String login) {
+  public toAuditRecord Proven(String log, String head, long size, long sequence, AuditRecord toAuditRecord, String login) {
 
     /** Creates a result without a login. */
     public Proven(String log, String head, long size, long sequence, AuditRecord record) {
@@ -50,7 +50,7 @@ public final class BundleVerifier {
 
   /** Whether the entry has an actor and a path that the bundle does not reveal, as when its tenant is sealed or erased. */
   public static boolean lacksDetails(AuditBundle bundle) throws UnprovenException {
-    return bundle.parts().isEmpty() && StoredEntry.read(bundle.entry()).commitments().containsKey(DESCRIPTOR);
+    return bundle.parts().isEmpty() && StoredEntry.read(bundle.entry()).commitments().containsKey(DESCRIPTOR_PAYLOAD);
   }
 
   /**
@@ -60,13 +60,13 @@ public final class BundleVerifier {
    * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] bundle, VerifierKey key) throws UnprovenException {
-    AuditBundle read;
+    AuditBundle decoded;
     try {
-      read = AuditCodecs.BUNDLE.decode(bundle);
+      decoded = AuditCodecs.BUNDLE.decode(bundle);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the bundle: " + e.getMessage());
     }
-    return verify(read, key);
+    return verify(decoded, key);
   }
 
   private static Proven verify(AuditBundle bundle, VerifierKey key) throws UnprovenException {
@@ -84,8 +84,8 @@ public final class BundleVerifier {
     if (entry.sequence() != bundle.sequence()) {
       throw new UnprovenException("the entry's sequence number does not match the bundle");
     }
-    Descriptor descriptor = descriptor(bundle.parts(), entry);
-    AuditRecord proven = record(entry, descriptor);
+    Descriptor descriptor = verifiedDescriptor(bundle.parts(), entry);
+    AuditRecord proven = toAuditRecord(entry, descriptor);
     if (!proven.equals(bundle.record())) {
       throw new UnprovenException("the record does not match the entry");
     }
@@ -93,14 +93,14 @@ public final class BundleVerifier {
         descriptor == null ? "" : descriptor.login());
   }
 
-  static @Nullable Descriptor descriptor(List<OpenedPart> parts, StoredEntry entry) throws UnprovenException {
+  static @Nullable Descriptor verifiedDescriptor(List<OpenedPart> parts, StoredEntry entry) throws UnprovenException {
     if (parts.isEmpty()) {
       return null;
     }
     if (parts.size() > 1) {
       throw new UnprovenException("the bundle discloses a payload other than the entry's descriptor");
     }
-    return Descriptor.read(verifiedContent(parts.getFirst(), DESCRIPTOR, entry));
+    return Descriptor.read(verifiedContent(parts.getFirst(), DESCRIPTOR_PAYLOAD, entry));
   }
 
   /** Returns the content of payload {@code number} after checking it against the entry's commitment. */
@@ -111,14 +111,14 @@ public final class BundleVerifier {
     }
     byte[] length = ByteBuffer.allocate(4).putInt(part.content().length).array();
     byte[] committed = Sha256.of(new byte[]{2, (byte) number}, part.salt(), length, part.content());
-    if (part.salt().length != SALT || !Arrays.equals(commitment, committed)) {
+    if (part.salt().length != SALT_BYTES || !Arrays.equals(commitment, committed)) {
       throw new UnprovenException(
-          "the " + (number == DESCRIPTOR ? "descriptor" : "text") + " does not match the entry's commitment");
+          "the " + (number == DESCRIPTOR_PAYLOAD ? "descriptor" : "text") + " does not match the entry's commitment");
     }
     return part.content();
   }
 
-  static AuditRecord record(StoredEntry entry, @Nullable Descriptor descriptor) throws UnprovenException {
+  static AuditRecord toAuditRecord(StoredEntry entry, @Nullable Descriptor descriptor) throws UnprovenException {
     String kind = EntryKinds.names().get(entry.kind());
     if (kind == null) {
       throw new UnprovenException("this verifier does not support entry kind " + entry.kind() + "; upgrade it");

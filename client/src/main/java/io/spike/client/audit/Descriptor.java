@@ -17,7 +17,7 @@ record Descriptor(String actor, String path, String policy, String reason, Strin
 
   /** Parses the protobuf message, skipping unknown fields. */
   static Descriptor read(byte[] message) throws UnprovenException {
-    Fields fields = Fields.read(message);
+    ProtobufFields fields = ProtobufFields.read(message);
     return new Descriptor(fields.text(1), fields.text(2), fields.text(3), fields.text(4), fields.text(5),
         fields.text(6), fields.text(7), fields.text(8));
   }

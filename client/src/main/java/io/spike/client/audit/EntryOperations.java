@@ -12,7 +12,7 @@ final class EntryOperations {
 
   private static final int TENANT_CHANGED = 22;
   private static final int TENANT_KEYS_MOVED = 27;
-  private static final int NOTE_WRITTEN = 39;
+  private static final int METADATA_WRITTEN = 39;
   private static final String TENANT_UPDATE = "tenant update";
   private static final Map<Integer, String> BY_KIND = Map.ofEntries(Map.entry(1, "bootstrap verify"),
       Map.entry(4, "operator seal"), Map.entry(5, "operator unseal"), Map.entry(6, "operator recover"),
@@ -29,9 +29,9 @@ final class EntryOperations {
   /** @param path the path in the entry's descriptor */
   static String of(StoredEntry entry, String path) {
     return switch (entry.kind()) {
-      case TENANT_CHANGED -> ofSettings(entry.facts().position(4));
-      case TENANT_KEYS_MOVED -> entry.facts().get(5) == 0 ? "tenant return-key" : "tenant hold-key";
-      case NOTE_WRITTEN -> switch (path) {
+      case TENANT_CHANGED -> ofTenantSettings(entry.eventData().position(4));
+      case TENANT_KEYS_MOVED -> entry.eventData().get(5) == 0 ? "tenant return-key" : "tenant hold-key";
+      case METADATA_WRITTEN -> switch (path) {
         case "secrets" -> "tenant terms";
         case "mounts" -> "mount change";
         default -> path.startsWith("secret/") ? "secret terms" : "token change";
@@ -41,7 +41,7 @@ final class EntryOperations {
     };
   }
 
-  private static String ofSettings(ByteBuffer settings) {
+  private static String ofTenantSettings(ByteBuffer settings) {
     if (settings.getShort() != 1) {
       return TENANT_UPDATE;
     }

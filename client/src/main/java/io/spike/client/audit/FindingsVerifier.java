@@ -56,12 +56,12 @@ public final class FindingsVerifier {
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the query proof: " + e.getMessage());
     }
-    boolean old = read.format().equals(AuditFindings.FORMAT);
-    if (!old && !read.format().equals(AuditFindings.FORMAT_2)) {
+    boolean isLegacyFormat = read.format().equals(AuditFindings.FORMAT);
+    if (!isLegacyFormat && !read.format().equals(AuditFindings.FORMAT_2)) {
       throw new UnprovenException("this version does not support the format of the query proof");
     }
     SpanVerifier.Proven span = SpanVerifier.verify(read.span(), key);
-    ProvenQuery query = ProvenQuery.parse(read.query(), old);
+    ProvenQuery query = ProvenQuery.parse(read.query(), isLegacyFormat);
     List<AuditSpan.Entry> entries = read.span().entries();
     query.requireCoveredBy(StoredEntry.read(entries.getFirst().entry()), StoredEntry.read(entries.getLast().entry()));
     Set<Found> listed = new HashSet<>();
@@ -70,36 +70,36 @@ public final class FindingsVerifier {
         throw new UnprovenException(describe(found) + " is listed twice in the results");
       }
     }
-    return new Proven(read.query(), Set.copyOf(listed), span, recompute(query, read.span(), listed));
+    return new Proven(read.query(), Set.copyOf(listed), span, checkListedRecords(query, read.span(), listed));
   }
 
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */
-  private static Set<Found> recompute(ProvenQuery query, AuditSpan span, Set<Found> listed) throws UnprovenException {
+  private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed) throws UnprovenException {
     List<SpanRecord> records = new ArrayList<>();
     for (AuditSpan.Entry entry : span.entries()) {
       records.addAll(SpanRecord.of(entry));
     }
     Map<Long, String> names = tenantNames(span, records);
-    Set<String> unproven = new HashSet<>(query.tenantNames());
-    unproven.removeAll(names.values());
-    unproven.add(OTHER_NAME);
-    Set<Found> surplus = new HashSet<>(listed);
+    Set<String> unprovenNames = new HashSet<>(query.tenantNames());
+    unprovenNames.removeAll(names.values());
+    unprovenNames.add(OTHER_NAME);
+    Set<Found> unmatchedListed = new HashSet<>(listed);
     Set<Found> undecided = new HashSet<>();
     for (SpanRecord record : records) {
       String name = names.get(record.tenant());
-      Set<String> possible = name == null ? unproven : Set.of(name);
-      long matches = possible.stream().filter(each -> query.selects(record, each)).count();
-      if (matches == 0 || surplus.remove(record.position())) {
+      Set<String> possibleNames = name == null ? unprovenNames : Set.of(name);
+      long matches = possibleNames.stream().filter(each -> query.selects(record, each)).count();
+      if (matches == 0 || unmatchedListed.remove(record.position())) {
         continue;
       }
-      if (matches == possible.size() && !query.needsBlindedRequest(record)) {
+      if (matches == possibleNames.size() && !query.needsUndisclosedRequestId(record)) {
         throw new UnprovenException(describe(record.position()) + " matches the query but is missing from the results");
       }
       undecided.add(record.position());
     }
-    if (!surplus.isEmpty()) {
+    if (!unmatchedListed.isEmpty()) {
       throw new UnprovenException(
-          "the results include " + describe(surplus.iterator().next()) + ", which does not match the query");
+          "the results include " + describe(unmatchedListed.iterator().next()) + ", which does not match the query");
     }
     return Set.copyOf(undecided);
   }
@@ -125,9 +125,9 @@ public final class FindingsVerifier {
   private static void learnName(byte[] entry, List<OpenedPart> parts, Map<Long, String> names)
       throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry);
-    Descriptor descriptor = stored.kind() == TENANT_CREATED ? BundleVerifier.descriptor(parts, stored) : null;
+    Descriptor descriptor = stored.kind() == TENANT_CREATED ? BundleVerifier.verifiedDescriptor(parts, stored) : null;
     if (descriptor != null) {
-      names.put(Integer.toUnsignedLong(stored.facts().getInt()), descriptor.path());
+      names.put(Integer.toUnsignedLong(stored.eventData().getInt()), descriptor.path());
     }
   }
 

@@ -28,11 +28,11 @@ import java.util.function.Consumer;
  */
 public final class HistoryVerifier {
 
-  private static final byte[] LABEL = "spike/v1/history".getBytes(US_ASCII);
+  private static final byte[] SIGNATURE_LABEL = "spike/v1/history".getBytes(US_ASCII);
   /** Pages are at most one megabyte. */
   private static final int MAX_PAGE_LENGTH = 4 << 20;
   /** Tenant numbers are unsigned 32-bit integers. */
-  private static final long LAST_TENANT = 0xFFFF_FFFFL;
+  private static final long MAX_TENANT_NUMBER = 0xFFFF_FFFFL;
 
   private HistoryVerifier() {}
 
@@ -57,82 +57,82 @@ public final class HistoryVerifier {
    */
   public static Proven verify(InputStream history, VerifierKey key, Consumer<Numbered> each)
       throws IOException, UnprovenException {
-    AuditHistory begin = page(history).orElseThrow(() -> new UnprovenException("the history is empty"));
-    if (!begin.format().equals(AuditHistory.FORMAT) || !begin.logKey().equals(key.id())) {
+    AuditHistory firstPage = readPage(history).orElseThrow(() -> new UnprovenException("the history is empty"));
+    if (!firstPage.format().equals(AuditHistory.FORMAT) || !firstPage.logKey().equals(key.id())) {
       throw new UnprovenException("the history does not belong to log " + key.name());
     }
-    if (begin.tenant() < 0 || begin.tenant() > LAST_TENANT) {
-      throw new UnprovenException("the history has an invalid tenant number: " + begin.tenant());
+    if (firstPage.tenant() < 0 || firstPage.tenant() > MAX_TENANT_NUMBER) {
+      throw new UnprovenException("the history has an invalid tenant number: " + firstPage.tenant());
     }
-    TreeHead head = TreeHead.of(begin.checkpoint(), key);
-    EntryClaims claims = new EntryClaims(true);
-    long next = 1;
+    TreeHead head = TreeHead.of(firstPage.checkpoint(), key);
+    EntryContentVerifier contentVerifier = new EntryContentVerifier(true);
+    long nextSequence = 1;
     long entries = 0;
-    for (Optional<AuditHistory> read = Optional.of(begin); read.isPresent(); read = page(history)) {
+    for (Optional<AuditHistory> read = Optional.of(firstPage); read.isPresent(); read = readPage(history)) {
       AuditHistory page = read.get();
-      if (!page.format().equals(begin.format()) || !page.logKey().equals(begin.logKey())
-          || !page.checkpoint().equals(begin.checkpoint()) || page.tenant() != begin.tenant()
-          || page.first() != next || page.last() < next || page.last() > head.size()) {
+      if (!page.format().equals(firstPage.format()) || !page.logKey().equals(firstPage.logKey())
+          || !page.checkpoint().equals(firstPage.checkpoint()) || page.tenant() != firstPage.tenant()
+          || page.first() != nextSequence || page.last() < nextSequence || page.last() > head.size()) {
         throw new UnprovenException("a page of the history is missing or belongs to another history");
       }
-      verify(page, head, key, claims);
-      claims.take().forEach(each);
+      verify(page, head, key, contentVerifier);
+      contentVerifier.drainRecords().forEach(each);
       entries += page.entries().size();
-      next = page.last() + 1;
+      nextSequence = page.last() + 1;
     }
-    if (next <= head.size()) {
+    if (nextSequence <= head.size()) {
       throw new UnprovenException("the history is truncated: it ends before its checkpoint");
     }
-    return new Proven(key.name(), begin.checkpoint(), head.size(), begin.tenant(), entries, claims.closed());
+    return new Proven(key.name(), firstPage.checkpoint(), head.size(), firstPage.tenant(), entries, contentVerifier.verifiedRemovedCount());
   }
 
-  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryClaims claims)
+  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryContentVerifier contentVerifier)
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
-    ByteBuffer signed = ByteBuffer.allocate(LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
-        .put(LABEL).put(head.root()).putInt((int) page.tenant()).putLong(page.first()).putLong(page.last());
+    ByteBuffer signedBytes = ByteBuffer.allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
+        .put(SIGNATURE_LABEL).put(head.root()).putInt((int) page.tenant()).putLong(page.first()).putLong(page.last());
     List<StoredEntry> all = new ArrayList<>();
-    long before = page.first() - 1;
+    long previousSequence = page.first() - 1;
     for (AuditSpan.Entry entry : page.entries()) {
       StoredEntry stored = StoredEntry.read(entry.entry());
-      if (stored.sequence() <= before || stored.sequence() > page.last()) {
+      if (stored.sequence() <= previousSequence || stored.sequence() > page.last()) {
         throw new UnprovenException("an entry in the history is out of order");
       }
-      before = stored.sequence();
-      leaves.put(before - 1, Sha256.of(new byte[]{0}, entry.entry()));
-      signed.putLong(before);
+      previousSequence = stored.sequence();
+      leaves.put(previousSequence - 1, Sha256.of(new byte[]{0}, entry.entry()));
+      signedBytes.putLong(previousSequence);
       all.add(stored);
     }
     // beside() holds the hashes of the subtrees that contain none of these entries.
     Deque<byte[]> siblings = new ArrayDeque<>(page.beside());
-    if (!key.verifies(signed.array(), page.signature())) {
+    if (!key.isValidSignature(signedBytes.array(), page.signature())) {
       throw new UnprovenException(
           "the entries do not match the tenant's signed history: one is missing or belongs to another tenant");
     }
-    if (!Arrays.equals(Subtrees.root(leaves, 0, head.size(), siblings), head.root()) || !siblings.isEmpty()) {
+    if (!Arrays.equals(PartialMerkleTree.root(leaves, 0, head.size(), siblings), head.root()) || !siblings.isEmpty()) {
       throw new UnprovenException("the entries do not match the log's checkpoint: one was modified");
     }
     for (int i = 0; i < all.size(); i++) {
-      claims.add(page.entries().get(i), all.get(i));
+      contentVerifier.add(page.entries().get(i), all.get(i));
     }
   }
 
   /** The next page; empty after the last. */
-  private static Optional<AuditHistory> page(InputStream in) throws IOException, UnprovenException {
-    int begin = in.read();
-    if (begin < 0) {
+  private static Optional<AuditHistory> readPage(InputStream in) throws IOException, UnprovenException {
+    int firstByte = in.read();
+    if (firstByte < 0) {
       return Optional.empty();
     }
     try {
-      return Optional.of(AuditCodecs.HISTORY.decode(line(begin, in)));
+      return Optional.of(AuditCodecs.HISTORY.decode(readLine(firstByte, in)));
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the history: " + e.getMessage());
     }
   }
 
-  private static byte[] line(int begin, InputStream in) throws IOException, UnprovenException {
+  private static byte[] readLine(int firstByte, InputStream in) throws IOException, UnprovenException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (int c = begin; c >= 0 && c != '\n'; c = in.read()) {
+    for (int c = firstByte; c >= 0 && c != '\n'; c = in.read()) {
       line.write(c);
       if (line.size() > MAX_PAGE_LENGTH) {
         throw new UnprovenException("a page of the history is longer than " + MAX_PAGE_LENGTH + " bytes");

@@ -6,28 +6,28 @@ import java.util.List;
 final class PolicySummary {
 
   /** The number of the payload that holds the policy. */
-  static final int PART = 2;
-  private static final int ENCODING = 2;
-  private static final int INSIDE = 2;
+  static final int PAYLOAD_NUMBER = 2;
+  private static final int POLICY_ENCODING = 2;
+  private static final int TENANT_RELATIVE = 2;
   private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
 
   private PolicySummary() {}
 
   static String of(byte[] value) throws UnprovenException {
-    Fields outer = Fields.read(value);
-    Fields text = Fields.read(outer.content(2));
+    ProtobufFields outer = ProtobufFields.read(value);
+    ProtobufFields text = ProtobufFields.read(outer.content(2));
     byte[] permissions = text.content(3);
-    if (outer.numbers().getOrDefault(1L, 0L) != ENCODING || permissions.length == 0) {
+    if (outer.numbers().getOrDefault(1L, 0L) != POLICY_ENCODING || permissions.length == 0) {
       throw new UnprovenException("a policy's text is malformed");
     }
-    StringBuilder codes = new StringBuilder();
+    StringBuilder permissionNames = new StringBuilder();
     for (byte code : permissions) {
       if (code < 1 || code > PERMISSIONS.size()) {
         throw new UnprovenException("a policy has a permission that this verifier does not support");
       }
-      codes.append(codes.isEmpty() ? "" : ", ").append(PERMISSIONS.get(code - 1));
+      permissionNames.append(permissionNames.isEmpty() ? "" : ", ").append(PERMISSIONS.get(code - 1));
     }
-    return "lets " + text.text(1) + " " + codes + " at " + text.text(2)
-        + (text.numbers().getOrDefault(4L, 0L) == INSIDE ? " inside the tenant" : "");
+    return "lets " + text.text(1) + " " + permissionNames + " at " + text.text(2)
+        + (text.numbers().getOrDefault(4L, 0L) == TENANT_RELATIVE ? " inside the tenant" : "");
   }
 }

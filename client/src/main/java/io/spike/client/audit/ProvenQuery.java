@@ -21,25 +21,25 @@ import java.util.stream.Stream;
  */
 public final class ProvenQuery {
 
-  private static final String NAME = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
-  private static final Pattern FLAG = Pattern.compile(NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
+  private static final String FLAG_NAME = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
+  private static final Pattern FLAG = Pattern.compile(FLAG_NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
   /** The first format did not escape quotes. */
-  private static final Pattern OLD_FLAG = Pattern.compile(NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
+  private static final Pattern LEGACY_FLAG = Pattern.compile(FLAG_NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
       Pattern.DOTALL);
-  private static final String QUOTE = "'\\''";
-  private static final String POLICY = "policy ";
+  private static final String ESCAPED_QUOTE = "'\\''";
+  private static final String POLICY_PREFIX = "policy ";
 
   private final Map<String, String> flags;
-  private final boolean old;
+  private final boolean isLegacyFormat;
   private final long from;
   private final long to;
   private final Instant since;
   /** Inclusive. */
   private final Instant until;
 
-  private ProvenQuery(Map<String, String> flags, boolean old) {
+  private ProvenQuery(Map<String, String> flags, boolean isLegacyFormat) {
     this.flags = flags;
-    this.old = old;
+    this.isLegacyFormat = isLegacyFormat;
     this.from = sequence(flag("from"));
     this.to = sequence(flag("to"));
     this.since = flags.containsKey("since") ? Instant.parse(flag("since")) : Instant.MIN;
@@ -70,30 +70,30 @@ public final class ProvenQuery {
   }
 
   private static String quoted(String name, String value) {
-    return "--" + name + " '" + value.replace("'", QUOTE) + "'";
+    return "--" + name + " '" + value.replace("'", ESCAPED_QUOTE) + "'";
   }
 
-  /** @param old whether the findings are of the first format */
-  static ProvenQuery parse(String text, boolean old) throws UnprovenException {
+  /** @param isLegacyFormat whether the findings are of the first format */
+  static ProvenQuery parse(String text, boolean isLegacyFormat) throws UnprovenException {
     Map<String, String> flags = new HashMap<>();
-    Matcher flag = (old ? OLD_FLAG : FLAG).matcher(text);
+    Matcher flag = (isLegacyFormat ? LEGACY_FLAG : FLAG).matcher(text);
     for (int at = 0; at < text.length(); at = flag.end()) {
       if (!flag.region(at, text.length()).lookingAt()) {
-        throw unreadable();
+        throw parseError();
       }
-      String value = flag.group(2) == null ? flag.group(3) : old ? flag.group(2) : flag.group(2).replace(QUOTE, "'");
+      String value = flag.group(2) == null ? flag.group(3) : isLegacyFormat ? flag.group(2) : flag.group(2).replace(ESCAPED_QUOTE, "'");
       if (flags.put(flag.group(1), value) != null) {
-        throw unreadable();
+        throw parseError();
       }
     }
     try {
-      return new ProvenQuery(flags, old);
+      return new ProvenQuery(flags, isLegacyFormat);
     } catch (NumberFormatException | DateTimeException _) {
-      throw unreadable();
+      throw parseError();
     }
   }
 
-  private static UnprovenException unreadable() {
+  private static UnprovenException parseError() {
     return new UnprovenException("cannot parse the query in the proof");
   }
 
@@ -110,7 +110,7 @@ public final class ProvenQuery {
     if (first.sequence() > Math.max(1, from) && !instant(first.time()).isBefore(since)) {
       throw new UnprovenException("the proof does not cover the start of the query range");
     }
-    if (!old && (to == 0 || last.sequence() < to)) {
+    if (!isLegacyFormat && (to == 0 || last.sequence() < to)) {
       throw new UnprovenException("the proof does not cover the end of the query range");
     }
   }
@@ -119,53 +119,53 @@ public final class ProvenQuery {
   Set<String> tenantNames() {
     Set<String> names = new HashSet<>(List.of(flag("tenant"), SpanRecord.tenantOf(flag("path")),
         SpanRecord.tenantOf(flag("prefix") + "/"),
-        old ? "" : SpanRecord.tenantOf("tenants/" + flag("policy").replaceFirst("^" + POLICY, ""))));
+        isLegacyFormat ? "" : SpanRecord.tenantOf("tenants/" + flag("policy").replaceFirst("^" + POLICY_PREFIX, ""))));
     names.remove("");
     return names;
   }
 
   /** Whether the query filters on a request ID that the record has only in blinded form. */
-  boolean needsBlindedRequest(SpanRecord record) {
-    return !flag("request").isEmpty() && record.request() == null;
+  boolean needsUndisclosedRequestId(SpanRecord record) {
+    return !flag("request").isEmpty() && record.requestId() == null;
   }
 
   /** Whether it selects a record whose tenant has this name; a blinded request id counts as matching. */
   boolean selects(SpanRecord record, String tenant) {
     String path = record.fullPath(tenant);
-    String target = old ? "" : record.target();
+    String target = isLegacyFormat ? "" : record.targetTenant();
     long sequence = record.position().sequence();
     Instant time = instant(record.time());
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))
-        && (is("actor", record.actor()) || is("actor", record.presenter())) && is("path", path)
+        && (matchesFlag("actor", record.actor()) || matchesFlag("actor", record.presenter())) && matchesFlag("path", path)
         && path.startsWith(flag("prefix")) && LoginPattern.selects(flag("login"), record.login())
-        && (is("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
-        && isOutcome(record.outcome()) && isPolicy(record.policy(), target.isEmpty() ? tenant : target)
-        && (record.request() == null || is("request", record.request())) && is("node", record.node())
+        && (matchesFlag("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
+        && matchesOutcome(record.outcome()) && matchesPolicy(record.policy(), target.isEmpty() ? tenant : target)
+        && (record.requestId() == null || matchesFlag("request", record.requestId())) && matchesFlag("node", record.node())
         && sequence >= from && (to == 0 || sequence <= to) && !time.isBefore(since) && !time.isAfter(until);
   }
 
-  private boolean is(String name, String value) {
+  private boolean matchesFlag(String name, String value) {
     return flag(name).isEmpty() || flag(name).equals(value);
   }
 
-  private boolean isOutcome(String code) {
+  private boolean matchesOutcome(String code) {
     return switch (flag("outcome")) {
       case "done" -> code.isEmpty();
       case "failed" -> !code.isEmpty();
-      case "lost" -> !old && code.startsWith("lost");
-      default -> is("outcome", code);
+      case "lost" -> !isLegacyFormat && code.startsWith("lost");
+      default -> matchesFlag("outcome", code);
     };
   }
 
-  private boolean isPolicy(String rule, String tenant) {
-    return isRule(rule) || (!old && !tenant.isEmpty() && rule.startsWith(POLICY)
-        && isRule(POLICY + tenant + "/" + rule.substring(POLICY.length())));
+  private boolean matchesPolicy(String rule, String tenant) {
+    return matchesRule(rule) || (!isLegacyFormat && !tenant.isEmpty() && rule.startsWith(POLICY_PREFIX)
+        && matchesRule(POLICY_PREFIX + tenant + "/" + rule.substring(POLICY_PREFIX.length())));
   }
 
-  private boolean isRule(String rule) {
-    String named = POLICY + flag("policy");
-    return is("policy", rule) || (!old && rule.equals(named)) || rule.startsWith(named + " version ");
+  private boolean matchesRule(String rule) {
+    String named = POLICY_PREFIX + flag("policy");
+    return matchesFlag("policy", rule) || (!isLegacyFormat && rule.equals(named)) || rule.startsWith(named + " version ");
   }
 
   private static Instant instant(long nanos) {

@@ -16,24 +16,24 @@ import org.jspecify.annotations.Nullable;
  * docs/verify.md, section "Findings".
  *
  * @param tenant the tenant's number
- * @param target name of the tenant that a record of the system tenant is about; else empty
- * @param inner whether {@code path} is relative to the tenant
- * @param request null if the entry has the request ID only in blinded (unreadable) form
+ * @param targetTenant name of the tenant that a record of the system tenant is about; else empty
+ * @param isTenantRelative whether {@code path} is relative to the tenant
+ * @param requestId null if the entry has the request ID only in blinded (unreadable) form
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
-record SpanRecord(Found position, long tenant, String target, String actor, String operation, String path,
-    boolean inner,
-    String policy, String outcome, String node, @Nullable String request, long time, String presenter, String login) {
+record SpanRecord(Found position, long tenant, String targetTenant, String actor, String operation, String path,
+    boolean isTenantRelative,
+    String policy, String outcome, String node, @Nullable String requestId, long time, String presenter, String login) {
 
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/");
   private static final int DENIED = 64;
   private static final int DENIED_BY_NODE = 65;
-  private static final int TENANT = 2;
-  private static final int SECRET = 3;
-  private static final int SCOPE = 5;
-  private static final int LOG = 7;
-  private static final int NODE = 8;
-  private static final int NOTE = 39;
+  private static final int TENANT_SUBJECT = 2;
+  private static final int SECRET_SUBJECT = 3;
+  private static final int SCOPE_SUBJECT = 5;
+  private static final int LOG_SUBJECT = 7;
+  private static final int NODE_SUBJECT = 8;
+  private static final int METADATA_SUBJECT = 39;
 
   static boolean isDenial(StoredEntry entry) {
     return entry.kind() == DENIED || entry.kind() == DENIED_BY_NODE;
@@ -48,53 +48,53 @@ record SpanRecord(Found position, long tenant, String target, String actor, Stri
   /** The records of one entry. */
   static List<SpanRecord> of(AuditSpan.Entry entry) throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry.entry());
-    if (stored.kind() == EntryClaims.ACCESS_RECORDED) {
+    if (stored.kind() == EntryContentVerifier.ACCESS_RECORDED) {
       return accessRecords(entry, stored);
     }
-    Descriptor descriptor = BundleVerifier.descriptor(entry.parts(), stored);
-    if (descriptor == null || stored.subject() == LOG || stored.subject() == NODE) {
+    Descriptor descriptor = BundleVerifier.verifiedDescriptor(entry.parts(), stored);
+    if (descriptor == null || stored.subject() == LOG_SUBJECT || stored.subject() == NODE_SUBJECT) {
       return List.of();
     }
-    return List.of(isDenial(stored) ? denial(stored, descriptor) : change(stored, descriptor));
+    return List.of(isDenial(stored) ? fromDenial(stored, descriptor) : fromChange(stored, descriptor));
   }
 
   private static List<SpanRecord> accessRecords(AuditSpan.Entry entry, StoredEntry stored) throws UnprovenException {
-    String node = name(stored.facts().position(3 * 8 + 32));
+    String node = readNodeName(stored.eventData().position(3 * 8 + 32));
     List<SpanRecord> records = new ArrayList<>();
     for (int i = 0; i < entry.answers().size(); i++) {
       if (entry.answers().get(i).length > 0) {
-        Fields fields = Fields.read(entry.answers().get(i));
-        long last = fields.numbers().getOrDefault(11L, 0L);
+        ProtobufFields fields = ProtobufFields.read(entry.answers().get(i));
+        long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
         records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
             target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false,
             fields.text(4),
             fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
-            last == 0 ? fields.numbers().getOrDefault(7L, 0L) : last, fields.text(12), fields.text(13)));
+            lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12), fields.text(13)));
       }
     }
     return records;
   }
 
-  private static SpanRecord denial(StoredEntry stored, Descriptor descriptor) {
-    ByteBuffer facts = stored.facts().position(4 + 8);
-    long last = facts.getLong();
+  private static SpanRecord fromDenial(StoredEntry stored, Descriptor descriptor) {
+    ByteBuffer eventData = stored.eventData().position(4 + 8);
+    long lastRequestTime = eventData.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
         target(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
-        "denied", stored.kind() == DENIED ? "" : name(facts),
-        descriptor.reason().isEmpty() ? null : descriptor.reason(), last,
+        "denied", stored.kind() == DENIED ? "" : readNodeName(eventData),
+        descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime,
         descriptor.presenter(), descriptor.login());
   }
 
-  private static SpanRecord change(StoredEntry stored, Descriptor descriptor) {
+  private static SpanRecord fromChange(StoredEntry stored, Descriptor descriptor) {
     String path = descriptor.path();
-    boolean inner = stored.subject() == SECRET || stored.subject() == SCOPE;
-    if (stored.subject() == NOTE && (path.equals("secrets") || path.startsWith("secret/"))) {
-      inner = true;
+    boolean isTenantRelative = stored.subject() == SECRET_SUBJECT || stored.subject() == SCOPE_SUBJECT;
+    if (stored.subject() == METADATA_SUBJECT && (path.equals("secrets") || path.startsWith("secret/"))) {
+      isTenantRelative = true;
       path = path.equals("secrets") ? "spike/system/secret" : path.substring("secret/".length());
     }
-    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT ? path : "",
-        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, inner, descriptor.policy(), "", "",
+    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT_SUBJECT ? path : "",
+        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, isTenantRelative, descriptor.policy(), "", "",
         null, stored.time(),
         descriptor.presenter(), descriptor.login());
   }
@@ -103,14 +103,14 @@ record SpanRecord(Found position, long tenant, String target, String actor, Stri
     return stored.tenant() == 0 && operation.startsWith("secret ") ? tenantOf(path) : "";
   }
 
-  private static String name(ByteBuffer facts) {
-    byte[] name = new byte[facts.getShort()];
-    facts.get(name);
+  private static String readNodeName(ByteBuffer eventData) {
+    byte[] name = new byte[eventData.getShort()];
+    eventData.get(name);
     return new String(name, US_ASCII);
   }
 
   /** The path as commands take it, if its tenant has this name. */
   String fullPath(String tenantName) {
-    return inner && tenant != 0 ? "tenants/" + tenantName + "/" + path : path;
+    return isTenantRelative && tenant != 0 ? "tenants/" + tenantName + "/" + path : path;
   }
 }

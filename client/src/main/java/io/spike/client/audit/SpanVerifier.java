@@ -57,54 +57,54 @@ public final class SpanVerifier {
    * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] span, VerifierKey key) throws UnprovenException {
-    AuditSpan read;
+    AuditSpan decoded;
     try {
-      read = AuditCodecs.SPAN.decode(span);
+      decoded = AuditCodecs.SPAN.decode(span);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the span: " + e.getMessage());
     }
-    return verify(read, key);
+    return verify(decoded, key);
   }
 
-  static Proven verify(AuditSpan read, VerifierKey key) throws UnprovenException {
-    String format = read.support().isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT;
-    if (!read.format().equals(format) || !read.logKey().equals(key.id())) {
+  static Proven verify(AuditSpan decoded, VerifierKey key) throws UnprovenException {
+    String format = decoded.support().isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT;
+    if (!decoded.format().equals(format) || !decoded.logKey().equals(key.id())) {
       throw new UnprovenException("the span does not belong to log " + key.name());
     }
-    TreeHead head = TreeHead.of(read.checkpoint(), key);
-    long first = read.first();
-    long last = first + read.entries().size() - 1;
+    TreeHead head = TreeHead.of(decoded.checkpoint(), key);
+    long first = decoded.first();
+    long last = first + decoded.entries().size() - 1;
     if (first < 1 || last < first || last > head.size()) {
       throw new UnprovenException("the checkpoint does not cover the span");
     }
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
-    for (AuditSpan.Entry entry : read.entries()) {
+    for (AuditSpan.Entry entry : decoded.entries()) {
       leaves.put(first - 1 + leaves.size(), Sha256.of(new byte[]{0}, entry.entry()));
     }
     // beside() holds the hashes of the subtrees that contain none of these entries.
-    Deque<byte[]> siblings = new ArrayDeque<>(read.beside());
-    byte[] root = Subtrees.root(leaves, 0, head.size(), siblings);
+    Deque<byte[]> siblings = new ArrayDeque<>(decoded.beside());
+    byte[] root = PartialMerkleTree.root(leaves, 0, head.size(), siblings);
     if (!siblings.isEmpty() || !Arrays.equals(root, head.root())) {
       throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
-    EntryClaims claims = new EntryClaims(false);
+    EntryContentVerifier contentVerifier = new EntryContentVerifier(false);
     // Supporting entries are outside the range: they prove a removal of records, or the name of a tenant.
-    for (AuditSpan.Support support : read.support()) {
+    for (AuditSpan.Support support : decoded.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
       if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {
         throw new UnprovenException("the proof includes an entry from outside its range that is not in the log");
       }
-      BundleVerifier.descriptor(support.parts(), stored);
-      claims.support(stored);
+      BundleVerifier.verifiedDescriptor(support.parts(), stored);
+      contentVerifier.addSupportingEntry(stored);
     }
-    for (int i = 0; i < read.entries().size(); i++) {
-      AuditSpan.Entry entry = read.entries().get(i);
+    for (int i = 0; i < decoded.entries().size(); i++) {
+      AuditSpan.Entry entry = decoded.entries().get(i);
       StoredEntry stored = StoredEntry.read(entry.entry());
       if (stored.sequence() != first + i) {
         throw new UnprovenException("an entry's sequence number does not match its place in the span");
       }
-      claims.add(entry, stored);
+      contentVerifier.add(entry, stored);
     }
-    return new Proven(key.name(), read.checkpoint(), head.size(), first, last, claims.take(), claims.closed());
+    return new Proven(key.name(), decoded.checkpoint(), head.size(), first, last, contentVerifier.drainRecords(), contentVerifier.verifiedRemovedCount());
   }
 }

@@ -9,25 +9,25 @@ import java.util.Map;
  * A log entry parsed from its stored bytes in a proof; see docs/verify.md, section "Entry".
  *
  * @param sequence its sequence number
- * @param previous the sequence number of the previous entry with the same subject; 0 if none
+ * @param previousSequence the sequence number of the previous entry with the same subject; 0 if none
  * @param tenant the tenant's number
  * @param kind the kind's code
  * @param time log time, nanoseconds since 1970
  * @param version the secret version written; 0 for none
  * @param commitments the salted hash of each payload, 32 bytes, by payload number
  * @param subject the code of what the entry is about, such as a secret or a tenant
- * @param stored the complete stored bytes
+ * @param storedBytes the complete stored bytes
  */
-record StoredEntry(long sequence, long previous, long tenant, int kind, long time, long version,
-    Map<Integer, byte[]> commitments, int subject, ByteBuffer stored) {
+record StoredEntry(long sequence, long previousSequence, long tenant, int kind, long time, long version,
+    Map<Integer, byte[]> commitments, int subject, ByteBuffer storedBytes) {
 
   private static final int FORMAT = 1;
-  private static final int COMMITMENT = 32;
+  private static final int COMMITMENT_BYTES = 32;
 
   /** A new buffer over the event data that follows the header, called facts in docs/verify.md. */
-  ByteBuffer facts() {
-    int start = Short.toUnsignedInt(stored.getShort(2)) + 4;
-    return stored.slice(start, stored.limit() - start);
+  ByteBuffer eventData() {
+    int start = Short.toUnsignedInt(storedBytes.getShort(2)) + 4;
+    return storedBytes.slice(start, storedBytes.limit() - start);
   }
 
   static StoredEntry read(byte[] bytes) throws UnprovenException {
@@ -45,12 +45,12 @@ record StoredEntry(long sequence, long previous, long tenant, int kind, long tim
     Map<Integer, byte[]> commitments = new HashMap<>();
     in.position(159);
     in.position(in.position() + 1 + 4 * Byte.toUnsignedInt(in.get(in.position())));
-    for (int parts = Byte.toUnsignedInt(in.get()); parts > 0; parts--) {
-      int part = Byte.toUnsignedInt(in.get());
+    for (int payloadsLeft = Byte.toUnsignedInt(in.get()); payloadsLeft > 0; payloadsLeft--) {
+      int payloadNumber = Byte.toUnsignedInt(in.get());
       in.getInt();
-      byte[] commitment = new byte[COMMITMENT];
+      byte[] commitment = new byte[COMMITMENT_BYTES];
       in.get(commitment);
-      commitments.put(part, commitment);
+      commitments.put(payloadNumber, commitment);
     }
     if (in.position() != Short.toUnsignedInt(in.getShort(2)) || in.getInt() != in.remaining()) {
       throw malformed();

@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TreeHead(long size, byte[] root) {
 
-  private static final int HASH = 32;
-  private static final int SIGNATURE = 64;
-  private static final Pattern NOTE = Pattern
+  private static final int HASH_BYTES = 32;
+  private static final int SIGNATURE_BYTES = 64;
+  private static final Pattern SIGNED_NOTE = Pattern
       .compile("(([^\n]+)\n([1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n)\n(.+)\n", Pattern.DOTALL);
   private static final Pattern SIGNATURE_LINE = Pattern.compile("\u2014 ([^ \n]+) ([A-Za-z0-9+/]+={0,2})");
 
   /** Returns whether {@code text} is a well-formed checkpoint, without checking signatures. */
   public static boolean isWritten(String text) {
-    Matcher parts = NOTE.matcher(text);
+    Matcher parts = SIGNED_NOTE.matcher(text);
     return parts.matches()
         && parts.group(5).lines().allMatch(line -> SIGNATURE_LINE.matcher(line).matches());
   }
@@ -35,7 +35,7 @@ public record TreeHead(long size, byte[] root) {
    * @throws UnprovenException if it is malformed or not signed by {@code key}
    */
   public static TreeHead of(String checkpoint, VerifierKey key) throws UnprovenException {
-    Matcher parts = NOTE.matcher(checkpoint);
+    Matcher parts = SIGNED_NOTE.matcher(checkpoint);
     if (!parts.matches()) {
       throw new UnprovenException("the checkpoint is malformed: expected a signed note of at least five lines");
     }
@@ -44,22 +44,22 @@ public record TreeHead(long size, byte[] root) {
     }
     List<byte[]> signatures = signatures(parts, key);
     if (signatures.isEmpty() || !signatures.stream()
-        .allMatch(signature -> signature.length == SIGNATURE && key.verifies(parts.group(1), signature))) {
+        .allMatch(signature -> signature.length == SIGNATURE_BYTES && key.isValidSignature(parts.group(1), signature))) {
       throw new UnprovenException("the checkpoint is not signed by the log key");
     }
     return new TreeHead(Long.parseLong(parts.group(3)), base64(parts.group(4)));
   }
 
   /** The signed text of a checkpoint and one key's signatures, not yet verified. */
-  record Signed(String text, List<byte[]> signatures) {}
+  record SignedText(String text, List<byte[]> signatures) {}
 
   /** Extracts the signatures made by {@code key}, if any. */
-  static Signed signed(String checkpoint, VerifierKey key) throws UnprovenException {
-    Matcher parts = NOTE.matcher(checkpoint);
+  static SignedText extractSignatures(String checkpoint, VerifierKey key) throws UnprovenException {
+    Matcher parts = SIGNED_NOTE.matcher(checkpoint);
     if (!parts.matches()) {
       throw new UnprovenException("the checkpoint is malformed: expected a signed note of at least five lines");
     }
-    return new Signed(parts.group(1), signatures(parts, key));
+    return new SignedText(parts.group(1), signatures(parts, key));
   }
 
   private static List<byte[]> signatures(Matcher note, VerifierKey key) throws UnprovenException {
@@ -70,8 +70,8 @@ public record TreeHead(long size, byte[] root) {
         throw new UnprovenException("the checkpoint has a malformed signature line");
       }
       byte[] signed = base64(parts.group(2));
-      if (parts.group(1).equals(key.name()) && key.isNamedBy(Arrays.copyOf(signed, VerifierKey.HASH))) {
-        found.add(Arrays.copyOfRange(signed, VerifierKey.HASH, signed.length));
+      if (parts.group(1).equals(key.name()) && key.hasKeyHash(Arrays.copyOf(signed, VerifierKey.KEY_HASH_BYTES))) {
+        found.add(Arrays.copyOfRange(signed, VerifierKey.KEY_HASH_BYTES, signed.length));
       }
     }
     return found;
@@ -95,25 +95,25 @@ public record TreeHead(long size, byte[] root) {
       return false;
     }
     byte[] hash = Sha256.of(new byte[]{0}, entry);
-    long at = index;
-    long last = size - 1;
+    long nodeIndex = index;
+    long lastIndex = size - 1;
     for (byte[] sibling : path) {
-      if (last == 0 || sibling.length != HASH) {
+      if (lastIndex == 0 || sibling.length != HASH_BYTES) {
         return false;
       }
-      if (at % 2 == 1 || at == last) {
+      if (nodeIndex % 2 == 1 || nodeIndex == lastIndex) {
         hash = Sha256.of(new byte[]{1}, sibling, hash);
-        while (at % 2 == 0 && at != 0) {
-          at /= 2;
-          last /= 2;
+        while (nodeIndex % 2 == 0 && nodeIndex != 0) {
+          nodeIndex /= 2;
+          lastIndex /= 2;
         }
       } else {
         hash = Sha256.of(new byte[]{1}, hash, sibling);
       }
-      at /= 2;
-      last /= 2;
+      nodeIndex /= 2;
+      lastIndex /= 2;
     }
-    return last == 0 && Arrays.equals(hash, root);
+    return lastIndex == 0 && Arrays.equals(hash, root);
   }
 
   /**
@@ -127,14 +127,14 @@ public record TreeHead(long size, byte[] root) {
       throw new UnprovenException("the log was truncated: its latest checkpoint covers " + size
           + " entries, but the older one covers " + older.size);
     }
-    if (!begins(older, proof)) {
+    if (!isConsistentWith(older, proof)) {
       throw new UnprovenException("the log was forked: cannot prove that the " + size
           + " entries of its latest checkpoint start with the " + older.size + " entries of the older one");
     }
   }
 
   /** RFC 9162, section 2.1.4.2. */
-  private boolean begins(TreeHead older, List<byte[]> proof) {
+  private boolean isConsistentWith(TreeHead older, List<byte[]> proof) {
     if (older.size == size) {
       return proof.isEmpty() && Arrays.equals(older.root, root);
     }
@@ -142,34 +142,34 @@ public record TreeHead(long size, byte[] root) {
     if (Long.bitCount(older.size) == 1) {
       path.addFirst(older.root);
     }
-    if (path.isEmpty() || path.stream().anyMatch(hash -> hash.length != HASH)) {
+    if (path.isEmpty() || path.stream().anyMatch(hash -> hash.length != HASH_BYTES)) {
       return false;
     }
-    long at = older.size - 1;
-    long last = size - 1;
-    while (at % 2 == 1) {
-      at /= 2;
-      last /= 2;
+    long nodeIndex = older.size - 1;
+    long lastIndex = size - 1;
+    while (nodeIndex % 2 == 1) {
+      nodeIndex /= 2;
+      lastIndex /= 2;
     }
-    byte[] before = path.removeFirst();
-    byte[] now = before;
+    byte[] olderRoot = path.removeFirst();
+    byte[] newerRoot = olderRoot;
     for (byte[] hash : path) {
-      if (last == 0) {
+      if (lastIndex == 0) {
         return false;
       }
-      if (at % 2 == 1 || at == last) {
-        before = Sha256.of(new byte[]{1}, hash, before);
-        now = Sha256.of(new byte[]{1}, hash, now);
-        while (at % 2 == 0 && at != 0) {
-          at /= 2;
-          last /= 2;
+      if (nodeIndex % 2 == 1 || nodeIndex == lastIndex) {
+        olderRoot = Sha256.of(new byte[]{1}, hash, olderRoot);
+        newerRoot = Sha256.of(new byte[]{1}, hash, newerRoot);
+        while (nodeIndex % 2 == 0 && nodeIndex != 0) {
+          nodeIndex /= 2;
+          lastIndex /= 2;
         }
       } else {
-        now = Sha256.of(new byte[]{1}, now, hash);
+        newerRoot = Sha256.of(new byte[]{1}, newerRoot, hash);
       }
-      at /= 2;
-      last /= 2;
+      nodeIndex /= 2;
+      lastIndex /= 2;
     }
-    return last == 0 && Arrays.equals(before, older.root) && Arrays.equals(now, root);
+    return lastIndex == 0 && Arrays.equals(olderRoot, older.root) && Arrays.equals(newerRoot, root);
   }
 }

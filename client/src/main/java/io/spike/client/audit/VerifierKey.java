@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 public final class VerifierKey {
 
   /** The length of a key hash in bytes. */
-  static final int HASH = 4;
+  static final int KEY_HASH_BYTES = 4;
   private static final int ED25519 = 1;
   /** The key type of a witness, which cosigns the heads of other logs. */
   private static final int COSIGNATURE = 4;
-  private static final int RAW = 32;
-  private static final Pattern FORM = Pattern.compile("([^+\\s]+)\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]{44})");
+  private static final int RAW_KEY_BYTES = 32;
+  private static final Pattern KEY_PATTERN = Pattern.compile("([^+\\s]+)\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]{44})");
   /** SubjectPublicKeyInfo of RFC 8410 up to the raw key. */
   private static final byte[] SPKI = HexFormat.of().parseHex("302a300506032b6570032100");
 
@@ -51,19 +51,19 @@ public final class VerifierKey {
   }
 
   private static VerifierKey parse(String text, int type, String what) {
-    Matcher parts = FORM.matcher(text.strip());
+    Matcher parts = KEY_PATTERN.matcher(text.strip());
     if (!parts.matches()) {
       throw new IllegalArgumentException(what + " is not of the form <name>+<hash>+<key>");
     }
-    byte[] typed = Base64.getDecoder().decode(parts.group(3));
-    byte[] hash = Arrays.copyOf(Sha256.of(parts.group(1).getBytes(UTF_8), new byte[]{'\n'}, typed), HASH);
-    if (typed.length != 1 + RAW || !parts.group(2).equals(HexFormat.of().formatHex(hash))) {
+    byte[] typeAndKey = Base64.getDecoder().decode(parts.group(3));
+    byte[] hash = Arrays.copyOf(Sha256.of(parts.group(1).getBytes(UTF_8), new byte[]{'\n'}, typeAndKey), KEY_HASH_BYTES);
+    if (typeAndKey.length != 1 + RAW_KEY_BYTES || !parts.group(2).equals(HexFormat.of().formatHex(hash))) {
       throw new IllegalArgumentException(what + " is corrupt: its hash does not match its name and key");
     }
-    if (typed[0] != type) {
-      throw new IllegalArgumentException(what + " has signature type " + typed[0] + ", expected " + type);
+    if (typeAndKey[0] != type) {
+      throw new IllegalArgumentException(what + " has signature type " + typeAndKey[0] + ", expected " + type);
     }
-    return new VerifierKey(parts.group(1), hash, Arrays.copyOfRange(typed, 1, typed.length));
+    return new VerifierKey(parts.group(1), hash, Arrays.copyOfRange(typeAndKey, 1, typeAndKey.length));
   }
 
   /** The name, which is the origin of the log's checkpoints. */
@@ -77,18 +77,18 @@ public final class VerifierKey {
   }
 
   /** Whether the four-byte key hash in a signed note identifies this key. */
-  boolean isNamedBy(byte[] keyHash) {
+  boolean hasKeyHash(byte[] keyHash) {
     return Arrays.equals(hash, keyHash);
   }
 
   /** Whether {@code signature} is valid for {@code text}. */
-  boolean verifies(String text, byte[] signature) {
-    return verifies(text.getBytes(UTF_8), signature);
+  boolean isValidSignature(String text, byte[] signature) {
+    return isValidSignature(text.getBytes(UTF_8), signature);
   }
 
-  boolean verifies(byte[] text, byte[] signature) {
-    byte[] spki = Arrays.copyOf(SPKI, SPKI.length + RAW);
-    System.arraycopy(raw, 0, spki, SPKI.length, RAW);
+  boolean isValidSignature(byte[] text, byte[] signature) {
+    byte[] spki = Arrays.copyOf(SPKI, SPKI.length + RAW_KEY_BYTES);
+    System.arraycopy(raw, 0, spki, SPKI.length, RAW_KEY_BYTES);
     try {
       PublicKey key = KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(spki));
       Signature verifier = Signature.getInstance("Ed25519");

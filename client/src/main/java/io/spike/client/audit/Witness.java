@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
  */
 public final class Witness {
 
-  private static final int TIME = 8;
-  private static final int SIGNATURE = 64;
+  private static final int TIMESTAMP_BYTES = 8;
+  private static final int SIGNATURE_BYTES = 64;
 
   private final VerifierKey key;
 
@@ -46,23 +46,23 @@ public final class Witness {
    * @throws UnprovenException if there is no valid signature
    */
   public Instant signed(String checkpoint) throws UnprovenException {
-    TreeHead.Signed signed = TreeHead.signed(checkpoint, key);
-    long newest = -1;
+    TreeHead.SignedText signed = TreeHead.extractSignatures(checkpoint, key);
+    long latestTimestamp = -1;
     for (byte[] signature : signed.signatures()) {
-      newest = Math.max(newest, time(signed.text(), signature));
+      latestTimestamp = Math.max(latestTimestamp, verifiedTimestamp(signed.text(), signature));
     }
-    if (newest < 0) {
+    if (latestTimestamp < 0) {
       throw new UnprovenException("the checkpoint is not signed by the witness " + name());
     }
-    return Instant.ofEpochSecond(newest);
+    return Instant.ofEpochSecond(latestTimestamp);
   }
 
-  private long time(String text, byte[] signature) throws UnprovenException {
-    if (signature.length == TIME + SIGNATURE) {
+  private long verifiedTimestamp(String text, byte[] signature) throws UnprovenException {
+    if (signature.length == TIMESTAMP_BYTES + SIGNATURE_BYTES) {
       long time = ByteBuffer.wrap(signature).getLong();
       if (time >= 0 && time <= Instant.MAX.getEpochSecond()
-          && key.verifies("cosignature/v1\ntime " + time + "\n" + text,
-              Arrays.copyOfRange(signature, TIME, signature.length))) {
+          && key.isValidSignature("cosignature/v1\ntime " + time + "\n" + text,
+              Arrays.copyOfRange(signature, TIMESTAMP_BYTES, signature.length))) {
         return time;
       }
     }

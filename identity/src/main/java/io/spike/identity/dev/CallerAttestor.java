@@ -50,7 +50,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
   private void recordCaller(EpollDomainSocketChannel accepted) {
     try {
       PeerCredentials credentials = accepted.peerCredentials();
-      OptionalLong started = CallingProcess.startOf(credentials.pid());
+      OptionalLong started = CallingProcess.startTimeOf(credentials.pid());
       if (started.isPresent()) {
         SocketAddress address = accepted.remoteAddress();
         callers.put(address, new CallingProcess(credentials.uid(), credentials.pid(), started.getAsLong()));
@@ -69,7 +69,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
     }
     SocketAddress address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
     CallingProcess caller = address == null ? null : callers.get(address);
-    if (caller == null || !caller.lives()) {
+    if (caller == null || !caller.isAlive()) {
       return refuse(call, Status.UNAVAILABLE.withDescription("cannot identify the calling process"));
     }
     return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);

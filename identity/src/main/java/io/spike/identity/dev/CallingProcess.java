@@ -19,13 +19,13 @@ public record CallingProcess(int uid, long pid, long started) {
   private static final int STATE_FIELD = 3;
 
   /** Whether the process is still the one that connected. */
-  boolean lives() {
-    OptionalLong now = startOf(pid);
+  boolean isAlive() {
+    OptionalLong now = startTimeOf(pid);
     return now.isPresent() && now.getAsLong() == started;
   }
 
   /** A process's start time in kernel ticks; empty if there is no such process. */
-  static OptionalLong startOf(long pid) {
+  static OptionalLong startTimeOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
       // The second field is the program's name in parentheses and may hold anything, parentheses too.

@@ -12,13 +12,13 @@ final class Claims {
 
   private Claims() {}
 
-  static Struct struct(Map<String, Object> claims) {
+  static Struct toStruct(Map<String, Object> claims) {
     Struct.Builder struct = Struct.newBuilder();
-    claims.forEach((name, claim) -> struct.putFields(name, value(claim)));
+    claims.forEach((name, claim) -> struct.putFields(name, toValue(claim)));
     return struct.build();
   }
 
-  private static Value value(Object claim) {
+  private static Value toValue(Object claim) {
     Value.Builder value = Value.newBuilder();
     return switch (claim) {
       case String text -> value.setStringValue(text).build();
@@ -28,7 +28,7 @@ final class Claims {
       case Date date -> value.setNumberValue(date.getTime() / 1000d).build();
       case List<?> list -> {
         ListValue.Builder values = ListValue.newBuilder();
-        list.forEach(one -> values.addValues(value(one)));
+        list.forEach(one -> values.addValues(toValue(one)));
         yield value.setListValue(values).build();
       }
       default -> value.setStringValue(claim.toString()).build();

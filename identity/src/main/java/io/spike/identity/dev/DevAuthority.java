@@ -23,18 +23,18 @@ public final class DevAuthority {
   /** SPIKE's own default trust domain. */
   public static final String DEFAULT_TRUST_DOMAIN = "spike.ist";
 
-  private static final Duration SHORTEST_LIFE = Duration.ofSeconds(1);
+  private static final Duration MIN_SVID_LIFETIME = Duration.ofSeconds(1);
 
   private final String trustDomain;
   private final Duration svidLife;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-  private final ScheduledThreadPoolExecutor clock;
+  private final ScheduledThreadPoolExecutor scheduler;
   private volatile Signers signers;
 
   /** All authorities in the bundle, newest first. The first signs, or the second while the first is only prepared. */
   private record Signers(List<X509Authority> x509, List<JwtAuthority> jwt, boolean prepared) {
 
-    private int signing() {
+    private int signerIndex() {
       return prepared ? 1 : 0;
     }
   }
@@ -43,10 +43,10 @@ public final class DevAuthority {
     this.trustDomain = trustDomain;
     this.svidLife = svidLife;
     this.signers = new Signers(List.of(X509Authority.create(trustDomain)), List.of(JwtAuthority.create()), false);
-    this.clock = new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("dev-authority").factory());
-    clock.setKeepAliveTime(1, TimeUnit.SECONDS);
-    clock.allowCoreThreadTimeOut(true);
-    clock.setRemoveOnCancelPolicy(true);
+    this.scheduler = new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("dev-authority").factory());
+    scheduler.setKeepAliveTime(1, TimeUnit.SECONDS);
+    scheduler.allowCoreThreadTimeOut(true);
+    scheduler.setRemoveOnCancelPolicy(true);
   }
 
   /**
@@ -60,9 +60,9 @@ public final class DevAuthority {
       throw new IllegalArgumentException(
           "trust domain '" + trustDomain + "' must be 1 to 255 characters from [a-z0-9._-]");
     }
-    if (svidLife.compareTo(SHORTEST_LIFE) < 0) {
+    if (svidLife.compareTo(MIN_SVID_LIFETIME) < 0) {
       throw new IllegalArgumentException(
-          "SVID lifetime " + svidLife + " is shorter than the minimum of " + SHORTEST_LIFE);
+          "SVID lifetime " + svidLife + " is shorter than the minimum of " + MIN_SVID_LIFETIME);
     }
     return new DevAuthority(trustDomain, svidLife);
   }
@@ -79,18 +79,18 @@ public final class DevAuthority {
 
   /** Signs a fresh key for {@code id}; refuses other trust domains with {@link IllegalArgumentException}. */
   public IssuedSvid issue(SpiffeId id) {
-    requireOurs(id);
+    requireOwnTrustDomain(id);
     KeyPair keys = X509Authority.newKeys();
-    Signers now = signers;
-    X509Certificate leaf = now.x509.get(now.signing()).sign(id, keys.getPublic(), svidLife);
+    Signers currentSigners = signers;
+    X509Certificate leaf = currentSigners.x509.get(currentSigners.signerIndex()).sign(id, keys.getPublic(), svidLife);
     return new IssuedSvid(id, List.of(leaf), keys.getPrivate());
   }
 
   /** A JWT-SVID in compact form; refuses other trust domains with {@link IllegalArgumentException}. */
   public String issueJwt(SpiffeId id, List<String> audience) {
-    requireOurs(id);
-    Signers now = signers;
-    return now.jwt.get(now.signing()).sign(id, audience, svidLife);
+    requireOwnTrustDomain(id);
+    Signers currentSigners = signers;
+    return currentSigners.jwt.get(currentSigners.signerIndex()).sign(id, audience, svidLife);
   }
 
   /** The subject of a JWT-SVID from this authority, if it is for this audience and has not expired. */
@@ -104,7 +104,7 @@ public final class DevAuthority {
     throw new PeerRefusedException("the JWT-SVID is invalid");
   }
 
-  private void requireOurs(SpiffeId id) {
+  private void requireOwnTrustDomain(SpiffeId id) {
     if (!id.trustDomain().equals(trustDomain)) {
       throw new IllegalArgumentException(id + " is not in the development trust domain " + trustDomain);
     }
@@ -137,7 +137,7 @@ public final class DevAuthority {
    * its first certificate.
    */
   public void prepareAuthority() {
-    next(true);
+    advanceAuthority(true);
   }
 
   /**
@@ -145,10 +145,10 @@ public final class DevAuthority {
    * stay in the bundle until {@link #retireOldAuthorities()}.
    */
   public void rotateAuthority() {
-    next(false);
+    advanceAuthority(false);
   }
 
-  private void next(boolean prepared) {
+  private void advanceAuthority(boolean prepared) {
     synchronized (this) {
       signers = signers.prepared
           ? new Signers(signers.x509, signers.jwt, prepared)
@@ -179,13 +179,13 @@ public final class DevAuthority {
   }
 
   /** Runs {@code renewal} once after half a lifetime, up to a tenth earlier. */
-  ScheduledFuture<?> atHalfLife(Runnable renewal) {
+  ScheduledFuture<?> scheduleAtHalfLife(Runnable renewal) {
     long half = svidLife.toMillis() / 2;
-    return clock.schedule(renewal, half - ThreadLocalRandom.current().nextLong(half / 10 + 1), TimeUnit.MILLISECONDS);
+    return scheduler.schedule(renewal, half - ThreadLocalRandom.current().nextLong(half / 10 + 1), TimeUnit.MILLISECONDS);
   }
 
   /** The renewal thread. */
-  ScheduledThreadPoolExecutor clock() {
-    return clock;
+  ScheduledThreadPoolExecutor scheduler() {
+    return scheduler;
   }
 }

@@ -27,7 +27,7 @@ public final class DevSvidSource implements SvidSource {
     this.authority = authority;
     this.id = id;
     this.current = issue(1);
-    this.renewal = authority.atHalfLife(rotate);
+    this.renewal = authority.scheduleAtHalfLife(rotate);
     authority.onRotation(rotate);
   }
 
@@ -90,7 +90,7 @@ public final class DevSvidSource implements SvidSource {
     if (renewal != null) {
       renewal.cancel(false);
     }
-    renewal = authority.atHalfLife(rotate);
+    renewal = authority.scheduleAtHalfLife(rotate);
   }
 
   private void notifyListeners(Identity next) {

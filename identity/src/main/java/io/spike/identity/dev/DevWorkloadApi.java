@@ -34,12 +34,12 @@ public final class DevWorkloadApi implements AutoCloseable {
   private static final int MAX_REQUEST_BYTES = 64 * 1024;
 
   private final DevAuthority authority;
-  private final EventLoopGroup loops;
+  private final EventLoopGroup eventLoops;
   private final List<DevSocket> sockets = new CopyOnWriteArrayList<>();
 
   private DevWorkloadApi(DevAuthority authority) {
     this.authority = authority;
-    this.loops = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dev-workload-api", true),
+    this.eventLoops = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("dev-workload-api", true),
         EpollIoHandler.newFactory());
   }
 
@@ -75,11 +75,11 @@ public final class DevWorkloadApi implements AutoCloseable {
     WorkloadService service = new WorkloadService(authority, registrations);
     try {
       Server server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toFile()))
-          .channelFactory(() -> listening(attestor))
+          .channelFactory(() -> newServerChannel(attestor))
           // Unset gRPC's TCP default, which would cause a warning on every connection.
           .withChildOption(ChannelOption.SO_KEEPALIVE, null)
-          .bossEventLoopGroup(loops)
-          .workerEventLoopGroup(loops)
+          .bossEventLoopGroup(eventLoops)
+          .workerEventLoopGroup(eventLoops)
           .maxInboundMessageSize(MAX_REQUEST_BYTES)
           .directExecutor()
           .intercept(attestor)
@@ -96,7 +96,7 @@ public final class DevWorkloadApi implements AutoCloseable {
     }
   }
 
-  private static ServerChannel listening(CallerAttestor attestor) {
+  private static ServerChannel newServerChannel(CallerAttestor attestor) {
     EpollServerDomainSocketChannel channel = new EpollServerDomainSocketChannel();
     channel.pipeline().addLast(attestor);
     return channel;
@@ -133,6 +133,6 @@ public final class DevWorkloadApi implements AutoCloseable {
     for (DevSocket socket : sockets) {
       socket.close();
     }
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

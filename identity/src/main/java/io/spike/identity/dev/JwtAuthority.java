@@ -83,11 +83,11 @@ record JwtAuthority(String keyId, KeyPair keys) {
     }
   }
 
-  private boolean isSigned(String signed, byte[] with) throws GeneralSecurityException {
+  private boolean isSigned(String signed, byte[] signatureBytes) throws GeneralSecurityException {
     Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
     signature.initVerify(keys.getPublic());
     signature.update(signed.getBytes(StandardCharsets.US_ASCII));
-    return signature.verify(with);
+    return signature.verify(signatureBytes);
   }
 
   private static Optional<SpiffeId> subject(byte[] claims, String audience) {

@@ -33,11 +33,11 @@ final class PushedStream<T> {
   }
 
   void push() {
-    onClock(this::pushNow);
+    runOnScheduler(this::pushNow);
   }
 
   void stall(boolean on) {
-    onClock(() -> {
+    runOnScheduler(() -> {
       stalled = on;
       if (!on) {
         pushNow();
@@ -46,19 +46,19 @@ final class PushedStream<T> {
   }
 
   void end(Status status) {
-    onClock(() -> endNow(status));
+    runOnScheduler(() -> endNow(status));
   }
 
-  void cancelled() {
-    onClock(() -> {
+  void onCancelled() {
+    runOnScheduler(() -> {
       ended = true;
       stopRenewal();
     });
   }
 
-  private void onClock(Runnable task) {
+  private void runOnScheduler(Runnable task) {
     try {
-      authority.clock().execute(task);
+      authority.scheduler().execute(task);
     } catch (RejectedExecutionException e) {
       throw new IllegalStateException("the development CA is closed", e);
     }
@@ -71,7 +71,7 @@ final class PushedStream<T> {
     stopRenewal();
     try {
       observer.onNext(state.get());
-      renewal = authority.atHalfLife(this::pushNow);
+      renewal = authority.scheduleAtHalfLife(this::pushNow);
     } catch (StatusRuntimeException e) {
       endNow(e.getStatus());
     } catch (RuntimeException e) {

@@ -33,7 +33,7 @@ public final class Registrations {
   /** From now on, every caller not registered otherwise gets {@code ids}. */
   public void setEveryone(SpiffeId... ids) {
     everyone = List.of(ids);
-    changed();
+    notifyListeners();
   }
 
   /**
@@ -42,36 +42,36 @@ public final class Registrations {
    * @throws IllegalArgumentException if there is no such process
    */
   public void registerPid(long pid, SpiffeId... ids) {
-    OptionalLong started = CallingProcess.startOf(pid);
+    OptionalLong started = CallingProcess.startTimeOf(pid);
     if (started.isEmpty()) {
       throw new IllegalArgumentException("there is no process " + pid + " to register");
     }
     byPid.put(pid, new Process(started.getAsLong(), List.of(ids)));
-    changed();
+    notifyListeners();
   }
 
   /** Forgets a process. */
   public void unregisterPid(long pid) {
     byPid.remove(pid);
-    changed();
+    notifyListeners();
   }
 
   /** All processes of a user get {@code ids}, unless registered by process. */
   public void registerUid(int uid, SpiffeId... ids) {
     byUid.put(uid, List.of(ids));
-    changed();
+    notifyListeners();
   }
 
   /** Withdraws all identities, as if there were no registrations, until {@link #grant()}. */
   public void withdraw() {
     withdrawn = true;
-    changed();
+    notifyListeners();
   }
 
   /** Ends {@link #withdraw()}. */
   public void grant() {
     withdrawn = false;
-    changed();
+    notifyListeners();
   }
 
   List<SpiffeId> of(CallingProcess caller) {
@@ -93,7 +93,7 @@ public final class Registrations {
     listeners.remove(listener);
   }
 
-  private void changed() {
+  private void notifyListeners() {
     for (Runnable listener : listeners) {
       listener.run();
     }

@@ -63,13 +63,13 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
   @Override
   public void fetchX509SVID(X509SVIDRequest request, StreamObserver<X509SVIDResponse> observer) {
     CallingProcess caller = CallerAttestor.CALLER.get();
-    stream(observer, () -> x509Svids(caller));
+    openStream(observer, () -> x509Svids(caller));
   }
 
   @Override
   public void fetchX509Bundles(X509BundlesRequest request, StreamObserver<X509BundlesResponse> observer) {
     CallingProcess caller = CallerAttestor.CALLER.get();
-    stream(observer, () -> {
+    openStream(observer, () -> {
       identitiesOf(caller);
       return X509BundlesResponse.newBuilder().putBundles(trustDomainId(), der(authority.x509Bundle())).build();
     });
@@ -78,19 +78,19 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
   @Override
   public void fetchJWTBundles(JWTBundlesRequest request, StreamObserver<JWTBundlesResponse> observer) {
     CallingProcess caller = CallerAttestor.CALLER.get();
-    stream(observer, () -> {
+    openStream(observer, () -> {
       identitiesOf(caller);
       return JWTBundlesResponse.newBuilder()
           .putBundles(trustDomainId(), ByteString.copyFromUtf8(authority.jwtBundle())).build();
     });
   }
 
-  private <T> void stream(StreamObserver<T> observer, Supplier<T> state) {
+  private <T> void openStream(StreamObserver<T> observer, Supplier<T> state) {
     ServerCallStreamObserver<T> calls = (ServerCallStreamObserver<T>) observer;
     PushedStream<T> stream = new PushedStream<>(authority, calls, state);
     calls.setOnCancelHandler(() -> {
       streams.remove(stream);
-      stream.cancelled();
+      stream.onCancelled();
     });
     streams.add(stream);
     stream.push();
@@ -111,7 +111,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
   }
 
   private List<SpiffeId> identitiesOf(CallingProcess caller) {
-    if (!caller.lives()) {
+    if (!caller.isAlive()) {
       throw Status.UNAVAILABLE.withDescription("the calling process has exited").asRuntimeException();
     }
     List<SpiffeId> ids = registrations.of(caller);
@@ -146,10 +146,10 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
 
   @Override
   public void validateJWTSVID(ValidateJWTSVIDRequest request, StreamObserver<ValidateJWTSVIDResponse> observer) {
-    respond(observer, () -> validated(request));
+    respond(observer, () -> validateJwt(request));
   }
 
-  private ValidateJWTSVIDResponse validated(ValidateJWTSVIDRequest request) {
+  private ValidateJWTSVIDResponse validateJwt(ValidateJWTSVIDRequest request) {
     if (request.getAudience().isEmpty() || request.getSvid().isEmpty()) {
       throw Status.INVALID_ARGUMENT.withDescription("audience and svid must be specified").asRuntimeException();
     }
@@ -159,7 +159,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
       JwtSvid svid = JwtSvid.parseAndValidate(request.getSvid(), bundle, Set.of(request.getAudience()));
       return ValidateJWTSVIDResponse.newBuilder()
           .setSpiffeId(svid.getSpiffeId().toString())
-          .setClaims(Claims.struct(svid.getClaims()))
+          .setClaims(Claims.toStruct(svid.getClaims()))
           .build();
     } catch (JwtSvidException | BundleNotFoundException | AuthorityNotFoundException e) {
       throw Status.INVALID_ARGUMENT.withDescription(e.getMessage()).withCause(e).asRuntimeException();

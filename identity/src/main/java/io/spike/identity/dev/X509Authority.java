@@ -41,7 +41,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 final class X509Authority {
 
   /** SPIRE's allowance for clocks that are behind. */
-  private static final Duration BACK_DATED = Duration.ofSeconds(10);
+  private static final Duration CLOCK_SKEW_ALLOWANCE = Duration.ofSeconds(10);
   private static final Duration CA_LIFETIME = Duration.ofDays(365);
   private static final int SERIAL_BITS = 127;
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -121,7 +121,7 @@ final class X509Authority {
     Builder(X500Principal issuer, X500Principal subject, PublicKey key, Duration lifetime) {
       Instant now = Instant.now();
       this.certificate = new JcaX509v3CertificateBuilder(issuer, new BigInteger(SERIAL_BITS, RANDOM),
-          Date.from(now.minus(BACK_DATED)),
+          Date.from(now.minus(CLOCK_SKEW_ALLOWANCE)),
           // Round up: certificates have whole seconds and must not expire earlier than promised.
           Date.from(now.plus(lifetime).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)), subject, key);
       try {

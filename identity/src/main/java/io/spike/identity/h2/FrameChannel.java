@@ -53,7 +53,7 @@ final class FrameChannel implements AutoCloseable {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Frame(int type, int flags, int stream, byte[] payload) {
-    boolean has(int flag) {
+    boolean hasFlag(int flag) {
       return (flags & flag) != 0;
     }
   }
@@ -151,7 +151,7 @@ final class FrameChannel implements AutoCloseable {
   }
 
   /** Sends a final frame if that does not block; returns whether it was sent. */
-  boolean offer(Frame frame) {
+  boolean tryWrite(Frame frame) {
     try {
       write(frame, System.nanoTime());
       return true;

@@ -23,7 +23,7 @@ public final class GrpcCall implements AutoCloseable {
   private static final int MAX_STATUS_MESSAGE_CHARS = 300;
 
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-  private static final int STREAM = 1;
+  private static final int STREAM_ID = 1;
   private static final int END_STREAM = 0x1;
   private static final int ACK = 0x1;
   private static final int END_HEADERS = 0x4;
@@ -61,7 +61,7 @@ public final class GrpcCall implements AutoCloseable {
       throws IOException {
     GrpcCall call = new GrpcCall(FrameChannel.connect(socket));
     try {
-      call.request(method, metadata, message, deadline);
+      call.sendRequest(method, metadata, message, deadline);
       return call;
     } catch (IOException | RuntimeException e) {
       call.frames.close();
@@ -69,7 +69,7 @@ public final class GrpcCall implements AutoCloseable {
     }
   }
 
-  private void request(String method, List<String> metadata, byte[] message, long deadline) throws IOException {
+  private void sendRequest(String method, List<String> metadata, byte[] message, long deadline) throws IOException {
     frames.write(ByteBuffer.wrap(PREFACE), deadline);
     ByteBuffer settings = ByteBuffer.allocate(18);
     settings.putShort((short) HEADER_TABLE_SIZE).putInt(0);
@@ -88,11 +88,11 @@ public final class GrpcCall implements AutoCloseable {
     for (int i = 0; i < metadata.size(); i += 2) {
       Hpack.encode(headers, metadata.get(i), metadata.get(i + 1));
     }
-    frames.write(new Frame(FrameChannel.HEADERS, END_HEADERS, STREAM, headers.toByteArray()), deadline);
+    frames.write(new Frame(FrameChannel.HEADERS, END_HEADERS, STREAM_ID, headers.toByteArray()), deadline);
 
     ByteBuffer body = ByteBuffer.allocate(MESSAGE_PREFIX_BYTES + message.length);
     body.put((byte) 0).putInt(message.length).put(message);
-    frames.write(new Frame(FrameChannel.DATA, END_STREAM, STREAM, body.array()), deadline);
+    frames.write(new Frame(FrameChannel.DATA, END_STREAM, STREAM_ID, body.array()), deadline);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class GrpcCall implements AutoCloseable {
           return message;
         }
         if (ended) {
-          return end();
+          return checkFinalStatus();
         }
         handle(frames.read(deadline), deadline);
       }
@@ -119,14 +119,14 @@ public final class GrpcCall implements AutoCloseable {
       if (!settingsSeen) {
         throw new IOException("the server does not support HTTP/2", e);
       }
-      if (!frames.offer(goAway(e.code()))) {
+      if (!frames.tryWrite(goAway(e.code()))) {
         e.addSuppressed(new IOException("cannot notify the server"));
       }
       throw e;
     }
   }
 
-  private byte @Nullable [] end() throws IOException {
+  private byte @Nullable [] checkFinalStatus() throws IOException {
     if (status > 0) {
       throw new GrpcStatusException(status, statusMessage);
     }
@@ -169,11 +169,11 @@ public final class GrpcCall implements AutoCloseable {
       throw protocolError("the server does not support HTTP/2");
     }
     switch (frame.type()) {
-      case FrameChannel.DATA -> data(frame, deadline);
-      case FrameChannel.HEADERS -> headers(frame, deadline);
-      case FrameChannel.RST_STREAM -> reset(frame);
-      case FrameChannel.SETTINGS -> settings(frame, deadline);
-      case FrameChannel.PING -> ping(frame, deadline);
+      case FrameChannel.DATA -> onData(frame, deadline);
+      case FrameChannel.HEADERS -> onHeaders(frame, deadline);
+      case FrameChannel.RST_STREAM -> onReset(frame);
+      case FrameChannel.SETTINGS -> onSettings(frame, deadline);
+      case FrameChannel.PING -> onPing(frame, deadline);
       case FrameChannel.GOAWAY -> throw new IOException("the server sent GOAWAY" + reasonOf(frame));
       case FrameChannel.WINDOW_UPDATE -> {
         // We have nothing more to send.
@@ -187,11 +187,11 @@ public final class GrpcCall implements AutoCloseable {
     }
   }
 
-  private void settings(Frame frame, long deadline) throws IOException {
+  private void onSettings(Frame frame, long deadline) throws IOException {
     if (frame.stream() != 0) {
       throw protocolError("received SETTINGS on a non-zero stream");
     }
-    boolean ack = frame.has(ACK);
+    boolean ack = frame.hasFlag(ACK);
     if (frame.payload().length % 6 != 0 || ack && frame.payload().length != 0) {
       throw new Http2Exception(Http2Exception.FRAME_SIZE_ERROR, "SETTINGS frame has an invalid size");
     }
@@ -204,17 +204,17 @@ public final class GrpcCall implements AutoCloseable {
     }
   }
 
-  private void ping(Frame frame, long deadline) throws IOException {
+  private void onPing(Frame frame, long deadline) throws IOException {
     requireSize(frame, 8);
     if (frame.stream() != 0) {
       throw protocolError("received PING on a non-zero stream");
     }
-    if (!frame.has(ACK)) {
+    if (!frame.hasFlag(ACK)) {
       frames.write(new Frame(FrameChannel.PING, ACK, 0, frame.payload()), deadline);
     }
   }
 
-  private void reset(Frame frame) throws IOException {
+  private void onReset(Frame frame) throws IOException {
     requireOurStream(frame);
     requireSize(frame, 4);
     throw new IOException("the server reset the call with HTTP/2 error " + ByteBuffer.wrap(frame.payload()).getInt());
@@ -228,24 +228,24 @@ public final class GrpcCall implements AutoCloseable {
     return code == 0 ? "" : " with HTTP/2 error " + code;
   }
 
-  private void data(Frame frame, long deadline) throws IOException {
+  private void onData(Frame frame, long deadline) throws IOException {
     requireOurStream(frame);
     if (!headersSeen) {
       throw protocolError("received DATA before HEADERS");
     }
     byte[] payload = frame.payload();
-    int start = frame.has(PADDED) ? 1 : 0;
+    int start = frame.hasFlag(PADDED) ? 1 : 0;
     int end = payload.length - paddingOf(frame);
     append(payload, start, end - start);
     Arrays.fill(payload, (byte) 0);
-    ended = frame.has(END_STREAM);
+    ended = frame.hasFlag(END_STREAM);
     if (payload.length > 0) {
       // Return the flow-control credit immediately, including padding, so the windows never shrink below their initial
       // size.
       byte[] increment = ByteBuffer.allocate(4).putInt(payload.length).array();
       frames.write(new Frame(FrameChannel.WINDOW_UPDATE, 0, 0, increment), deadline);
       if (!ended) {
-        frames.write(new Frame(FrameChannel.WINDOW_UPDATE, 0, STREAM, increment), deadline);
+        frames.write(new Frame(FrameChannel.WINDOW_UPDATE, 0, STREAM_ID, increment), deadline);
       }
     }
   }
@@ -263,9 +263,9 @@ public final class GrpcCall implements AutoCloseable {
     unreadLength += length;
   }
 
-  private void headers(Frame first, long deadline) throws IOException {
+  private void onHeaders(Frame first, long deadline) throws IOException {
     requireOurStream(first);
-    int start = (first.has(PADDED) ? 1 : 0) + (first.has(PRIORITY) ? 5 : 0);
+    int start = (first.hasFlag(PADDED) ? 1 : 0) + (first.hasFlag(PRIORITY) ? 5 : 0);
     int end = first.payload().length - paddingOf(first);
     if (start > end) {
       throw protocolError("truncated HEADERS frame");
@@ -273,9 +273,9 @@ public final class GrpcCall implements AutoCloseable {
     ByteArrayOutputStream block = new ByteArrayOutputStream(256);
     block.write(first.payload(), start, end - start);
     Frame frame = first;
-    while (!frame.has(END_HEADERS)) {
+    while (!frame.hasFlag(END_HEADERS)) {
       frame = frames.read(deadline);
-      if (frame.type() != FrameChannel.CONTINUATION || frame.stream() != STREAM) {
+      if (frame.type() != FrameChannel.CONTINUATION || frame.stream() != STREAM_ID) {
         throw protocolError("a header block was interrupted by another frame");
       }
       block.write(frame.payload(), 0, frame.payload().length);
@@ -284,7 +284,7 @@ public final class GrpcCall implements AutoCloseable {
             "headers exceed " + MAX_HEADER_BLOCK_BYTES + " bytes");
       }
     }
-    processHeaders(Hpack.decode(block.toByteArray()), first.has(END_STREAM));
+    processHeaders(Hpack.decode(block.toByteArray()), first.hasFlag(END_STREAM));
   }
 
   private void processHeaders(List<String> headers, boolean last) throws IOException {
@@ -361,7 +361,7 @@ public final class GrpcCall implements AutoCloseable {
   }
 
   private static int paddingOf(Frame frame) throws Http2Exception {
-    if (!frame.has(PADDED)) {
+    if (!frame.hasFlag(PADDED)) {
       return 0;
     }
     if (frame.payload().length == 0 || (frame.payload()[0] & 0xff) >= frame.payload().length) {
@@ -371,7 +371,7 @@ public final class GrpcCall implements AutoCloseable {
   }
 
   private static void requireOurStream(Frame frame) throws Http2Exception {
-    if (frame.stream() != STREAM) {
+    if (frame.stream() != STREAM_ID) {
       throw protocolError("received a frame on unexpected stream " + frame.stream());
     }
   }

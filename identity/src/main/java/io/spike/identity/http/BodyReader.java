@@ -17,12 +17,12 @@ final class BodyReader implements Runnable {
 
   /** How much beyond the limit is drained, so that the client can read the rejection. */
   static final int MAX_DISCARDED_BYTES = 4 << 20;
-  private static final int FIRST_BYTES = 512;
+  private static final int INITIAL_CAPACITY = 512;
 
   private final Content.Source source;
   private final int limitBytes;
   private final CompletableFuture<byte[]> result = new CompletableFuture<>();
-  private byte[] body = new byte[FIRST_BYTES];
+  private byte[] body = new byte[INITIAL_CAPACITY];
   private int length;
   private int discarded;
 
@@ -50,7 +50,7 @@ final class BodyReader implements Runnable {
         result.completeExceptionally(chunk.getFailure());
         return;
       }
-      take(chunk.getByteBuffer());
+      append(chunk.getByteBuffer());
       boolean last = chunk.isLast();
       chunk.release();
       if (discarded > 0 && (last || discarded > MAX_DISCARDED_BYTES)) {
@@ -60,7 +60,7 @@ final class BodyReader implements Runnable {
       }
       if (last) {
         if (length < body.length) {
-          move(length);
+          resize(length);
         }
         result.complete(body);
         return;
@@ -68,20 +68,20 @@ final class BodyReader implements Runnable {
     }
   }
 
-  private void take(ByteBuffer bytes) {
-    int more = bytes.remaining();
-    if (discarded > 0 || more > limitBytes - length) {
-      discarded += more;
+  private void append(ByteBuffer bytes) {
+    int chunkBytes = bytes.remaining();
+    if (discarded > 0 || chunkBytes > limitBytes - length) {
+      discarded += chunkBytes;
       return;
     }
-    if (length + more > body.length) {
-      move(Math.min(limitBytes, Math.max(length + more, body.length * 2)));
+    if (length + chunkBytes > body.length) {
+      resize(Math.min(limitBytes, Math.max(length + chunkBytes, body.length * 2)));
     }
-    bytes.get(body, length, more);
-    length += more;
+    bytes.get(body, length, chunkBytes);
+    length += chunkBytes;
   }
 
-  private void move(int size) {
+  private void resize(int size) {
     byte[] old = body;
     body = Arrays.copyOf(old, size);
     Arrays.fill(old, (byte) 0);

@@ -31,7 +31,7 @@ import org.eclipse.jetty.util.thread.Scheduler;
 final class ConnectionRetirement extends Handler.Wrapper implements Connection.Listener {
 
   private static final String NOT_AFTER = "io.spike.identity.http.notAfter";
-  private static final long JITTER_PARTS = 4;
+  private static final long JITTER_DIVISOR = 4;
   private static final long MIN_IDLE_MILLIS = 1_000;
   private static final long DRAIN_MILLIS = 2_000;
 
@@ -72,7 +72,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
 
   private Scheduler.Task goAwayLater(HTTP2Connection connection, SSLSession session) {
     long age = System.currentTimeMillis() - connection.getEndPoint().getCreatedTimeStamp();
-    long delay = Math.max(1, dueMillis(connection.getEndPoint(), session) - age);
+    long delay = Math.max(1, retirementAgeMillis(connection.getEndPoint(), session) - age);
     return getServer().getScheduler().schedule(() -> goAway(connection), delay, TimeUnit.MILLISECONDS);
   }
 
@@ -87,7 +87,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
   }
 
   private void closeWhenDue(EndPoint endPoint, SSLSession session, Request request, Response response) {
-    long due = dueMillis(endPoint, session);
+    long due = retirementAgeMillis(endPoint, session);
     if (System.currentTimeMillis() - endPoint.getCreatedTimeStamp() > due) {
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     } else if (due < maxIdleMillis) {
@@ -98,23 +98,23 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
   }
 
   /** The age at which this connection should end. */
-  private long dueMillis(EndPoint endPoint, SSLSession session) {
+  private long retirementAgeMillis(EndPoint endPoint, SSLSession session) {
     long allowed = Math.clamp((notAfter(session) - endPoint.getCreatedTimeStamp()) / 2, 1, maxAgeMillis);
     return allowed - jitter(endPoint, allowed);
   }
 
   // Jitter, constant per connection, so that connections opened together do not all close together.
   private static long jitter(EndPoint endPoint, long allowed) {
-    return Math.floorMod(System.identityHashCode(endPoint) * 0x9E3779B97F4A7C15L, Math.max(1, allowed / JITTER_PARTS));
+    return Math.floorMod(System.identityHashCode(endPoint) * 0x9E3779B97F4A7C15L, Math.max(1, allowed / JITTER_DIVISOR));
   }
 
   private static long notAfter(SSLSession session) {
     if (session.getValue(NOT_AFTER) instanceof Long known) {
       return known;
     }
-    long notAfter = endOf(session.getLocalCertificates());
+    long notAfter = leafExpiryMillis(session.getLocalCertificates());
     try {
-      notAfter = Math.min(notAfter, endOf(session.getPeerCertificates()));
+      notAfter = Math.min(notAfter, leafExpiryMillis(session.getPeerCertificates()));
     } catch (SSLPeerUnverifiedException _) {
       // No client certificate: each request is authenticated separately, and a handshake costs more than most requests.
     }
@@ -122,7 +122,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     return notAfter;
   }
 
-  private static long endOf(Certificate[] chain) {
+  private static long leafExpiryMillis(Certificate[] chain) {
     return chain != null && chain.length > 0 && chain[0] instanceof X509Certificate leaf
         ? leaf.getNotAfter().getTime()
         : Long.MAX_VALUE;

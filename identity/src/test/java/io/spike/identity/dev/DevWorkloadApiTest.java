@@ -213,13 +213,13 @@ class DevWorkloadApiTest {
   @Test
   void reusedPidDoesNotMatchRegistration() {
     long pid = ProcessHandle.current().pid();
-    long started = CallingProcess.startOf(pid).orElseThrow();
+    long started = CallingProcess.startTimeOf(pid).orElseThrow();
     Registrations registrations = Registrations.everyone(PILOT);
     registrations.registerPid(pid, NEXUS);
     assertThat(registrations.of(new CallingProcess(0, pid, started))).containsExactly(NEXUS);
     assertThat(registrations.of(new CallingProcess(0, pid, started + 1))).containsExactly(PILOT);
-    assertThat(new CallingProcess(0, pid, started).lives()).isTrue();
-    assertThat(new CallingProcess(0, pid, started + 1).lives()).isFalse();
+    assertThat(new CallingProcess(0, pid, started).isAlive()).isTrue();
+    assertThat(new CallingProcess(0, pid, started + 1).isAlive()).isFalse();
   }
 
   @Test

@@ -25,6 +25,6 @@ public record Access(Principal principal, Operation operation, String resource) 
   /** Omits the resource, which must not reach the operational log. */
   @Override
   public String toString() {
-    return "Access[" + principal + ", " + operation.word() + "]";
+    return "Access[" + principal + ", " + operation.auditName() + "]";
   }
 }

@@ -9,8 +9,8 @@ public sealed interface AuthorizationDecision {
   record Allowed(String rule) implements AuthorizationDecision {}
 
   /** Would be allowed, but the tenant is not serving because it is in this state. */
-  record Closed(Tenant.State state) implements AuthorizationDecision {}
+  record TenantNotServing(Tenant.State state) implements AuthorizationDecision {}
 
   /** {@code rule} gives the reason as a clause; {@code isPermanent} means that it holds on every later view too. */
-  record Denied(String rule, boolean always) implements AuthorizationDecision {}
+  record Denied(String rule, boolean isPermanent) implements AuthorizationDecision {}
 }

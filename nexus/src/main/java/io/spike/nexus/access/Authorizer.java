@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
 
-  static final String OTHER_TENANT = "the token is confined to another tenant";
+  static final String OTHER_TENANT_REASON = "the token is confined to another tenant";
 
-  private static final String SYSTEM_ISSUER = "the tenant is closed to operators, and so to system issuers";
+  private static final String SYSTEM_ISSUER_REASON = "the tenant is closed to operators, and so to system issuers";
   private static final AuthorizationDecision ALLOW_ANYONE = new AuthorizationDecision.Allowed("any identity");
-  private static final AuthorizationDecision[] BY_ROLE = Arrays.stream(Role.values())
+  private static final AuthorizationDecision[] ALLOWED_BY_ROLE = Arrays.stream(Role.values())
       .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
-  private static final String TENANTS = "tenants/";
+  private static final String TENANT_PATH_PREFIX = "tenants/";
 
   private final Roles trustRoots;
   private final PolicyLookup policies;
@@ -39,14 +39,14 @@ public final class Authorizer {
   @FunctionalInterface
   public interface PolicyLookup {
     /** The policy that allows the SPIFFE ID {@code caller} access to {@code path} (as sent, possibly invalid). */
-    Optional<ActivePolicy> allowing(String caller, String path, Permission permission);
+    Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission);
   }
 
   /** Looks up tenants. */
   @FunctionalInterface
   public interface TenantLookup {
     /** The number of the named tenant; empty if unknown. */
-    Optional<Integer> number(String name);
+    Optional<Integer> findNumber(String name);
 
     /**
      * Whether superusers are currently barred from the secret at {@code path} (as sent): its tenant is closed to them
@@ -65,7 +65,7 @@ public final class Authorizer {
 
   /** Whether a recorded denial was due to the caller's token, so that its SPIFFE ID's permissions do not explain it. */
   public static boolean isDueToToken(String reason) {
-    return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER);
+    return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER_REASON);
   }
 
   public Principal principal(SpiffeId id) {
@@ -88,7 +88,7 @@ public final class Authorizer {
     }
     // Do not reveal the tenant's state to unauthorized callers.
     return tenant(access, view).map(Tenant::state).filter(state -> state != Tenant.State.ACTIVE)
-        .<AuthorizationDecision>map(AuthorizationDecision.Closed::new).orElse(decision);
+        .<AuthorizationDecision>map(AuthorizationDecision.TenantNotServing::new).orElse(decision);
   }
 
   /**
@@ -96,18 +96,18 @@ public final class Authorizer {
    */
   public Optional<Tenant> tenant(Access access, LogState view) {
     return access.operation().requiresActiveTenant()
-        ? tenants.number(access.tenant()).map(view.tenants()::get)
+        ? tenants.findNumber(access.tenant()).map(view.tenants()::get)
         : Optional.empty();
   }
 
   /** Authorizes the access, ignoring the tenant's state. */
   AuthorizationDecision authorize(Access access) {
     Principal principal = access.principal();
-    if (principal.restriction().isEmpty()) {
+    if (principal.restrictedTenant().isEmpty()) {
       return authorizeByIdentity(access);
     }
     if (!isWithinRestriction(access)) {
-      return new AuthorizationDecision.Denied(OTHER_TENANT, true);
+      return new AuthorizationDecision.Denied(OTHER_TENANT_REASON, true);
     }
     AuthorizationDecision decision = authorizeByIdentity(access);
     // The permission to list all secrets still covers the names in the one tenant.
@@ -120,7 +120,7 @@ public final class Authorizer {
   /** A restricted credential keeps a scope inside its tenant. Otherwise it covers that tenant's secrets and cipher. */
   private static boolean isWithinRestriction(Access access) {
     Principal principal = access.principal();
-    boolean isOwnTenant = principal.tenant().equals(principal.restriction());
+    boolean isOwnTenant = principal.tenant().equals(principal.restrictedTenant());
     return switch (access.operation()) {
       case LOGIN, TOKEN_CHANGE, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ -> true;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> isOwnTenant;
@@ -129,7 +129,7 @@ public final class Authorizer {
       default -> principal.scope().isPresent()
           ? isOwnTenant
           : access.operation().targetsSecretPath()
-              && access.resource().startsWith(TENANTS + principal.restriction() + "/");
+              && access.resource().startsWith(TENANT_PATH_PREFIX + principal.restrictedTenant() + "/");
     };
   }
 
@@ -137,30 +137,30 @@ public final class Authorizer {
     Principal principal = access.principal();
     Operation operation = access.operation();
     Optional<Scope> scope = principal.scope();
-    if (scope.isPresent() && operation.scoped() != Operation.Scoped.AS_OTHERS) {
-      return decision(scope.get(), isInside(scope.get(), operation, access.resource()));
+    if (scope.isPresent() && operation.scopedRoles() != Operation.ScopedRoles.AS_OTHERS) {
+      return scopeDecision(scope.get(), isAllowedInScope(scope.get(), operation, access.resource()));
     }
-    RequiredPermissions needs = operation.needs();
-    for (Role role : needs.roles()) {
+    RequiredPermissions required = operation.requiredPermissions();
+    for (Role role : required.roles()) {
       if (principal.has(role)) {
         if (!Credential.TOKEN_ROLES.contains(role)
             && principal.credential().method() != Credential.Method.CERTIFICATE) {
           return new AuthorizationDecision.Denied("role " + role.path() + " needs a client certificate", true);
         }
-        return operation.accessesValues() ? authorizeSuperuser(access.resource()) : allowed(role);
+        return operation.accessesValues() ? authorizeSuperuser(access.resource()) : allowedByRole(role);
       }
     }
     if (operation == Operation.SECRET_METADATA && principal.has(Role.SUPERUSER)) {
-      return allowed(Role.SUPERUSER);
+      return allowedByRole(Role.SUPERUSER);
     }
     @Nullable
-    Permission permission = needs.permission();
+    Permission permission = required.permission();
     if (permission != null) {
       return authorize(principal, access.resource(), permission, policies);
     }
-    return needs.roles().isEmpty()
+    return required.roles().isEmpty()
         ? ALLOW_ANYONE
-        : new AuthorizationDecision.Denied("not of role " + needs.roles().getFirst().path(), true);
+        : new AuthorizationDecision.Denied("not of role " + required.roles().getFirst().path(), true);
   }
 
   /**
@@ -168,20 +168,20 @@ public final class Authorizer {
    * operation. Such a path is within the scope unless it names another tenant. A list is authorized either as an
    * operation or name by name.
    */
-  private static boolean isInside(Scope scope, Operation operation, String resource) {
-    boolean entitled = switch (operation.scoped()) {
+  private static boolean isAllowedInScope(Scope scope, Operation operation, String resource) {
+    boolean entitled = switch (operation.scopedRoles()) {
       case NOBODY -> false;
       case PILOT -> !scope.auditor();
       case PILOT_AND_AUDITOR, AS_OTHERS -> true;
     };
-    boolean isName = operation == Operation.SECRET_LIST && !resource.equals(ReservedPaths.SECRETS);
+    boolean listsSecretPath = operation == Operation.SECRET_LIST && !resource.equals(ReservedPaths.SECRETS);
     return entitled && (!scope.isNested() || operation.allowsNestedScopes())
-        && (operation.targetsOneSecret() || isName || resource.startsWith(TENANTS)
+        && (operation.targetsOneSecret() || listsSecretPath || resource.startsWith(TENANT_PATH_PREFIX)
             ? scope.covers(resource)
             : scope.hasValidTenant());
   }
 
-  private static AuthorizationDecision decision(Scope scope, boolean inside) {
+  private static AuthorizationDecision scopeDecision(Scope scope, boolean inside) {
     return inside
         ? new AuthorizationDecision.Allowed(scope.toString())
         : new AuthorizationDecision.Denied("outside " + scope, true);
@@ -201,7 +201,7 @@ public final class Authorizer {
     boolean cipher = permission == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER);
     if (principal.has(Role.LITE)) {
       return cipher
-          ? allowed(Role.LITE)
+          ? allowedByRole(Role.LITE)
           : new AuthorizationDecision.Denied("role " + Role.LITE.path() + " has no secrets and no policies", true);
     }
     if (principal.has(Role.AUDITOR)) {
@@ -214,12 +214,12 @@ public final class Authorizer {
       // Cipher keys belong to the whole tenant.
       return cipher && !scope.auditor() && scope.hasValidTenant() && !scope.isNested()
           ? authorizeByPolicies(principal, path, permission, activePolicies)
-          : decision(scope, !scope.auditor() && scope.covers(path));
+          : scopeDecision(scope, !scope.auditor() && scope.covers(path));
     }
     // Otherwise a superuser could enter a closed tenant by issuing itself the ID of one of its workloads.
     if (principal.isFromSystemIssuer()
-        && tenants.isClosedToOperators(cipher ? TENANTS + principal.tenant() + "/" + path : path)) {
-      return new AuthorizationDecision.Denied(SYSTEM_ISSUER, false);
+        && tenants.isClosedToOperators(cipher ? TENANT_PATH_PREFIX + principal.tenant() + "/" + path : path)) {
+      return new AuthorizationDecision.Denied(SYSTEM_ISSUER_REASON, false);
     }
     return authorizeByPolicies(principal, path, permission, activePolicies);
   }
@@ -228,17 +228,17 @@ public final class Authorizer {
   private AuthorizationDecision authorizeSuperuser(String path) {
     return tenants.isClosedToOperators(path)
         ? new AuthorizationDecision.Denied("the tenant is closed to operators, and there is no grant", false)
-        : allowed(Role.SUPERUSER);
+        : allowedByRole(Role.SUPERUSER);
   }
 
   private static AuthorizationDecision authorizeByPolicies(Principal principal, String path, Permission permission,
       PolicyLookup activePolicies) {
-    return activePolicies.allowing(principal.toString(), path, permission)
+    return activePolicies.findAllowingPolicy(principal.toString(), path, permission)
         .<AuthorizationDecision>map(policy -> new AuthorizationDecision.Allowed(policy.toString()))
-        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + permission.word(), false));
+        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + permission.wireName(), false));
   }
 
-  private static AuthorizationDecision allowed(Role role) {
-    return BY_ROLE[role.ordinal()];
+  private static AuthorizationDecision allowedByRole(Role role) {
+    return ALLOWED_BY_ROLE[role.ordinal()];
   }
 }

@@ -9,7 +9,7 @@ public final class DeniedException extends Exception {
 
   private final transient Access access;
   private final transient Caller caller;
-  private final boolean always;
+  private final boolean isPermanent;
   private final Disclosure disclosure;
 
   /** What the caller is told. */
@@ -22,12 +22,12 @@ public final class DeniedException extends Exception {
     REASON
   }
 
-  DeniedException(Access access, Caller caller, boolean always, Disclosure disclosure) {
-    super(access.operation().word() + " denied for " + access.principal() + ": " + caller.policy(), null, false,
+  DeniedException(Access access, Caller caller, boolean isPermanent, Disclosure disclosure) {
+    super(access.operation().auditName() + " denied for " + access.principal() + ": " + caller.policy(), null, false,
         false);
     this.access = access;
     this.caller = caller;
-    this.always = always;
+    this.isPermanent = isPermanent;
     this.disclosure = disclosure;
   }
 
@@ -36,8 +36,8 @@ public final class DeniedException extends Exception {
   }
 
   /** Whether the denial holds on every later view of the log. */
-  public boolean always() {
-    return always;
+  public boolean isPermanent() {
+    return isPermanent;
   }
 
   public Access access() {

@@ -1,9 +1,9 @@
 package io.spike.nexus.access;
 
-import static io.spike.nexus.access.Operation.Scoped.AS_OTHERS;
-import static io.spike.nexus.access.Operation.Scoped.NOBODY;
-import static io.spike.nexus.access.Operation.Scoped.PILOT;
-import static io.spike.nexus.access.Operation.Scoped.PILOT_AND_AUDITOR;
+import static io.spike.nexus.access.Operation.ScopedRoles.AS_OTHERS;
+import static io.spike.nexus.access.Operation.ScopedRoles.NOBODY;
+import static io.spike.nexus.access.Operation.ScopedRoles.PILOT;
+import static io.spike.nexus.access.Operation.ScopedRoles.PILOT_AND_AUDITOR;
 import static io.spike.nexus.access.Operation.Trait.AS_OF;
 import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
 import static io.spike.nexus.access.Operation.Trait.NESTED_SCOPES;
@@ -165,7 +165,7 @@ public enum Operation {
   HEALTH_READ("health read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED);
 
   /** Which scoped roles may perform the operation within their scope, regardless of policies. */
-  enum Scoped {
+  enum ScopedRoles {
     /** No scoped role. */
     NOBODY,
     /** The scope's pilot. */
@@ -202,23 +202,23 @@ public enum Operation {
     UNRECORDED
   }
 
-  private final String word;
-  private final RequiredPermissions needs;
-  private final Scoped scoped;
+  private final String auditName;
+  private final RequiredPermissions requiredPermissions;
+  private final ScopedRoles scopedRoles;
   private final boolean targetsOneSecret;
   private final boolean allowsNestedScopes;
-  private final boolean asOf;
+  private final boolean supportsAsOf;
   private final boolean recorded;
   private final boolean accessesValues;
 
-  Operation(String word, RequiredPermissions needs, Scoped scoped, Trait... traits) {
-    this.word = word;
-    this.needs = needs;
-    this.scoped = scoped;
+  Operation(String auditName, RequiredPermissions requiredPermissions, ScopedRoles scopedRoles, Trait... traits) {
+    this.auditName = auditName;
+    this.requiredPermissions = requiredPermissions;
+    this.scopedRoles = scopedRoles;
     Set<Trait> all = Set.of(traits);
     this.targetsOneSecret = all.contains(ONE_SECRET);
     this.allowsNestedScopes = targetsOneSecret || all.contains(NESTED_SCOPES);
-    this.asOf = all.contains(AS_OF);
+    this.supportsAsOf = all.contains(AS_OF);
     this.recorded = !all.contains(UNRECORDED);
     this.accessesValues = all.contains(VALUES);
   }
@@ -227,36 +227,36 @@ public enum Operation {
    * The permission that a policy must grant for the operation with this audit name; empty if no policy can allow it or
    * the name is unknown.
    */
-  public static Optional<Permission> permission(String word) {
-    return named(word).map(operation -> operation.needs.permission());
+  public static Optional<Permission> permission(String auditName) {
+    return findByAuditName(auditName).map(operation -> operation.requiredPermissions.permission());
   }
 
   /** Finds an operation by its name in endpoint declarations and audit records. */
-  public static Optional<Operation> named(String word) {
-    return Arrays.stream(values()).filter(operation -> operation.word.equals(word)).findFirst();
+  public static Optional<Operation> findByAuditName(String auditName) {
+    return Arrays.stream(values()).filter(operation -> operation.auditName.equals(auditName)).findFirst();
   }
 
-  RequiredPermissions needs() {
-    return needs;
+  RequiredPermissions requiredPermissions() {
+    return requiredPermissions;
   }
 
-  Scoped scoped() {
-    return scoped;
+  ScopedRoles scopedRoles() {
+    return scopedRoles;
   }
 
   /** Whether it is rejected while the tenant is not serving. Administration and auditing are not. */
   boolean requiresActiveTenant() {
-    return needs.permission() != null;
+    return requiredPermissions.permission() != null;
   }
 
   /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */
   public boolean usesFairQueue() {
-    return needs.permission() != null || this == SECRET_NAMES;
+    return requiredPermissions.permission() != null || this == SECRET_NAMES;
   }
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return usesFairQueue() && needs.permission() != Permission.WRITE && needs.permission() != Permission.PUT;
+    return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE && requiredPermissions.permission() != Permission.PUT;
   }
 
   boolean targetsOneSecret() {
@@ -280,7 +280,7 @@ public enum Operation {
 
   /** Whether it can be requested as of an earlier time. */
   public boolean supportsAsOf() {
-    return asOf;
+    return supportsAsOf;
   }
 
   /** Whether every authorized request gets an access record. */
@@ -289,7 +289,7 @@ public enum Operation {
   }
 
   /** The name in audit entries; must never change. */
-  public String word() {
-    return word;
+  public String auditName() {
+    return auditName;
   }
 }

@@ -16,15 +16,15 @@ public final class Permissions {
   private final Authorizer authorizer;
   private final Access access;
   private final String address;
-  private final String presenter;
+  private final String tokenPresenterId;
 
   /** @param address the peer's address, for the audit record */
   public Permissions(Authorizer authorizer, Access access, String address) {
     this(authorizer, access, address, "");
   }
 
-  private Permissions(Authorizer authorizer, Access access, String address, String presenter) {
-    this.presenter = presenter;
+  private Permissions(Authorizer authorizer, Access access, String address, String tokenPresenterId) {
+    this.tokenPresenterId = tokenPresenterId;
     this.authorizer = authorizer;
     this.access = access;
     this.address = address;
@@ -52,12 +52,12 @@ public final class Permissions {
   public void requireValidCredential() throws DeniedException, TenantClosedException {
     Optional<String> reason = access.principal().credential().validity().invalidReason();
     if (reason.isPresent()) {
-      throw invalidToken(reason.get());
+      throw invalidTokenDenial(reason.get());
     }
   }
 
   /** The caller for the audit record, for an access that only the tenant's state prevents. */
-  public Caller ignoringTenantState() throws DeniedException, TenantClosedException {
+  public Caller authorizeIgnoringTenantState() throws DeniedException, TenantClosedException {
     return caller(authorizer.authorize(access));
   }
 
@@ -83,21 +83,21 @@ public final class Permissions {
   }
 
   /** Like {@code allows}, but ignores the tenant's state; decides whether that state may be revealed to the caller. */
-  public boolean wouldAllow(Operation other, String resource, LogState state) {
+  public boolean allowsIgnoringTenantState(Operation other, String resource, LogState state) {
     return !(authorizer.authorize(new Access(access.principal(), other, resource),
         state) instanceof AuthorizationDecision.Denied);
   }
 
   /** Throws if the caller's credential is restricted to a tenant other than the named one. */
   public void requireTenant(String name) throws DeniedException {
-    String restriction = access.principal().restriction();
+    String restriction = access.principal().restrictedTenant();
     if (!restriction.isEmpty() && !restriction.equals(name)) {
-      throw denial(Authorizer.OTHER_TENANT);
+      throw denial(Authorizer.OTHER_TENANT_REASON);
     }
   }
 
   /** Throws if the secret at {@code path} is outside the caller's scope. */
-  public void requireWithin(String path) throws DeniedException, TenantClosedException {
+  public void requireWithinScope(String path) throws DeniedException, TenantClosedException {
     Optional<Scope> outside = access.principal().scope().filter(scope -> !scope.covers(path));
     if (outside.isPresent()) {
       deny("outside " + outside.get());
@@ -109,9 +109,9 @@ public final class Permissions {
    * an API.
    */
   public void requireAuthorized(TenantPath secret) {
-    if (!access.resource().equals(secret.full())) {
+    if (!access.resource().equals(secret.fullPath())) {
       throw new IllegalStateException(
-          access.operation().word() + " was authorized for a different path than the one requested");
+          access.operation().auditName() + " was authorized for a different path than the one requested");
     }
   }
 
@@ -131,18 +131,18 @@ public final class Permissions {
   }
 
   /** A denial because the caller's token is revoked, expired or unknown. */
-  public DeniedException invalidToken(String reason) {
+  public DeniedException invalidTokenDenial(String reason) {
     return new DeniedException(access, caller(reason), true, Disclosure.INVALID_TOKEN);
   }
 
   private Caller caller(String rule) {
-    return new Caller(access.principal().toString(), rule, address, presenter, access.principal().login());
+    return new Caller(access.principal().toString(), rule, address, tokenPresenterId, access.principal().login());
   }
 
   private Caller caller(AuthorizationDecision decision) throws DeniedException, TenantClosedException {
     return switch (decision) {
       case AuthorizationDecision.Allowed(String rule) -> caller(rule);
-      case AuthorizationDecision.Closed(Tenant.State state) -> throw new TenantClosedException(state);
+      case AuthorizationDecision.TenantNotServing(Tenant.State state) -> throw new TenantClosedException(state);
       case AuthorizationDecision.Denied(String rule, boolean always) ->
         throw new DeniedException(access, caller(rule), always, Disclosure.NOTHING);
     };

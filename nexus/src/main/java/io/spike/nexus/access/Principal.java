@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Principal {
 
-  private static final String WORKLOADS = "/tenant/";
-  private static final String PILOTS = Roles.SCOPES + "/";
+  private static final String WORKLOAD_ID_PREFIX = "/tenant/";
+  private static final String SCOPED_PILOT_ID_PREFIX = Roles.SCOPES + "/";
 
   private final Credential credential;
   private final String id;
@@ -48,7 +48,7 @@ public final class Principal {
    * root.
    */
   private static String tenantInPath(String path) {
-    int start = path.startsWith(WORKLOADS) ? WORKLOADS.length() : path.startsWith(PILOTS) ? PILOTS.length() : 0;
+    int start = path.startsWith(WORKLOAD_ID_PREFIX) ? WORKLOAD_ID_PREFIX.length() : path.startsWith(SCOPED_PILOT_ID_PREFIX) ? SCOPED_PILOT_ID_PREFIX.length() : 0;
     int end = path.indexOf('/', start);
     return start == 0 ? "" : path.substring(start, end < 0 ? path.length() : end);
   }
@@ -58,7 +58,7 @@ public final class Principal {
   }
 
   /** The only tenant that the credential gives access to, whatever the ID may do; empty for no such limit. */
-  public String restriction() {
+  public String restrictedTenant() {
     return credential.tenant();
   }
 
@@ -67,12 +67,12 @@ public final class Principal {
     Credential.Login login = credential.login();
     return login == null
         ? ""
-        : (restriction().isEmpty() ? "" : "tenants/" + restriction() + "/") + login.issuer() + ":" + login.subject();
+        : (restrictedTenant().isEmpty() ? "" : "tenants/" + restrictedTenant() + "/") + login.issuer() + ":" + login.subject();
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */
   boolean isFromSystemIssuer() {
-    return credential.login() != null && restriction().isEmpty();
+    return credential.login() != null && restrictedTenant().isEmpty();
   }
 
   public Set<Role> roles() {

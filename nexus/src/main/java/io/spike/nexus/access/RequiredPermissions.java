@@ -16,11 +16,11 @@ record RequiredPermissions(@Nullable Permission permission, List<Role> roles) {
   /** Any identity will do. */
   static final RequiredPermissions NOTHING = new RequiredPermissions(null, List.of());
 
-  static RequiredPermissions policy(Permission permission, Role... orRole) {
-    return new RequiredPermissions(permission, List.of(orRole));
+  static RequiredPermissions policy(Permission permission, Role... alternativeRoles) {
+    return new RequiredPermissions(permission, List.of(alternativeRoles));
   }
 
-  static RequiredPermissions role(Role... any) {
-    return new RequiredPermissions(null, List.of(any));
+  static RequiredPermissions role(Role... anyOfRoles) {
+    return new RequiredPermissions(null, List.of(anyOfRoles));
   }
 }

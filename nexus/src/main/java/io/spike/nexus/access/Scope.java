@@ -12,23 +12,23 @@ import io.spike.store.tenant.TenantPath;
  */
 public record Scope(String path, boolean auditor) {
 
-  private static final String TENANTS = "tenants/";
-  private static final Scope NOTHING = new Scope("", true);
-  private static final String AUDITOR = "role/auditor";
-  private static final String ROLE = "/role/";
+  private static final String TENANT_PATH_PREFIX = "tenants/";
+  private static final Scope EMPTY = new Scope("", true);
+  private static final String AUDITOR_SUFFIX = "role/auditor";
+  private static final String ROLE_SEGMENT = "/role/";
 
   /** Parses {@code idPathSuffix}, the part of an ID's path after {@link io.spike.identity.Roles#SCOPES}. */
-  static Scope of(String rest) {
-    int role = (rest + "/").indexOf(ROLE);
-    if (rest.isEmpty()) {
-      return NOTHING;
+  static Scope of(String idPathSuffix) {
+    int role = (idPathSuffix + "/").indexOf(ROLE_SEGMENT);
+    if (idPathSuffix.isEmpty()) {
+      return EMPTY;
     }
     if (role < 0) {
-      return new Scope(TENANTS + rest, false);
+      return new Scope(TENANT_PATH_PREFIX + idPathSuffix, false);
     }
-    return (rest + "/").startsWith(AUDITOR + "/", role + 1)
-        ? new Scope(TENANTS + rest.substring(0, role), true)
-        : NOTHING;
+    return (idPathSuffix + "/").startsWith(AUDITOR_SUFFIX + "/", role + 1)
+        ? new Scope(TENANT_PATH_PREFIX + idPathSuffix.substring(0, role), true)
+        : EMPTY;
   }
 
   /** The name of the scope's tenant, which may be invalid; empty for an empty scope. */
@@ -36,23 +36,23 @@ public record Scope(String path, boolean auditor) {
     if (path.isEmpty()) {
       return "";
     }
-    int end = path.indexOf('/', TENANTS.length());
-    return path.substring(TENANTS.length(), end < 0 ? path.length() : end);
+    int end = path.indexOf('/', TENANT_PATH_PREFIX.length());
+    return path.substring(TENANT_PATH_PREFIX.length(), end < 0 ? path.length() : end);
   }
 
   /** The path prefix of its secrets. */
-  public String root() {
+  public String pathPrefix() {
     return path + "/";
   }
 
   /** The prefix relative to the tenant; empty for a whole tenant. */
   public String prefixInTenant() {
-    return isNested() ? root().substring(TENANTS.length() + tenant().length() + 1) : "";
+    return isNested() ? pathPrefix().substring(TENANT_PATH_PREFIX.length() + tenant().length() + 1) : "";
   }
 
   /** Whether it is smaller than a tenant. */
   public boolean isNested() {
-    return path.length() > TENANTS.length() + tenant().length();
+    return path.length() > TENANT_PATH_PREFIX.length() + tenant().length();
   }
 
   /** Whether its tenant name is valid. */
@@ -62,12 +62,12 @@ public record Scope(String path, boolean auditor) {
 
   /** Whether it contains {@code secret}, a path as sent. */
   public boolean covers(String secret) {
-    return hasValidTenant() && secret.startsWith(root()) && secret.length() > TENANTS.length() + tenant().length() + 1;
+    return hasValidTenant() && secret.startsWith(pathPrefix()) && secret.length() > TENANT_PATH_PREFIX.length() + tenant().length() + 1;
   }
 
   /** The form used in the audit trail. */
   @Override
   public String toString() {
-    return path.isEmpty() ? "scope of nothing" : "scope " + path + (auditor ? "/" + AUDITOR : "");
+    return path.isEmpty() ? "scope of nothing" : "scope " + path + (auditor ? "/" + AUDITOR_SUFFIX : "");
   }
 }

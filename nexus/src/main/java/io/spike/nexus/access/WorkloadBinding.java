@@ -12,12 +12,12 @@ import io.spike.identity.Role;
 public final class WorkloadBinding {
 
   /** The reason in the audit record of a denial. */
-  public static final String DENIAL = "the secret is bound to another workload";
+  public static final String DENIAL_REASON = "the secret is bound to another workload";
 
   private WorkloadBinding() {}
 
   /** Whether {@code caller} is the bound workload or an administrator, or the secret is not bound. */
-  public static boolean admits(Principal caller, SecretAttributes secret) {
+  public static boolean allows(Principal caller, SecretAttributes secret) {
     return secret.type() != SecretType.WORKLOAD || secret.spiffeId().equals(caller.toString())
         || caller.has(Role.SUPERUSER) || caller.scope().isPresent();
   }
@@ -25,8 +25,8 @@ public final class WorkloadBinding {
   /** The decision on reading the values, given that of the roles and policies. */
   public static AuthorizationDecision narrow(AuthorizationDecision decision, Principal caller,
       SecretAttributes secret) {
-    return decision instanceof AuthorizationDecision.Allowed && !admits(caller, secret)
-        ? new AuthorizationDecision.Denied(DENIAL, true)
+    return decision instanceof AuthorizationDecision.Allowed && !allows(caller, secret)
+        ? new AuthorizationDecision.Denied(DENIAL_REASON, true)
         : decision;
   }
 }

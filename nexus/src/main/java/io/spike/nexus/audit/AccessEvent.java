@@ -11,10 +11,10 @@ import java.time.Instant;
  * @param caller the caller as audited, with the rule that allowed it
  * @param subject what the request was about
  * @param time when the request arrived
- * @param outcome the stable error code; empty on success
- * @param version the secret version whose values it contains; 0 for none
+ * @param errorCode the stable error code; empty on success
+ * @param secretVersion the secret version whose values it contains; 0 for none
  * @param policyTenant the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
  */
 public record AccessEvent(Permissions permissions, Caller caller, String subject, String requestId, Instant time,
-    String outcome,
-    long version, String policyTenant, Instant deadline) {}
+    String errorCode,
+    long secretVersion, String policyTenant, Instant deadline) {}

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Turns authorization decisions into audit records.
  *
  * <p>An allowed write needs no separate record, because its entry names the caller and the rule. A denial is its own
- * entry, committed before the response; see {@link Denials} for flood control and sealed nodes. A read of a {@linkplain
+ * entry, committed before the response; see {@link DenialRecorder} for flood control and sealed nodes. A read of a {@linkplain
  * io.spike.nexus.access.Operation#isRecorded() recorded} operation is journaled to this node's disk before the response
  * is sent, and reaches the log shortly afterwards. Paths never appear in the operational log.
  */
@@ -45,7 +45,7 @@ public final class Audit {
 
   /** An access was allowed and is about to be carried out. */
   public void allowed(Access access, String requestId) {
-    LOG.debug("allowed {} to {}, request {}", access.operation().word(), access.principal(), requestId);
+    LOG.debug("allowed {} to {}, request {}", access.operation().auditName(), access.principal(), requestId);
   }
 
   /**

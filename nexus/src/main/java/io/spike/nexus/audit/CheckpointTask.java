@@ -8,7 +8,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.CheckpointDecider;
-import io.spike.store.checkpoint.LogHead;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
@@ -43,21 +43,21 @@ public final class CheckpointTask implements AutoCloseable {
     this.raft = raft;
     this.clock = clock;
     this.self = new Caller(self, "the log has grown", "");
-    this.running = PeriodicTask.of("checkpoints", TICK, this::tick).when(RunCondition.ofLeaderWithKeys(store, raft))
+    this.running = PeriodicTask.of("checkpoints", TICK, this::tick).onlyWhen(RunCondition.unsealedLeader(store, raft))
         .afterFailure(RETRY_DELAY).start();
   }
 
   private Duration tick() throws Exception {
     LogState state = store.state();
-    LogHead head = store.log().head();
-    if (!CheckpointDecider.coversMore(head.size(), state.sequence(), this::isLogMaintenance)) {
+    CheckpointState head = store.log().checkpointState();
+    if (!CheckpointDecider.hasOtherEntries(head.treeSize(), state.sequence(), this::isLogMaintenance)) {
       return TICK;
     }
-    long remaining = head.time() + CheckpointDecider.INTERVAL - Math.max(Clocks.nanos(clock), state.logTime());
-    if (head.size() > 0 && remaining > 0) {
-      return Duration.ofNanos(Math.min(remaining, CheckpointDecider.INTERVAL));
+    long remaining = head.time() + CheckpointDecider.MIN_INTERVAL_NANOS - Math.max(Clocks.nanos(clock), state.logTime());
+    if (head.treeSize() > 0 && remaining > 0) {
+      return Duration.ofNanos(Math.min(remaining, CheckpointDecider.MIN_INTERVAL_NANOS));
     }
-    record();
+    commitCheckpoint();
     return TICK;
   }
 
@@ -65,9 +65,9 @@ public final class CheckpointTask implements AutoCloseable {
     return store.log().entry(sequence).map(Entry::event).filter(e -> e.kind().subject() == Subject.LOG).isPresent();
   }
 
-  private void record() throws Exception {
+  private void commitCheckpoint() throws Exception {
     Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
-    switch (Outcome.decode(Await.on(raft.submit(store.control().checkpoint(self), deadline), deadline))) {
+    switch (Outcome.decode(Await.on(raft.submit(store.controlProposals().checkpoint(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         LOG.debug("signed a checkpoint at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
         Await.on(store.log().await(accepted.sequence()), deadline);

@@ -12,31 +12,31 @@ import java.util.regex.Pattern;
  * An audit record of denied requests: one denial, several identical ones, or an {@linkplain #overflow overflow record},
  * which keeps only a count because there were too many distinct denials.
  *
- * @param request a unique ID that makes recording idempotent, followed by the ID of the denied request
+ * @param recordId a unique ID that makes recording idempotent, followed by the ID of the denied request
  * @param caller the caller, with the reason
  * @param resource the resource as sent
- * @param first the time of the first, nanoseconds since 1970
- * @param last the time of the last
+ * @param firstTimeNanos the time of the first, nanoseconds since 1970
+ * @param lastTimeNanos the time of the last
  */
-record Denial(String request, Caller caller, String operation, String resource, int count, long first, long last) {
+record Denial(String recordId, Caller caller, String operation, String resource, int count, long firstTimeNanos, long lastTimeNanos) {
 
   /** The operation of a record that counts denials without naming them. No request has it. */
   static final String OVERFLOW = IndexedRecord.OVERFLOW;
 
-  private static final int REQUEST_BYTES = 16;
-  private static final Pattern TENANT_ROOT = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");
+  private static final int RANDOM_ID_BYTES = 16;
+  private static final Pattern TENANT_PATH_PREFIX = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");
 
-  static Denial of(Caller caller, String operation, String resource, String deniedRequestId, long at) {
-    return new Denial(newRequest() + " " + deniedRequestId, caller, operation, resource, 1, at, at);
+  static Denial of(Caller caller, String operation, String resource, String deniedRequestId, long timeNanos) {
+    return new Denial(randomId() + " " + deniedRequestId, caller, operation, resource, 1, timeNanos, timeNanos);
   }
 
   /** The ID of the denied request, or of the last of several; empty if unknown. */
   String deniedRequestId() {
-    return request.substring(Math.min(request.length(), 2 * REQUEST_BYTES + 1));
+    return recordId.substring(Math.min(recordId.length(), 2 * RANDOM_ID_BYTES + 1));
   }
 
-  private static String newRequest() {
-    return HexFormat.of().formatHex(Crypto.random(REQUEST_BYTES));
+  private static String randomId() {
+    return HexFormat.of().formatHex(Crypto.random(RANDOM_ID_BYTES));
   }
 
   /** What denials must have in common to be aggregated: everything but time and request ID. */
@@ -55,7 +55,7 @@ record Denial(String request, Caller caller, String operation, String resource, 
   }
 
   private Denial withCaller(Caller other) {
-    return new Denial(request, other, operation, resource, count, first, last);
+    return new Denial(recordId, other, operation, resource, count, firstTimeNanos, lastTimeNanos);
   }
 
   boolean isOverflow() {
@@ -63,21 +63,21 @@ record Denial(String request, Caller caller, String operation, String resource, 
   }
 
   /** {@code tenants/NAME/} if the resource is in a tenant; otherwise empty. */
-  String tenantRoot() {
-    Matcher root = TENANT_ROOT.matcher(resource);
-    return root.lookingAt() ? root.group() : "";
+  String tenantPathPrefix() {
+    Matcher tenantPrefix = TENANT_PATH_PREFIX.matcher(resource);
+    return tenantPrefix.lookingAt() ? tenantPrefix.group() : "";
   }
 
-  /** The same count and times without operation, path and request ID; {@code tenantPrefix} is a {@link #tenantRoot}. */
-  Denial overflow(Caller actor, String root) {
-    return new Denial(isOverflow() ? request : newRequest() + " ", actor, OVERFLOW, root, count, first, last);
+  /** The same count and times without operation, path and request ID; {@code tenantPrefix} is a {@link #tenantPathPrefix}. */
+  Denial toOverflow(Caller actor, String tenantPrefix) {
+    return new Denial(isOverflow() ? recordId : randomId() + " ", actor, OVERFLOW, tenantPrefix, count, firstTimeNanos, lastTimeNanos);
   }
 
   /** Merges two denials with the same {@link #key} under a new ID. */
   Denial merge(Denial other) {
-    Denial newest = other.last >= last ? other : this;
-    return new Denial(newRequest() + " " + newest.deniedRequestId(), caller, operation, resource,
+    Denial laterDenial = other.lastTimeNanos >= lastTimeNanos ? other : this;
+    return new Denial(randomId() + " " + laterDenial.deniedRequestId(), caller, operation, resource,
         (int) Math.min(Integer.MAX_VALUE, (long) count + other.count),
-        Math.min(first, other.first), Math.max(last, other.last));
+        Math.min(firstTimeNanos, other.firstTimeNanos), Math.max(lastTimeNanos, other.lastTimeNanos));
   }
 }

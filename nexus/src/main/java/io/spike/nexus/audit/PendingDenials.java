@@ -1,6 +1,6 @@
 package io.spike.nexus.audit;
 
-import io.spike.store.Accesses;
+import io.spike.store.AccessRecordCrypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Caller;
@@ -30,20 +30,20 @@ final class PendingDenials {
   private static final Logger LOG = LoggerFactory.getLogger(PendingDenials.class);
   private static final String SUFFIX = ".denials";
 
-  private final Accesses accesses;
-  private final Path ownFile;
-  private final Deque<Path> leftovers = new ArrayDeque<>();
-  private List<Denial> saved = List.of();
+  private final AccessRecordCrypto accesses;
+  private final Path currentRunFile;
+  private final Deque<Path> previousRunFiles = new ArrayDeque<>();
+  private List<Denial> savedDenials = List.of();
 
   /** Uses {@code directory}, creating it if needed. */
-  PendingDenials(Path directory, Accesses accesses) throws IOException {
+  PendingDenials(Path directory, AccessRecordCrypto accesses) throws IOException {
     this.accesses = accesses;
-    this.ownFile = directory.resolve(UUID.randomUUID() + SUFFIX);
+    this.currentRunFile = directory.resolve(UUID.randomUUID() + SUFFIX);
     Files.createDirectories(directory);
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*" + SUFFIX + "*")) {
       for (Path file : found) {
         if (file.toString().endsWith(SUFFIX)) {
-          leftovers.add(file);
+          previousRunFiles.add(file);
         } else {
           // A partial write from a crashed process; the file it was to replace still exists.
           Files.delete(file);
@@ -54,41 +54,41 @@ final class PendingDenials {
 
   /** Whether any denials from this run are on disk. */
   boolean hasSaved() {
-    return !saved.isEmpty();
+    return !savedDenials.isEmpty();
   }
 
   void save(List<Denial> denials) throws IOException {
-    if (denials.equals(saved)) {
+    if (denials.equals(savedDenials)) {
       return;
     }
     if (denials.isEmpty()) {
-      Files.delete(ownFile);
+      Files.delete(currentRunFile);
     } else {
-      write(ownFile, denials);
+      write(currentRunFile, denials);
     }
-    saved = denials;
+    savedDenials = denials;
   }
 
   /**
    * Records the denials of earlier runs. Once {@code tryRecord} returns false, that one and the rest are kept for next
    * time. The store must be unsealed.
    */
-  void recordLeftovers(Predicate<Denial> recorded) throws IOException {
-    while (!leftovers.isEmpty()) {
-      Path file = leftovers.getFirst();
+  void recordFromPreviousRuns(Predicate<Denial> tryRecord) throws IOException {
+    while (!previousRunFiles.isEmpty()) {
+      Path file = previousRunFiles.getFirst();
       List<Denial> denials = read(file);
-      int done = 0;
-      while (done < denials.size() && recorded.test(denials.get(done))) {
-        done++;
+      int recordedCount = 0;
+      while (recordedCount < denials.size() && tryRecord.test(denials.get(recordedCount))) {
+        recordedCount++;
       }
-      if (done < denials.size()) {
-        if (done > 0) {
-          write(file, denials.subList(done, denials.size()));
+      if (recordedCount < denials.size()) {
+        if (recordedCount > 0) {
+          write(file, denials.subList(recordedCount, denials.size()));
         }
         return;
       }
       Files.delete(file);
-      leftovers.removeFirst();
+      previousRunFiles.removeFirst();
     }
   }
 
@@ -111,13 +111,13 @@ final class PendingDenials {
     out.writeInt(denials.size());
     for (Denial denial : denials) {
       Caller caller = denial.caller();
-      for (String text : List.of(denial.request(), caller.spiffeId(), caller.policy(), caller.address(),
+      for (String text : List.of(denial.recordId(), caller.spiffeId(), caller.policy(), caller.address(),
           denial.operation(), denial.resource())) {
         out.writeUTF(text);
       }
       out.writeInt(denial.count());
-      out.writeLong(denial.first());
-      out.writeLong(denial.last());
+      out.writeLong(denial.firstTimeNanos());
+      out.writeLong(denial.lastTimeNanos());
     }
     // At the end, where earlier versions stop reading.
     for (Denial denial : denials) {

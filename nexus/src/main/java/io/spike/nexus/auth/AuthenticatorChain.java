@@ -18,20 +18,20 @@ import java.util.Set;
 public final class AuthenticatorChain implements Authenticator {
 
   private static final String BEARER = "Bearer ";
-  private static final Set<String> READS = Set.of("GET", "LIST", "SCAN");
+  private static final Set<String> READ_METHODS = Set.of("GET", "LIST", "SCAN");
 
   private final Tokens tokens;
   private final JwtSvids svids;
-  private final VerifiedJwts verified;
+  private final VerifiedJwtCache verifiedJwtCache;
 
   public AuthenticatorChain(Tokens tokens, JwtSvids svids, InstantSource clock) {
     this.tokens = tokens;
     this.svids = svids;
-    this.verified = new VerifiedJwts(clock);
+    this.verifiedJwtCache = new VerifiedJwtCache(clock);
   }
 
   /** The token or JWT-SVID that was sent. */
-  public static Optional<String> bearer(HttpRequest request) {
+  public static Optional<String> bearerToken(HttpRequest request) {
     return request.header("X-Vault-Token").map(String::strip).filter(text -> !text.isEmpty())
         .or(() -> request.header("Authorization")
             .filter(text -> text.regionMatches(true, 0, BEARER, 0, BEARER.length()))
@@ -39,22 +39,22 @@ public final class AuthenticatorChain implements Authenticator {
   }
 
   /** The tenant to which the credential would restrict the caller; empty for none. Validates nothing and never blocks. */
-  public String restriction(HttpRequest request) {
-    return bearer(request)
-        .map(text -> Tokens.isToken(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant())
+  public String restrictedTenant(HttpRequest request) {
+    return bearerToken(request)
+        .map(text -> Tokens.isToken(text) ? tokens.parse(text).map(Token::tenant).orElse("") : svids.tenant())
         .orElse("");
   }
 
   @Override
   public Credential authenticate(HttpRequest request, Operation operation) throws Exception {
-    Optional<String> bearer = bearer(request);
+    Optional<String> bearer = bearerToken(request);
     if (bearer.isEmpty()) {
       return Authenticator.certificate(request).orElseThrow(() -> Failure.NO_CREDENTIALS);
     }
     Optional<Credential> credential = Tokens.isToken(bearer.get())
-        ? byToken(bearer.get(), READS.contains(request.method()) || operation.maySkipResponse()
+        ? authenticateToken(bearer.get(), READ_METHODS.contains(request.method()) || operation.maySkipResponse()
             || operation == Operation.SECRET_PUT)
-        : byJwtSvid(bearer.get());
+        : authenticateJwtSvid(bearer.get());
     if (credential.isPresent()) {
       return credential.get();
     }
@@ -69,7 +69,7 @@ public final class AuthenticatorChain implements Authenticator {
    * @param isCheckedAgain whether the operation notices a revocation by itself: a read after it has caught up, a put through its
    *     precondition
    */
-  private Optional<Credential> byToken(String text, boolean isCheckedAgain) throws Exception {
+  private Optional<Credential> authenticateToken(String text, boolean isCheckedAgain) throws Exception {
     Optional<Credential> token = tokens.credential(text);
     if (token.isEmpty()) {
       return token;
@@ -94,14 +94,14 @@ public final class AuthenticatorChain implements Authenticator {
     }
   }
 
-  private Optional<Credential> byJwtSvid(String svid) throws Failure {
-    Optional<SpiffeId> known = verified.find(svid);
+  private Optional<Credential> authenticateJwtSvid(String svid) throws Failure {
+    Optional<SpiffeId> known = verifiedJwtCache.find(svid);
     if (known.isPresent()) {
       return Optional.of(new Credential(known.get(), Credential.Method.JWT_SVID, svids.tenant(), null));
     }
     try {
       Credential credential = svids.verify(svid);
-      verified.add(svid, credential.id());
+      verifiedJwtCache.add(svid, credential.id());
       return Optional.of(credential);
     } catch (Failure e) {
       if (e.reason() != null) {

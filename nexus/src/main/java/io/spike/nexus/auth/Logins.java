@@ -14,7 +14,7 @@ import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.ProviderTrust;
 import io.spike.nexus.issuer.TrustedIssuer;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
 import java.time.InstantSource;
@@ -31,37 +31,37 @@ public final class Logins {
       .badRequest("there is no such issuer; check its name and tenant with 'spike auth issuer list'");
 
   /** Starts the message of a rejected login. */
-  public static final String REJECTED = "login rejected: ";
+  public static final String REJECTED_PREFIX = "login rejected: ";
 
   private final IssuerRegistry issuers;
   private final Tokens tokens;
-  private final Reader reader;
+  private final LogReader reader;
   private final InstantSource clock;
-  private final RejectionBudget budget;
+  private final RejectedLoginAuditLimiter budget;
 
   /**
    * A JWT that one of its issuer's roles accepts.
    *
    * @param resource what the audit trail shows as the subject of the login
    */
-  public record Verified(Credential credential, IssuerRole role, String resource) {}
+  public record VerifiedLogin(Credential credential, IssuerRole role, String resource) {}
 
-  public Logins(IssuerRegistry issuers, Tokens tokens, Reader reader, InstantSource clock) {
+  public Logins(IssuerRegistry issuers, Tokens tokens, LogReader reader, InstantSource clock) {
     this.issuers = issuers;
     this.tokens = tokens;
     this.reader = reader;
     this.clock = clock;
-    this.budget = new RejectionBudget(clock);
+    this.budget = new RejectedLoginAuditLimiter(clock);
   }
 
   /** The tenant's issuer of this name, or else the system issuer. Reflects every acknowledged change. */
   public Optional<TrustedIssuer> issuer(String tenant, String name) throws Exception {
-    if (!IssuerNames.isIssuer(name)) {
+    if (!IssuerNames.isValidIssuerName(name)) {
       return Optional.empty();
     }
-    reader.confirm(Call.deadlineFromNow());
-    Optional<TrustedIssuer> own = issuers.find(tenant, name);
-    return own.isPresent() || tenant.isEmpty() ? own : issuers.find("", name);
+    reader.catchUp(Call.deadlineFromNow());
+    Optional<TrustedIssuer> tenantIssuer = issuers.find(tenant, name);
+    return tenantIssuer.isPresent() || tenant.isEmpty() ? tenantIssuer : issuers.find("", name);
   }
 
   /** Whether an interactive login through the issuer needs a mix-up defense. Throws a 400 if it allows none at all. */
@@ -69,7 +69,7 @@ public final class Logins {
     if (issuer.clientId().isEmpty()) {
       throw Failure.badRequest("this issuer has no client ID for interactive login; log in with a JWT instead");
     }
-    return switch (issuers.trust(issuer)) {
+    return switch (issuers.providerTrust(issuer)) {
       case TRUSTED -> false;
       case UNTRUSTED -> true;
       case UNAPPROVED -> throw Failure.badRequest("interactive login is disabled, because the tenant could have chosen"
@@ -83,12 +83,12 @@ public final class Logins {
    * @param role empty for the default role
    * @throws RejectedCredentialException if the JWT is rejected
    */
-  public Verified verify(HttpRequest request, TrustedIssuer issuer, String role, String jwt) throws Exception {
+  public VerifiedLogin verify(HttpRequest request, TrustedIssuer issuer, String role, String jwt) throws Exception {
     Issuer definition = issuer.definition();
     try {
       TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(), role.isEmpty() ? IssuerRole.DEFAULT : role,
           clock.instant());
-      return new Verified(
+      return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
           identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
@@ -100,20 +100,20 @@ public final class Logins {
 
   private RejectedCredentialException rejection(HttpRequest request, Issuer issuer, InvalidJwtException cause) {
     String resource = IssuerNames.resource(issuer.tenant(), issuer.name());
-    OptionalLong skipped = budget.take(resource, cause.isSigned());
+    OptionalLong unrecordedRejections = budget.tryAcquire(resource, cause.hasValidSignature());
     Credential presenter = Authenticator.certificate(request).orElse(Credential.ANONYMOUS);
     RejectedCredentialException rejection = new RejectedCredentialException(
         new Credential(presenter.id(), presenter.method(), issuer.tenant(),
             new Credential.Login(issuer.name(), 0, cause.subject())),
         resource,
         cause.getMessage()
-            + (skipped.orElse(0) == 0 ? "" : "; " + skipped.getAsLong() + " earlier rejections were not recorded"),
-        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED + cause.getMessage()));
-    return skipped.isPresent() ? rejection : rejection.unrecorded();
+            + (unrecordedRejections.orElse(0) == 0 ? "" : "; " + unrecordedRejections.getAsLong() + " earlier rejections were not recorded"),
+        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + cause.getMessage()));
+    return unrecordedRejections.isPresent() ? rejection : rejection.unrecorded();
   }
 
   /** Issues the token; {@code type} applies if the role sets none. */
-  public Tokens.Issued issue(Verified login, Token.Type type) {
+  public Tokens.IssuedToken issue(VerifiedLogin login, Token.Type type) {
     IssuerRole role = login.role();
     Tokens.Lifetime lifetime = new Tokens.Lifetime(
         role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),

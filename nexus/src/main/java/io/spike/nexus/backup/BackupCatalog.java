@@ -19,16 +19,16 @@ import java.util.function.Predicate;
  * position, because clocks may have been wrong.
  *
  * @param prefix the prefix of all their names
- * @param keep how many verified backups to keep
+ * @param retainedCount how many verified backups to keep
  */
-record BackupCatalog(BackupTarget target, String prefix, int keep) {
+record BackupCatalog(BackupTarget target, String prefix, int retainedCount) {
 
   private static final String SUFFIX = ".backup";
   private static final String VERIFIED_SUFFIX = ".proven";
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
+  private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
       .withZone(ZoneOffset.UTC);
-  private static final Comparator<Named> BY_POSITION = Comparator
-      .comparingLong((Named backup) -> backup.position.clusterEpoch())
+  private static final Comparator<NamedBackup> BY_POSITION = Comparator
+      .comparingLong((NamedBackup backup) -> backup.position.clusterEpoch())
       .thenComparingLong(backup -> backup.position.sequence());
 
   /** Verifies a backup read back from the target. */
@@ -41,7 +41,7 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   /** The verified backups that are not dated after {@code now}. */
   VerifiedBackups list(Instant now) throws IOException, InterruptedException {
-    return new VerifiedBackups(verified(target.list(prefix)).stream()
+    return new VerifiedBackups(verifiedNames(target.list(prefix)).stream()
         .flatMap(name -> time(name).map(time -> new VerifiedBackups.Entry(time, position(name))).stream())
         .filter(backup -> !backup.time().isAfter(now)).toList());
   }
@@ -54,9 +54,9 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
    */
   String add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
       throws IOException, InterruptedException {
-    String name = prefix + TIME.format(time) + "-" + position + SUFFIX;
+    String name = prefix + TIME_FORMAT.format(time) + "-" + position + SUFFIX;
     List<String> all = target.list(prefix);
-    List<String> verified = verified(all);
+    List<String> verified = verifiedNames(all);
     List<String> unverified = all.stream()
         .filter(other -> !other.equals(name) && !verified.contains(other) && !verified.contains(withoutMarker(other)))
         .toList();
@@ -68,8 +68,8 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
     verifier.verify(target.get(name));
     target.put(name + VERIFIED_SUFFIX, marker);
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
-    List<String> others = verified(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
-    for (String old : others.stream().skip(keep - 1L).toList()) {
+    List<String> others = verifiedNames(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
+    for (String old : others.stream().skip(retainedCount - 1L).toList()) {
       delete(List.of(old, old + VERIFIED_SUFFIX));
     }
     target.purge(prefix);
@@ -83,17 +83,17 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
   }
 
   /** Newest first. Ignores a marker whose backup another node has deleted. */
-  private List<String> verified(List<String> all) {
+  private List<String> verifiedNames(List<String> all) {
     return all.stream().filter(name -> all.contains(name + VERIFIED_SUFFIX))
-        .map(name -> new Named(name, position(name)))
-        .sorted(BY_POSITION.thenComparing(Named::name).reversed()).map(Named::name).toList();
+        .map(name -> new NamedBackup(name, position(name)))
+        .sorted(BY_POSITION.thenComparing(NamedBackup::name).reversed()).map(NamedBackup::name).toList();
   }
 
   private static String withoutMarker(String name) {
     return name.endsWith(VERIFIED_SUFFIX) ? name.substring(0, name.length() - VERIFIED_SUFFIX.length()) : name;
   }
 
-  private record Named(String name, LogPosition position) {}
+  private record NamedBackup(String name, LogPosition position) {}
 
   /** Zero for a name that is not in our format. */
   private LogPosition position(String name) {
@@ -106,7 +106,7 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   private Optional<Instant> time(String name) {
     try {
-      return Optional.of(Instant.from(TIME.parse(name.substring(prefix.length()).split("-", 2)[0])));
+      return Optional.of(Instant.from(TIME_FORMAT.parse(name.substring(prefix.length()).split("-", 2)[0])));
     } catch (DateTimeParseException _) {
       return Optional.empty();
     }

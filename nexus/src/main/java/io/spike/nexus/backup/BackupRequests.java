@@ -7,7 +7,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
@@ -34,13 +34,13 @@ public final class BackupRequests {
 
   private final EventStore store;
   private final RaftNode raft;
-  private final Reader reader;
+  private final LogReader reader;
   private final BackupSpool spool;
 
   /** A backup of {@code length} bytes to stream to the client; the reader closes {@code bytes}. */
-  public record Saved(long length, InputStream bytes) {}
+  public record BackupStream(long length, InputStream bytes) {}
 
-  public BackupRequests(EventStore store, RaftNode raft, Reader reader, BackupSpool spool) {
+  public BackupRequests(EventStore store, RaftNode raft, LogReader reader, BackupSpool spool) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
@@ -48,11 +48,11 @@ public final class BackupRequests {
   }
 
   /** Backs up everything acknowledged before this call. Blocks until the backup is on disk. */
-  public Result<Saved> save(Call call) throws Exception {
-    reader.confirm(call.deadline());
+  public Result<BackupStream> save(Call call) throws Exception {
+    reader.catchUp(call.deadline());
     if (!store.backups().isSupported()) {
       throw Failure.notReady(Reason.UNINITIALIZED,
-          "backups require feature level " + FeatureLevel.EPOCHS
+          "backups require feature level " + FeatureLevel.CLUSTER_EPOCHS
               + ", which the cluster has not reached; upgrade all nodes to this version");
     }
     try {
@@ -64,12 +64,12 @@ public final class BackupRequests {
     }
   }
 
-  private Result<Saved> spoolBackup(Call call) throws Failure, IOException, InterruptedException {
-    BackupSpool.Spooled spooled = spool.create(1);
+  private Result<BackupStream> spoolBackup(Call call) throws Failure, IOException, InterruptedException {
+    BackupSpool.SpooledBackup spooled = spool.create(1);
     LogPosition position = spooled.backup().position();
     LOG.info("sending a backup at position {} to {}", position, call.principal());
     try {
-      return new Result<>(new Saved(Files.size(spooled.file()), spooled.openAndDeleteOnClose()), position);
+      return new Result<>(new BackupStream(Files.size(spooled.file()), spooled.openAndDeleteOnClose()), position);
     } catch (IOException e) {
       spooled.close();
       throw e;
@@ -106,13 +106,13 @@ public final class BackupRequests {
 
   /** A node on an older version would reject what the others accept, and diverge. */
   private void requireAllNodesSupportRestore(Instant deadline) throws Exception {
-    List<PeerReport> reports = Await.on(raft.peers(PEER_TIMEOUT), deadline);
-    boolean all = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
+    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline);
+    boolean allSupportRestore = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream().allMatch(
-            peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= FeatureLevel.EPOCHS);
-    if (!all) {
+            peer -> peer.reachable() && NodeStatus.decode(peer.status()).maxFeatureLevel() >= FeatureLevel.CLUSTER_EPOCHS);
+    if (!allSupportRestore) {
       throw Failure.notReady(Reason.UNINITIALIZED,
-          "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.EPOCHS);
+          "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);
     }
   }
 }

@@ -22,8 +22,8 @@ import java.util.UUID;
  */
 public final class BackupSpool {
 
-  private static final int BUFFER = 256 * 1024;
-  private static final int MIB = 20;
+  private static final int BUFFER_BYTES = 256 * 1024;
+  private static final int MIB_SHIFT = 20;
 
   private final EventStore store;
   private final Path directory;
@@ -41,13 +41,13 @@ public final class BackupSpool {
   }
 
   /** Creates {@code directory}; backups must leave {@code reservedBytes} bytes of disk space free. */
-  public static BackupSpool in(Path directory, EventStore store, long reservedBytes) throws IOException {
+  public static BackupSpool open(Path directory, EventStore store, long reservedBytes) throws IOException {
     Files.createDirectories(directory);
     return new BackupSpool(store, directory, reservedBytes);
   }
 
   /** A backup on disk; the caller deletes {@code file}. */
-  record Spooled(Path file, Backup backup) implements AutoCloseable {
+  record SpooledBackup(Path file, Backup backup) implements AutoCloseable {
 
     /** Opens the backup; closing the stream deletes the file. */
     InputStream openAndDeleteOnClose() throws IOException {
@@ -66,15 +66,15 @@ public final class BackupSpool {
    * @param copies how many copies of the store the caller will keep here at once
    * @throws Failure not ready, if that would leave too little disk space
    */
-  Spooled create(int copies) throws Failure, IOException, InterruptedException {
-    requireFreeSpace(copies * store.log().load().map(LogStore.Load::bytes).orElse(0L));
+  SpooledBackup create(int copies) throws Failure, IOException, InterruptedException {
+    requireFreeSpace(copies * store.log().load().map(LogStore.DatabaseLoad::bytes).orElse(0L));
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     boolean created = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW),
-        BUFFER)) {
+        BUFFER_BYTES)) {
       Backup backup = store.backups().write(out);
       created = true;
-      return new Spooled(file, backup);
+      return new SpooledBackup(file, backup);
     } finally {
       if (!created) {
         Files.deleteIfExists(file);
@@ -86,17 +86,17 @@ public final class BackupSpool {
     long free = Files.getFileStore(directory).getUsableSpace();
     if (free - bytes < reservedBytes) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "not enough disk space: the backup needs " + (bytes >> MIB) + " MiB, but this node has "
-              + (free >> MIB) + " MiB free and must reserve " + (reservedBytes >> MIB) + " MiB");
+          "not enough disk space: the backup needs " + (bytes >> MIB_SHIFT) + " MiB, but this node has "
+              + (free >> MIB_SHIFT) + " MiB free and must reserve " + (reservedBytes >> MIB_SHIFT) + " MiB");
     }
   }
 
   /** Copies a backup from elsewhere, and closes {@code from}. */
-  Spooled copyFrom(InputStream from, Backup backup) throws IOException {
+  SpooledBackup copyFrom(InputStream from, Backup backup) throws IOException {
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     try (from) {
       Files.copy(from, file);
-      return new Spooled(file, backup);
+      return new SpooledBackup(file, backup);
     } catch (IOException e) {
       Files.deleteIfExists(file);
       throw e;
@@ -104,18 +104,18 @@ public final class BackupSpool {
   }
 
   /** An empty file, for markers. */
-  Path empty() throws IOException {
+  Path createEmptyFile() throws IOException {
     Path file = directory.resolve("empty");
     Files.write(file, new byte[0]);
     return file;
   }
 
   /** Verifies a backup by restoring it into a temporary store; throws if that fails. */
-  void verifyByRestore(Spooled spooled) throws IOException {
+  void verifyByRestore(SpooledBackup spooled) throws IOException {
     Path scratch = directory.resolve(UUID.randomUUID().toString());
     try (InputStream in = Files.newInputStream(spooled.file)) {
       Files.createDirectory(scratch);
-      store.backups().testRestore(new BufferedInputStream(in, BUFFER), scratch);
+      store.backups().testRestore(new BufferedInputStream(in, BUFFER_BYTES), scratch);
     } finally {
       FileTrees.delete(scratch);
     }

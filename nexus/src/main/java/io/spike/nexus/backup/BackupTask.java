@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
 public final class BackupTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
-  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+  private static final Duration MAX_LISTING_INTERVAL = Duration.ofMinutes(1);
   /** How soon a completed rotation, or another node's backup after it, is noticed. */
-  private static final Duration POLL = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   /** The maximum backoff, so that a repaired target is used again within this time. */
   private static final Duration MAX_BACKOFF = Duration.ofHours(1);
   /** The backup, the copy read back from the target, and the store restored from it. */
-  private static final int COPIES = 3;
+  private static final int SPOOLED_COPIES = 3;
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
@@ -47,11 +47,11 @@ public final class BackupTask implements AutoCloseable {
   private final BackupSpool spool;
   private final NexusConfig.Backups settings;
   private final Optional<BackupTarget> target;
-  private final Duration pause;
+  private final Duration listingInterval;
   private final RetrySchedule retries;
   private final RunningTask running;
   private volatile VerifiedBackups backups = VerifiedBackups.NONE;
-  private long nextListing = System.nanoTime();
+  private long nextListingNanos = System.nanoTime();
   private volatile String lastError = "";
 
   /** Starts immediately; does nothing if no target is configured. */
@@ -61,11 +61,11 @@ public final class BackupTask implements AutoCloseable {
     this.spool = spool;
     this.settings = settings;
     this.target = target(settings);
-    this.pause = atMost(MAX_PAUSE, settings.interval());
-    this.retries = new RetrySchedule(pause, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
-    Duration first = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL, pause);
-    this.running = PeriodicTask.of("backups", first, this::tick).when(RunCondition.withKeys(store)).afterFailure(pause)
-        .asHeavy()
+    this.listingInterval = atMost(MAX_LISTING_INTERVAL, settings.interval());
+    this.retries = new RetrySchedule(listingInterval, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
+    Duration initialDelay = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL_INTERVAL, listingInterval);
+    this.running = PeriodicTask.of("backups", initialDelay, this::tick).onlyWhen(RunCondition.unsealed(store)).afterFailure(listingInterval)
+        .onPlatformThread()
         .start();
   }
 
@@ -87,8 +87,8 @@ public final class BackupTask implements AutoCloseable {
    * The time of the newest verified backup that valid recovery shards can decrypt; empty if there is none or no target
    * is configured. Never blocks.
    */
-  public Optional<Instant> lastVerified() {
-    return backups.newestRestorable(store.state().cluster());
+  public Optional<Instant> lastVerifiedTime() {
+    return backups.newestRestorableTime(store.state().cluster());
   }
 
   /** The backup status as a clause; empty if no target is configured. Never blocks. */
@@ -103,12 +103,12 @@ public final class BackupTask implements AutoCloseable {
       return PeriodicTask.FOREVER;
     }
     try {
-      if (lastVerified().isEmpty() || System.nanoTime() - nextListing >= 0) {
-        nextListing = System.nanoTime() + pause.toNanos();
+      if (lastVerifiedTime().isEmpty() || System.nanoTime() - nextListingNanos >= 0) {
+        nextListingNanos = System.nanoTime() + listingInterval.toNanos();
         tick(target.get());
         lastError = "";
       }
-      return atMost(POLL, pause);
+      return atMost(POLL_INTERVAL, listingInterval);
     } catch (IOException | IllegalStateException | Failure e) {
       lastError = String.valueOf(e.getMessage());
       throw e;
@@ -116,10 +116,10 @@ public final class BackupTask implements AutoCloseable {
   }
 
   private void tick(BackupTarget location) throws Exception {
-    String prefix = HexFormat.of().formatHex(store.state().initialized().clusterId()).substring(0, 8) + "-";
+    String prefix = HexFormat.of().formatHex(store.state().requireCluster().clusterId()).substring(0, 8) + "-";
     BackupCatalog catalog = new BackupCatalog(location, prefix, settings.keep());
     backups = catalog.list(Instant.now());
-    Instant due = lastVerified().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
+    Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
     if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isBackupNode()) {
       return;
     }
@@ -129,9 +129,9 @@ public final class BackupTask implements AutoCloseable {
 
   private void createBackup(BackupCatalog catalog) throws Exception {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    try (BackupSpool.Spooled spooled = spool.create(COPIES)) {
-      String name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.empty(), copy -> {
-        try (BackupSpool.Spooled readBack = spool.copyFrom(copy, spooled.backup())) {
+    try (BackupSpool.SpooledBackup spooled = spool.create(SPOOLED_COPIES)) {
+      String name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.createEmptyFile(), copy -> {
+        try (BackupSpool.SpooledBackup readBack = spool.copyFrom(copy, spooled.backup())) {
           spool.verifyByRestore(readBack);
         }
       });
@@ -141,9 +141,9 @@ public final class BackupTask implements AutoCloseable {
 
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
   private boolean isBackupNode() throws Exception {
-    List<PeerReport> unsealed = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+    List<PeerReport> unsealed = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
         .stream()
-        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).seal() == SealState.UNSEALED).toList();
+        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).sealState() == SealState.UNSEALED).toList();
     return unsealed.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
   }

@@ -30,36 +30,36 @@ final class BucketClient {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   /** Ends an upload that the store no longer reads: sockets have no write timeout. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofHours(1);
-  private static final int MAX_MESSAGE = 300;
+  private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final BucketAddress address;
   private final @Nullable Path credentials;
-  private final @Nullable Path ca;
+  private final @Nullable Path caFile;
   private final Duration readTimeout;
   private @Nullable S3Client client;
 
   /** One or more requests. */
   interface Call<T> {
-    T on(S3Client s3) throws IOException;
+    T execute(S3Client s3) throws IOException;
   }
 
   /**
    * Connects to nothing yet.
    *
    * @param credentials null for the SDK's default provider chain
-   * @param ca null for this machine's certificate authorities
+   * @param caFile null for this machine's certificate authorities
    */
-  BucketClient(BucketAddress address, @Nullable Path credentials, @Nullable Path ca, Duration readTimeout) {
+  BucketClient(BucketAddress address, @Nullable Path credentials, @Nullable Path caFile, Duration readTimeout) {
     this.address = address;
     this.credentials = credentials;
-    this.ca = ca;
+    this.caFile = caFile;
     this.readTimeout = readTimeout;
   }
 
   /** @param action what the call does, for the message of its failure */
   <T> T call(String action, Call<T> call) throws IOException, InterruptedException {
     try {
-      return call.on(client());
+      return call.execute(client());
     } catch (SdkException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -77,7 +77,7 @@ final class BucketClient {
     }
     return new IOException("cannot " + action + " in bucket " + address.bucket() + " at "
         + Objects.requireNonNullElse(address.endpoint(), "AWS") + ": "
-        + reason.substring(0, Math.min(reason.length(), MAX_MESSAGE)) + advice, cause);
+        + reason.substring(0, Math.min(reason.length(), MAX_MESSAGE_LENGTH)) + advice, cause);
   }
 
   private String describe(S3Exception refusal) {
@@ -94,13 +94,13 @@ final class BucketClient {
     }
     System.setProperty(SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), BucketHttp.class.getName());
     URI endpoint = address.endpoint();
-    Path keys = credentials;
+    Path credentialsFile = credentials;
     UrlConnectionHttpClient.Builder http = endpoint != null && endpoint.getScheme().equals("http")
         ? UrlConnectionHttpClient.builder()
-        : BucketHttp.trusting(ca);
+        : BucketHttp.builderTrusting(caFile);
     S3ClientBuilder builder = S3Client.builder().region(Region.of(address.region()))
         .forcePathStyle(!address.virtualHost())
-        .credentialsProvider(keys == null ? DefaultCredentialsProvider.builder().build() : () -> read(keys))
+        .credentialsProvider(credentialsFile == null ? DefaultCredentialsProvider.builder().build() : () -> readCredentials(credentialsFile))
         .httpClientBuilder(http.connectionTimeout(CONNECT_TIMEOUT).socketTimeout(readTimeout))
         .overrideConfiguration(all -> all.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
         // Many S3-compatible stores reject the SDK's trailing CRC checksums. All accept Content-MD5, which satisfies Object Lock.
@@ -113,7 +113,7 @@ final class BucketClient {
   }
 
   /** Read for each request, so that temporary credentials can be replaced. */
-  private static AwsCredentials read(Path file) {
+  private static AwsCredentials readCredentials(Path file) {
     List<String> lines;
     try {
       lines = Files.readAllLines(file).stream().map(String::strip).filter(line -> !line.isEmpty()).toList();

@@ -18,15 +18,15 @@ public final class BucketHttp implements SdkHttpService {
   @Override
   public UrlConnectionHttpClient.Builder createHttpClientBuilder() {
     try {
-      return trusting(null);
+      return builderTrusting(null);
     } catch (IOException e) {
       throw SdkClientException.create(e.getMessage(), e);
     }
   }
 
-  /** @param ca null for this machine's certificate authorities */
-  static UrlConnectionHttpClient.Builder trusting(@Nullable Path ca) throws IOException {
-    TrustManager[] trust = ExternalTls.trustManagers(ca, System.getenv());
+  /** @param caFile null for this machine's certificate authorities */
+  static UrlConnectionHttpClient.Builder builderTrusting(@Nullable Path caFile) throws IOException {
+    TrustManager[] trust = ExternalTls.trustManagers(caFile, System.getenv());
     return UrlConnectionHttpClient.builder().tlsTrustManagersProvider(() -> trust);
   }
 }

@@ -68,7 +68,7 @@ final class BucketTarget implements BackupTarget {
   public void put(String name, Path file) throws IOException, InterruptedException {
     try (FileChannel channel = FileChannel.open(file)) {
       client.call("upload " + name, s3 -> {
-        FilePart whole = new FilePart(channel, 0, channel.size());
+        FileRange whole = new FileRange(channel, 0, channel.size());
         if (whole.length() > partBytes) {
           return putInParts(s3, folder + name, whole);
         }
@@ -79,13 +79,13 @@ final class BucketTarget implements BackupTarget {
   }
 
   /** An upload that fails is aborted, since its parts take up space unseen. */
-  private Object putInParts(S3Client s3, String key, FilePart whole) throws IOException {
+  private Object putInParts(S3Client s3, String key, FileRange whole) throws IOException {
     String upload = s3.createMultipartUpload(request -> request.bucket(bucket).key(key)).uploadId();
     try {
       List<CompletedPart> parts = new ArrayList<>();
       long length = Math.max(partBytes, Math.ceilDiv(whole.length(), MAX_PARTS));
       for (long begin = 0; begin < whole.length(); begin += length) {
-        FilePart part = new FilePart(whole.file(), begin, Math.min(length, whole.length() - begin));
+        FileRange part = new FileRange(whole.file(), begin, Math.min(length, whole.length() - begin));
         int number = parts.size() + 1;
         String md5 = part.md5();
         String tag = s3.uploadPart(
@@ -100,8 +100,8 @@ final class BucketTarget implements BackupTarget {
       boolean interrupted = Thread.interrupted();
       try {
         s3.abortMultipartUpload(request -> request.bucket(bucket).key(key).uploadId(upload));
-      } catch (SdkException left) {
-        e.addSuppressed(left);
+      } catch (SdkException abortFailure) {
+        e.addSuppressed(abortFailure);
       } finally {
         if (interrupted) {
           Thread.currentThread().interrupt();
@@ -111,7 +111,7 @@ final class BucketTarget implements BackupTarget {
     }
   }
 
-  private static RequestBody body(FilePart part) {
+  private static RequestBody body(FileRange part) {
     return RequestBody.fromContentProvider(part::open, part.length(), "application/octet-stream");
   }
 
@@ -163,7 +163,7 @@ final class BucketTarget implements BackupTarget {
     }
     List<String> failures = new ArrayList<>();
     try {
-      for (Map.Entry<String, List<String>> object : client.call("list versions", s3 -> deleted(s3, prefix))
+      for (Map.Entry<String, List<String>> object : client.call("list versions", s3 -> listVersionsOfDeleted(s3, prefix))
           .entrySet()) {
         try {
           for (String version : object.getValue()) {
@@ -186,7 +186,7 @@ final class BucketTarget implements BackupTarget {
   }
 
   /** The version ids of each deleted object. The marker that hides it comes last: without that a locked version would reappear. */
-  private Map<String, List<String>> deleted(S3Client s3, String prefix) {
+  private Map<String, List<String>> listVersionsOfDeleted(S3Client s3, String prefix) {
     Map<String, List<String>> versions = new TreeMap<>();
     List<DeleteMarkerEntry> markers = new ArrayList<>();
     for (ListObjectVersionsResponse page : s3

@@ -11,34 +11,34 @@ import org.jspecify.annotations.Nullable;
 final class RetrySchedule {
 
   private final Backoff backoff;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private long retries;
-  private long next;
-  private @Nullable Exception failure;
+  private long nextAttemptNanos;
+  private @Nullable Exception lastFailure;
 
   /**
-   * @param max the maximum pause
-   * @param nanos a clock like {@link System#nanoTime}
+   * @param maxPause the maximum pause
+   * @param nanoClock a clock like {@link System#nanoTime}
    */
-  RetrySchedule(Duration first, Duration max, LongSupplier nanos) {
-    this.backoff = Backoff.of(first, max);
-    this.nanos = nanos;
+  RetrySchedule(Duration initialPause, Duration maxPause, LongSupplier nanoClock) {
+    this.backoff = Backoff.of(initialPause, maxPause);
+    this.nanoClock = nanoClock;
   }
 
   /** Runs the work. During a backoff pause, rethrows the last failure instead. */
   void run(PeriodicTask.Work work) throws Exception {
-    if (failure != null && nanos.getAsLong() - next < 0) {
-      throw failure;
+    if (lastFailure != null && nanoClock.getAsLong() - nextAttemptNanos < 0) {
+      throw lastFailure;
     }
     try {
       work.run();
-      failure = null;
+      lastFailure = null;
       retries = 0;
     } catch (InterruptedException | SealedException e) {
       throw e;
     } catch (Exception e) {
-      failure = e;
-      next = nanos.getAsLong() + backoff.delay(retries++).toNanos();
+      lastFailure = e;
+      nextAttemptNanos = nanoClock.getAsLong() + backoff.delay(retries++).toNanos();
       throw e;
     }
   }

@@ -1,6 +1,6 @@
 package io.spike.nexus.backup;
 
-import io.spike.raft.Survivor;
+import io.spike.raft.SurvivingNodeLog;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.SurvivingLog;
 import io.spike.store.files.FileTrees;
@@ -26,25 +26,25 @@ public final class SurvivorBackup {
    * Writes the backup without closing {@code file}. The node is not modified: its store is copied first, with tables
    * hard-linked.
    *
-   * @param data the node's data directory
+   * @param dataDirectory the node's data directory
    * @return what its Raft log contained
    * @throws IOException naming what is wrong
    */
-  public static SurvivingLog write(Path data, OutputStream file) throws IOException {
-    Path scratch = data.resolve("survivor-" + UUID.randomUUID());
-    try (Survivor survivor = Survivor.of(data.resolve("raft"))) {
-      FileTrees.copy(data.resolve("store"), scratch, path -> path.toString().endsWith(".sst"));
+  public static SurvivingLog write(Path dataDirectory, OutputStream file) throws IOException {
+    Path scratch = dataDirectory.resolve("survivor-" + UUID.randomUUID());
+    try (SurvivingNodeLog survivor = SurvivingNodeLog.open(dataDirectory.resolve("raft"))) {
+      FileTrees.copy(dataDirectory.resolve("store"), scratch, path -> path.toString().endsWith(".sst"));
       try (LogStore log = LogStore.open(scratch)) {
-        long found = survivor.complete(log);
+        long found = survivor.replayInto(log);
         if (log.state().cluster() == null) {
-          throw new IOException("data directory " + data + " does not contain an initialized cluster");
+          throw new IOException("data directory " + dataDirectory + " does not contain an initialized cluster");
         }
         OutputStream out = new BufferedOutputStream(file);
         try (LogCopy copy = log.copy().orElseThrow()) {
           BackupFile.write(copy, Optional.empty(), out);
         }
         out.flush();
-        return new SurvivingLog(found, log.applied().term(), log.applied().index());
+        return new SurvivingLog(found, log.appliedPosition().term(), log.appliedPosition().index());
       }
     } finally {
       if (Files.exists(scratch)) {

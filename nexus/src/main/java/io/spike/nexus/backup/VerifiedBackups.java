@@ -25,12 +25,12 @@ record VerifiedBackups(List<Entry> entries) {
    * The time of the newest backup that valid recovery shards can decrypt. The old shards stay valid until a rotation
    * completes.
    */
-  Optional<Instant> newestRestorable(@Nullable Cluster cluster) {
+  Optional<Instant> newestRestorableTime(@Nullable Cluster cluster) {
     if (cluster == null) {
       return Optional.empty();
     }
     Rotation rotation = cluster.rotation();
-    return since(cluster, rotation == null ? cluster.root() : rotation.from()).stream().map(Entry::time).findFirst();
+    return takenSince(cluster, rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(Entry::time).findFirst();
   }
 
   /** The summary that {@code spike status} shows. */
@@ -38,25 +38,25 @@ record VerifiedBackups(List<Entry> entries) {
     if (cluster == null || entries.isEmpty()) {
       return "no verified backup";
     }
-    long older = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().since()).count();
-    List<Entry> current = since(cluster, cluster.root());
-    if (current.isEmpty()) {
-      return older == 0
+    long olderKeyCount = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().startSequence()).count();
+    List<Entry> currentKeyBackups = takenSince(cluster, cluster.root());
+    if (currentKeyBackups.isEmpty()) {
+      return olderKeyCount == 0
           ? "no verified backup since the restore"
           : "WARNING: no backup can be restored with the new root key yet; keep the old recovery shards "
               + "for the backup of "
               + entries.getFirst().time;
     }
-    String verified = "verified " + current.getFirst().time;
-    return older == 0
+    String verified = "verified " + currentKeyBackups.getFirst().time;
+    return olderKeyCount == 0
         ? verified
-        : verified + "; " + older + (older == 1 ? " older backup needs" : " older backups need")
+        : verified + "; " + olderKeyCount + (olderKeyCount == 1 ? " older backup needs" : " older backups need")
             + " the recovery shards of an earlier root key";
   }
 
   /** After a restore, positions beyond the restored one belong to another history and say nothing about this root key. */
-  private List<Entry> since(Cluster cluster, RootEpoch key) {
-    return entries.stream().filter(backup -> backup.position.sequence() >= key.since()
-        && cluster.keeps(backup.position.clusterEpoch(), backup.position.sequence())).toList();
+  private List<Entry> takenSince(Cluster cluster, RootEpoch key) {
+    return entries.stream().filter(backup -> backup.position.sequence() >= key.startSequence()
+        && cluster.containsPosition(backup.position.clusterEpoch(), backup.position.sequence())).toList();
   }
 }

@@ -23,23 +23,23 @@ public final class Failure extends Exception {
       "the request ID was already used for a different request; use a new ID");
 
   /** Starts the message of a denial whose reason the caller may know. */
-  public static final String DENIED_BECAUSE = "permission denied: ";
+  public static final String DENIAL_REASON_PREFIX = "permission denied: ";
 
   private static final long serialVersionUID = 1L;
 
   private final ErrorCode code;
   private final @Nullable Reason reason;
   private final OptionalLong currentVersion;
-  private final Optional<String> neighbour;
+  private final Optional<String> similarPath;
   private final List<String> violations;
 
   private Failure(ErrorCode code, @Nullable Reason reason, @Nullable String message, OptionalLong currentVersion,
-      Optional<String> neighbour, List<String> violations) {
+      Optional<String> similarPath, List<String> violations) {
     super(message, null, false, false);
     this.code = code;
     this.reason = reason;
     this.currentVersion = currentVersion;
-    this.neighbour = neighbour;
+    this.similarPath = similarPath;
     this.violations = violations;
   }
 
@@ -54,8 +54,8 @@ public final class Failure extends Exception {
   }
 
   /** There is no such secret, but one at {@code similarPath}, which the caller may see. */
-  public static Failure noSecretBut(Optional<String> neighbour) {
-    return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), neighbour,
+  public static Failure secretNotFound(Optional<String> similarPath) {
+    return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), similarPath,
         List.of());
   }
 
@@ -113,8 +113,8 @@ public final class Failure extends Exception {
   }
 
   /** For a missing secret, an existing path that differs only in slashes. */
-  public Optional<String> neighbour() {
-    return neighbour;
+  public Optional<String> similarPath() {
+    return similarPath;
   }
 
   /** The messages given to {@link #invalid}; empty for any other failure. */

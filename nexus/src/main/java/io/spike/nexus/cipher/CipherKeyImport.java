@@ -3,8 +3,8 @@ package io.spike.nexus.cipher;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
@@ -17,14 +17,14 @@ import io.spike.store.tenant.TenantMutation;
  */
 public final class CipherKeyImport {
 
-  private static final int SYSTEM = 0;
+  private static final int SYSTEM_TENANT = 0;
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
 
-  public CipherKeyImport(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+  public CipherKeyImport(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -35,21 +35,21 @@ public final class CipherKeyImport {
    * Imports a key and returns whether it was new.
    *
    * @param name the tenant's name; empty for the system tenant
-   * @param key {@link Crypto#KEY} bytes, still owned by the caller
+   * @param key {@link Crypto#KEY_BYTES} bytes, still owned by the caller
    */
   public Result<Boolean> importKey(Call call, String name, byte[] key) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     try (SecretBytes candidate = SecretBytes.copyOf(key)) {
       if (store.keys().isRootKey(candidate)) {
         throw Failure.badRequest("key is this cluster's root key and cannot be imported as a cipher key");
       }
     }
-    int tenant = tenants.existingOrNew(call, name);
+    int tenant = tenants.getOrCreate(call, name);
     LogPosition before = store.state().position();
     if (store.keys().cipherKeys(tenant).hasImported(key)) {
       return new Result<>(false, before);
     }
     return new Result<>(true,
-        writer.write(call, SYSTEM, new TenantMutation.ImportCipherKey(tenant, name, key)).position());
+        writer.write(call, SYSTEM_TENANT, new TenantMutation.ImportCipherKey(tenant, name, key)).position());
   }
 }

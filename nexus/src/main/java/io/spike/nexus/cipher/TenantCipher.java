@@ -2,7 +2,7 @@ package io.spike.nexus.cipher;
 
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import java.io.IOException;
@@ -17,19 +17,19 @@ import java.util.function.Consumer;
  */
 public final class TenantCipher {
 
-  private final CallerKeys keys;
-  private final LargeBlobs large;
+  private final CallerCipherKeys keys;
+  private final LargeBlobCipher largeBlobCipher;
   private final int maxBytes;
 
   /**
    * @param maxBytes the largest plaintext that the APIs accept
-   * @param spool a directory for large ciphertexts, private to this node
+   * @param spoolDirectory a directory for large ciphertexts, private to this node
    * @param onEncryption called with the tenant's name after each encryption
    */
-  public TenantCipher(EventStore store, Tenants tenants, Reader reader, int maxBytes, Path spool,
+  public TenantCipher(EventStore store, Tenants tenants, LogReader reader, int maxBytes, Path spoolDirectory,
       Consumer<String> onEncryption) throws IOException {
-    this.keys = new CallerKeys(store, reader, tenants, onEncryption);
-    this.large = new LargeBlobs(keys, Spool.in(spool));
+    this.keys = new CallerCipherKeys(store, reader, tenants, onEncryption);
+    this.largeBlobCipher = new LargeBlobCipher(keys, CiphertextSpool.create(spoolDirectory));
     this.maxBytes = maxBytes;
   }
 
@@ -39,7 +39,7 @@ public final class TenantCipher {
 
   /** Encrypts; the caller still owns the plaintext. */
   public Result<byte[]> encrypt(Call call, byte[] plaintext) throws Exception {
-    return keys.encrypting(call, found -> found.encrypt(plaintext));
+    return keys.runEncryption(call, cipherKeys -> cipherKeys.encrypt(plaintext));
   }
 
   /**
@@ -49,12 +49,12 @@ public final class TenantCipher {
    * @return empty if no key of the caller's tenant decrypts it
    */
   public Result<Optional<byte[]>> decrypt(Call call, byte[] encrypted, int offset) throws Exception {
-    return keys.decrypting(call, found -> found.decrypt(encrypted, offset));
+    return keys.runDecryption(call, cipherKeys -> cipherKeys.decrypt(encrypted, offset));
   }
 
   /** Encrypts a stream too large to buffer. The stream may be slow but must end. */
   public Result<Blob> encrypt(Call call, InputStream plaintext) throws Exception {
-    return large.encrypt(call, plaintext);
+    return largeBlobCipher.encrypt(call, plaintext);
   }
 
   /**
@@ -63,6 +63,6 @@ public final class TenantCipher {
    * @return empty if no key of the caller's tenant decrypts it
    */
   public Result<Optional<Blob>> decrypt(Call call, InputStream encrypted) throws Exception {
-    return large.decrypt(call, encrypted);
+    return largeBlobCipher.decrypt(call, encrypted);
   }
 }

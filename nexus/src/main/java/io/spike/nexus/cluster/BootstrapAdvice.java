@@ -26,7 +26,7 @@ public final class BootstrapAdvice {
       return "a restore has begun; if it was interrupted, run 'spike operator backup restore' again with the same file";
     }
     List<String> concerns = new ArrayList<>();
-    history.unconfirmed().forEach(node -> concerns.add(node + " may hold data"));
+    history.peersThatMayHaveData().forEach(node -> concerns.add(node + " may hold data"));
     for (int i = 0; i < keepers.size(); i++) {
       if (keepers.get(i) == KeeperState.HOLDS_SHARD) {
         concerns.add("keeper-" + (i + 1) + " holds a shard");

@@ -20,26 +20,26 @@ final class DiskForecast {
   private static final Duration MIN_WINDOW = Duration.ofMinutes(30);
   private static final Duration MAX_WINDOW = Duration.ofDays(2);
   private static final Duration WARN_WITHIN = Duration.ofDays(14);
-  private static final long MINUTE = 60;
+  private static final long SECONDS_PER_MINUTE = 60;
   private static final long DAYS_PER_YEAR = 365;
   private static final double GIB = 1L << 30;
 
-  private record Sample(long second, long free) {}
+  private record Sample(long second, long freeBytes) {}
 
   /** One a minute, and the newest. */
   private final List<Sample> samples = new ArrayList<>();
-  private long size = 1;
+  private long totalBytes = 1;
   private long storeBytesPerDay;
 
-  /** Records the current {@link StoreGrowth#daily}. */
+  /** Records the current {@link StoreGrowth#bytesPerDay}. */
   void setStoreGrowth(long bytesPerDay) {
     storeBytesPerDay = bytesPerDay;
   }
 
   void addSample(long second, long free, long total) {
-    size = Math.max(1, total);
+    totalBytes = Math.max(1, total);
     int count = samples.size();
-    if (count > 1 && samples.get(count - 1).second - samples.get(count - 2).second < MINUTE) {
+    if (count > 1 && samples.get(count - 1).second - samples.get(count - 2).second < SECONDS_PER_MINUTE) {
       samples.removeLast();
     }
     samples.add(new Sample(second, free));
@@ -49,7 +49,7 @@ final class DiskForecast {
   }
 
   private double freeFraction() {
-    return samples.isEmpty() ? 1 : (double) samples.getLast().free / size;
+    return samples.isEmpty() ? 1 : (double) samples.getLast().freeBytes / totalBytes;
   }
 
   /** Whether the disk may be full before anybody has seen the warning. */
@@ -65,33 +65,33 @@ final class DiskForecast {
     Sample first = samples.getFirst();
     Sample last = samples.getLast();
     long seconds = last.second - first.second;
-    double measured = seconds < MIN_WINDOW.toSeconds() ? 0 : (double) (first.free - last.free) / seconds;
+    double measured = seconds < MIN_WINDOW.toSeconds() ? 0 : (double) (first.freeBytes - last.freeBytes) / seconds;
     double bytesPerSecond = Math.max(measured, (double) storeBytesPerDay / Duration.ofDays(1).toSeconds());
     return bytesPerSecond <= 0
         ? Optional.empty()
-        : Optional.of(Duration.ofSeconds((long) (last.free / bytesPerSecond)));
+        : Optional.of(Duration.ofSeconds((long) (last.freeBytes / bytesPerSecond)));
   }
 
   /** A warning for the operator, as a clause; empty while there is ample space. */
   Optional<String> warning() {
-    Optional<Duration> left = timeUntilFull();
-    if (freeFraction() >= WARN_FRACTION && left.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
+    Optional<Duration> timeLeft = timeUntilFull();
+    if (freeFraction() >= WARN_FRACTION && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
       return Optional.empty();
     }
-    double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
+    double free = samples.isEmpty() ? 0 : samples.getLast().freeBytes / GIB;
     return Optional
         .of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * freeFraction()))
-            + left.map(time -> ", and " + forecast(time)).orElse(""));
+            + timeLeft.map(time -> ", and " + describeTimeUntilFull(time)).orElse(""));
   }
 
   /** The clause for a time that {@link #timeUntilFull} gave. */
-  static String forecast(Duration left) {
-    long days = left.toDays();
+  static String describeTimeUntilFull(Duration timeLeft) {
+    long days = timeLeft.toDays();
     if (days >= 100 * DAYS_PER_YEAR) {
       return "will not be full for more than 100 years";
     }
     return "will be full in about " + (days >= 2 * DAYS_PER_YEAR
         ? days / DAYS_PER_YEAR + " years"
-        : days >= 2 ? days + " days" : left.toHours() >= 2 ? left.toHours() + " hours" : left.toMinutes() + " min");
+        : days >= 2 ? days + " days" : timeLeft.toHours() >= 2 ? timeLeft.toHours() + " hours" : timeLeft.toMinutes() + " min");
   }
 }

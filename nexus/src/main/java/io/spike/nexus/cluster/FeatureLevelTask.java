@@ -26,7 +26,7 @@ public final class FeatureLevelTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(FeatureLevelTask.class);
   /** Short, because writes that need a newer level wait for it in a new cluster. */
-  private static final Duration AWAIT_LEADERSHIP = Duration.ofMillis(200);
+  private static final Duration LEADERSHIP_POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration TICK = Duration.ofSeconds(1);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
@@ -41,27 +41,27 @@ public final class FeatureLevelTask implements AutoCloseable {
     this.store = store;
     this.raft = raft;
     this.self = new Caller(self, "every member knows this feature level", "");
-    this.running = PeriodicTask.of("feature-level", AWAIT_LEADERSHIP, this::tick).afterFailure(TICK)
-        .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
+    this.running = PeriodicTask.of("feature-level", LEADERSHIP_POLL_INTERVAL, this::tick).afterFailure(TICK)
+        .onlyWhen(RunCondition.unsealedLeader(store, raft)).start();
   }
 
   private Duration tick() throws Exception {
-    int level = store.state().initialized().featureLevel();
+    int level = store.state().requireCluster().featureLevel();
     if (level < FeatureLevel.NEWEST && allMembersSupport(level + 1)) {
-      raise(Instant.now().plus(COMMIT_TIMEOUT));
+      raiseFeatureLevel(Instant.now().plus(COMMIT_TIMEOUT));
     }
-    return store.state().initialized().featureLevel() > level ? Duration.ZERO : TICK;
+    return store.state().requireCluster().featureLevel() > level ? Duration.ZERO : TICK;
   }
 
   private boolean allMembersSupport(int level) throws Exception {
-    List<PeerReport> reports = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     return reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream()
-            .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= level);
+            .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.status()).maxFeatureLevel() >= level);
   }
 
-  private void raise(Instant deadline) throws Exception {
-    switch (Outcome.decode(Await.on(raft.submit(store.control().featureLevel(self), deadline), deadline))) {
+  private void raiseFeatureLevel(Instant deadline) throws Exception {
+    switch (Outcome.decode(Await.on(raft.submit(store.controlProposals().raiseFeatureLevel(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.log().await(accepted.sequence()), deadline);
         LOG.info("raised the feature level at position {}.{}", accepted.clusterEpoch(), accepted.sequence());

@@ -13,8 +13,8 @@ public final class Health {
   private Health() {}
 
   /** 200 leader, 429 follower that serves, 501 not initialized, 503 sealed or without a leader. */
-  public static int status(NodeState node) {
-    if (node.seal() == SealState.UNINITIALIZED) {
+  public static int httpStatus(NodeState node) {
+    if (node.sealState() == SealState.UNINITIALIZED) {
       return 501;
     }
     if (!node.isServing()) {
@@ -24,10 +24,10 @@ public final class Health {
   }
 
   public static HealthAnswer response(NodeState node) {
-    boolean initialized = node.seal() != SealState.UNINITIALIZED;
-    return new HealthAnswer(initialized, node.seal() != SealState.UNSEALED,
-        node.seal() == SealState.SEALED_BY_OPERATOR, node.role(), node.leaderName().orElse(null),
-        position(node.state()), node.version());
+    boolean initialized = node.sealState() != SealState.UNINITIALIZED;
+    return new HealthAnswer(initialized, node.sealState() != SealState.UNSEALED,
+        node.sealState() == SealState.SEALED_BY_OPERATOR, node.role(), node.leaderName().orElse(null),
+        position(node.logState()), node.version());
   }
 
   /** Null before initialization. */

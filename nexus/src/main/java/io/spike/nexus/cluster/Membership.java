@@ -9,8 +9,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.journal.JournalDrain;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.MembershipRequest;
 import io.spike.raft.model.Newcomer;
@@ -36,20 +36,20 @@ public final class Membership {
   private final EventStore store;
   private final RaftNode raft;
   private final TransferCandidates candidates;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final NodeState node;
-  private final JournalDrain journals;
+  private final JournalDrain journalDrain;
 
-  public Membership(EventStore store, RaftNode raft, TransferCandidates candidates, Reader reader, Writer writer,
-      NodeState node, JournalDrain journals) {
+  public Membership(EventStore store, RaftNode raft, TransferCandidates candidates, LogReader reader, LogWriter writer,
+      NodeState node, JournalDrain journalDrain) {
     this.store = store;
     this.raft = raft;
     this.candidates = candidates;
     this.reader = reader;
     this.writer = writer;
     this.node = node;
-    this.journals = journals;
+    this.journalDrain = journalDrain;
   }
 
   /** Queries the voters and the nodes waiting to join. */
@@ -60,19 +60,19 @@ public final class Membership {
     }
     List<MemberDetails> all = new ArrayList<>();
     String leader = node.leaderName().orElse("");
-    long end = 0;
-    for (PeerReport peer : peers()) {
-      end = Math.max(end, peer.applied());
-      NodeStatus facts = NodeStatus.decode(peer.status());
+    long highestAppliedIndex = 0;
+    for (PeerReport peer : queryPeers()) {
+      highestAppliedIndex = Math.max(highestAppliedIndex, peer.appliedIndex());
+      NodeStatus status = NodeStatus.decode(peer.status());
       all.add(new MemberDetails(peer.id(), MemberDetails.VOTER, peer.id().equals(leader),
-          node.address(peer.id()).map(Object::toString).orElse(facts.address()),
-          raft.addressOf(peer.id()).orElse(""), facts.zone(), reason(peer, facts)));
+          node.address(peer.id()).map(Object::toString).orElse(status.clientAddress()),
+          raft.addressOf(peer.id()).orElse(""), status.zone(), reason(peer, status)));
     }
-    for (Newcomer newcomer : newcomers()) {
+    for (Newcomer newcomer : queryJoiningNodes()) {
       PeerReport report = newcomer.report();
       all.add(new MemberDetails(report.id(), newcomer.admitted() ? MemberDetails.JOINING : MemberDetails.ASKING, false,
-          NodeStatus.decode(report.status()).address(), newcomer.member().raftAddress(),
-          NodeStatus.decode(report.status()).zone(), waitReason(newcomer, end)));
+          NodeStatus.decode(report.status()).clientAddress(), newcomer.member().raftAddress(),
+          NodeStatus.decode(report.status()).zone(), waitReason(newcomer, highestAppliedIndex)));
     }
     return all;
   }
@@ -80,28 +80,28 @@ public final class Membership {
   /**
    * Why a node is not yet a voter, as a clause.
    *
-   * @param end the Raft index that the members have reached
+   * @param highestAppliedIndex the Raft index that the members have reached
    */
-  static String waitReason(Newcomer newcomer, long end) {
+  static String waitReason(Newcomer newcomer, long highestAppliedIndex) {
     PeerReport report = newcomer.report();
     if (!report.reachable()) {
       return "unreachable at its advertised address";
     }
     // It was queried last, so it may appear ahead of the others.
     return newcomer.admitted()
-        ? "catching up: " + Math.clamp(report.applied(), 0, end) + " of " + end + " entries applied"
+        ? "catching up: " + Math.clamp(report.appliedIndex(), 0, highestAppliedIndex) + " of " + highestAppliedIndex + " entries applied"
         : "waiting for approval: run 'spike operator members add " + report.id() + "'";
   }
 
-  private static String reason(PeerReport peer, NodeStatus facts) {
-    return peer.reachable() ? facts.reason() : peer.waiting().isEmpty() ? "no response" : peer.waiting();
+  private static String reason(PeerReport peer, NodeStatus status) {
+    return peer.reachable() ? status.problems() : peer.waitReason().isEmpty() ? "no response" : peer.waitReason();
   }
 
-  private List<PeerReport> peers() throws Exception {
-    return Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+  private List<PeerReport> queryPeers() throws Exception {
+    return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
-  private List<Newcomer> newcomers() throws Exception {
+  private List<Newcomer> queryJoiningNodes() throws Exception {
     return Await.on(raft.newcomers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
@@ -109,13 +109,13 @@ public final class Membership {
    * Adds a node that is waiting to join. It becomes a voter once it has caught up; until then the call may be repeated.
    */
   public Result<MembersAnswer> add(Call call, String name) throws Exception {
-    Optional<Newcomer> newcomer = newcomers().stream().filter(one -> one.member().id().equals(name)).findFirst();
+    Optional<Newcomer> newcomer = queryJoiningNodes().stream().filter(one -> one.member().id().equals(name)).findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
-      int known = NodeStatus.decode(newcomer.get().report().status()).featureLevel();
-      int level = store.state().initialized().featureLevel();
-      if (known < level) {
-        throw refused(
-            "upgrade node " + name + " first: it supports feature level " + known + ", but the cluster is at level "
+      int supportedLevel = NodeStatus.decode(newcomer.get().report().status()).maxFeatureLevel();
+      int level = store.state().requireCluster().featureLevel();
+      if (supportedLevel < level) {
+        throw conflict(
+            "upgrade node " + name + " first: it supports feature level " + supportedLevel + ", but the cluster is at level "
                 + level);
       }
     }
@@ -128,19 +128,19 @@ public final class Membership {
   }
 
   private Result<MembersAnswer> change(Call call, MembershipRequest request) throws Exception {
-    reader.confirm(call.deadline());
-    Failure notReady = node.notReady().orElse(null);
+    reader.catchUp(call.deadline());
+    Failure notReady = node.notReadyFailure().orElse(null);
     if (notReady != null) {
       throw notReady;
     }
     submit(call, request.withDryRun(true));
-    String warning = request.kind() == MembershipRequest.Kind.REMOVE && !journals.drain(request.node(), call.deadline())
+    String warning = request.kind() == MembershipRequest.Kind.REMOVE && !journalDrain.drain(request.node(), call.deadline())
         ? "node " + request.node() + " could not commit its pending access records; audit results that reach back to "
             + "this time are marked as incomplete"
         : "";
     Caller caller = call.permissions().authorize(store.state());
-    Outcome outcome = writer.control(
-        () -> store.control().memberChanged(caller, request.kind() == MembershipRequest.Kind.ADD, request.node()),
+    Outcome outcome = writer.submitControlEntry(
+        () -> store.controlProposals().recordMemberChange(caller, request.kind() == MembershipRequest.Kind.ADD, request.node()),
         call.deadline());
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
@@ -155,27 +155,27 @@ public final class Membership {
   private void submit(Call call, MembershipRequest request) throws Exception {
     Optional<String> refusal = Await.on(raft.changeMembership(request, call.deadline()), call.deadline());
     if (refusal.isPresent()) {
-      throw refused(refusal.get());
+      throw conflict(refusal.get());
     }
   }
 
-  private static Failure refused(String why) {
+  private static Failure conflict(String why) {
     return Failure.of(ErrorCode.ENTITY_EXISTS, why);
   }
 
   /** Transfers leadership to the named node, or to the best serving node if the name is empty. */
-  public Result<MembersAnswer> transfer(Call call, String name) throws Exception {
-    String candidate = name.isEmpty() ? candidate() : name;
+  public Result<MembersAnswer> transferLeadership(Call call, String name) throws Exception {
+    String candidate = name.isEmpty() ? bestLeaderCandidate() : name;
     if (!node.leaderName().filter(candidate::equals).isPresent()) {
       submit(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
     }
     return new Result<>(new MembersAnswer(list(), null), store.state().position());
   }
 
-  private String candidate() throws Exception {
+  private String bestLeaderCandidate() throws Exception {
     String leader = node.leaderName().orElse("");
-    return candidates.best(peers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
-        .filter(candidates::mayLead).toList()).map(PeerReport::id)
-        .orElseThrow(() -> refused("no other node is eligible to become leader"));
+    return candidates.chooseBest(queryPeers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
+        .filter(candidates::canLead).toList()).map(PeerReport::id)
+        .orElseThrow(() -> conflict("no other node is eligible to become leader"));
   }
 }

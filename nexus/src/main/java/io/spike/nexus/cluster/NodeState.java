@@ -55,20 +55,20 @@ public final class NodeState {
    * The components that start after the store.
    *
    * @param raft the Raft status; empty before Raft runs
-   * @param obstacle why the node is still sealed
-   * @param restoring the progress of a restore that this node leads
-   * @param unerased why the node must not serve although it is unsealed
-   * @param dispute warnings for a serving node, such as diverged nodes or a faulty Keeper
+   * @param sealedReason why the node is still sealed
+   * @param restoreProgress the progress of a restore that this node leads
+   * @param pendingErasureReason why the node must not serve although it is unsealed
+   * @param warnings warnings for a serving node, such as diverged nodes or a faulty Keeper
    * @param journalBacklog access records not yet in the log
    * @param droppedAuditLines the number of requests that the audit stream has dropped
-   * @param free usable disk space in bytes; -1 if unknown
-   * @param clocks each voter's clock offset from the median, by name; empty except on the leader
-   * @param voters the number of voters in the Raft configuration; 0 if unknown
+   * @param freeDiskBytes usable disk space in bytes; -1 if unknown
+   * @param clockOffsets each voter's clock offset from the median, by name; empty except on the leader
+   * @param voterCount the number of voters in the Raft configuration; 0 if unknown
    */
-  public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> obstacle,
-      Supplier<Optional<String>> restoring, Supplier<Optional<String>> unerased, Supplier<Optional<String>> dispute,
+  public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> sealedReason,
+      Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason, Supplier<Optional<String>> warnings,
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
-      LongSupplier droppedAuditLines, LongSupplier free, Supplier<Map<String, Duration>> clocks, IntSupplier voters) {}
+      LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets, IntSupplier voterCount) {}
 
   /**
    * Creates the state of node {@code self}.
@@ -92,11 +92,11 @@ public final class NodeState {
 
   /** Takes the history of this node's Raft log into account from now on. */
   public void useHistory(RaftNode raft) {
-    history = () -> Optional.of(raft.history());
+    history = () -> Optional.of(raft.historyStatus());
   }
 
   /** Reports this disk's forecast to peers from now on. */
-  public void useDiskForecast(DiskTask disk) {
+  public void useDiskForecast(DiskSpaceTask disk) {
     secondsUntilFull = disk::secondsUntilFull;
   }
 
@@ -107,7 +107,7 @@ public final class NodeState {
   }
 
   /** The client addresses of all members, comma-separated; empty while unknown. */
-  public String members() {
+  public String memberAddresses() {
     return members.get();
   }
 
@@ -119,11 +119,11 @@ public final class NodeState {
     return version;
   }
 
-  public LogState state() {
+  public LogState logState() {
     return store.state();
   }
 
-  public int skipped() {
+  public int skippedEntries() {
     return store.unsealing().skippedEntries();
   }
 
@@ -133,13 +133,13 @@ public final class NodeState {
   }
 
   /** Each voter's clock offset from the median, by name; empty except on the leader. */
-  public Map<String, Duration> clocks() {
-    return components.clocks.get();
+  public Map<String, Duration> clockOffsets() {
+    return components.clockOffsets.get();
   }
 
   /** The number of voters in the Raft configuration; 0 if unknown. */
-  public int voters() {
-    return components.voters.getAsInt();
+  public int voterCount() {
+    return components.voterCount.getAsInt();
   }
 
   /** The leader's name, as far as this node knows. */
@@ -168,13 +168,13 @@ public final class NodeState {
     };
   }
 
-  public SealState seal() {
+  public SealState sealState() {
     Cluster cluster = store.state().cluster();
     if (cluster == null) {
       // After a crash or a join, the store is empty until a leader says which entries are committed.
       return history.get().filter(HistoryStatus::initialized).isPresent() ? SealState.SEALED : SealState.UNINITIALIZED;
     }
-    if (!cluster.distributed()) {
+    if (!cluster.shardsDistributed()) {
       return SealState.INITIALIZING;
     }
     return cluster.sealed()
@@ -183,48 +183,48 @@ public final class NodeState {
   }
 
   /** Why it cannot serve data now; empty when it can. */
-  public Optional<Failure> notReady() {
-    return switch (seal()) {
+  public Optional<Failure> notReadyFailure() {
+    return switch (sealState()) {
       case UNSEALED -> obstacle().map(why -> Failure.notReady(Reason.LAGGING, why));
-      case UNINITIALIZED, INITIALIZING -> Optional.of(Failure.notReady(Reason.UNINITIALIZED, reason()));
-      case SEALED, SEALED_BY_OPERATOR, UNKNOWN -> Optional.of(Failure.notReady(Reason.SEALED, reason()));
+      case UNINITIALIZED, INITIALIZING -> Optional.of(Failure.notReady(Reason.UNINITIALIZED, notServingReason()));
+      case SEALED, SEALED_BY_OPERATOR, UNKNOWN -> Optional.of(Failure.notReady(Reason.SEALED, notServingReason()));
     };
   }
 
   /** Why the node is not serving, as a clause; empty if it is. */
-  public String reason() {
-    Optional<String> conflict = conflict();
+  public String notServingReason() {
+    Optional<String> conflict = raftHistoryConflict();
     if (conflict.isPresent()) {
       return conflict.get();
     }
-    return switch (seal()) {
-      case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.unerased.get().orElse("");
+    return switch (sealState()) {
+      case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.pendingErasureReason.get().orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
-          + components.restoring.get().map(how -> "; " + how).orElse("");
+          + components.restoreProgress.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN -> store.state().cluster() == null
           ? "waiting for a leader to bring this node's store up to date"
-          : components.restoring.get().or(components.obstacle).orElse("collecting root key shards from the Keepers");
+          : components.restoreProgress.get().or(components.sealedReason).orElse("collecting root key shards from the Keepers");
     };
   }
 
   /** Why an unsealed node must not serve. */
   private Optional<String> obstacle() {
-    return conflict().or(components.unerased);
+    return raftHistoryConflict().or(components.pendingErasureReason);
   }
 
-  private Optional<String> conflict() {
+  private Optional<String> raftHistoryConflict() {
     return history.get().filter(HistoryStatus::mustNotServe).map(HistoryStatus::problem);
   }
 
-  /** Like {@link #reason()}, plus warnings that apply while serving. */
+  /** Like {@link #notServingReason()}, plus warnings that apply while serving. */
   private String reasonWithWarnings() {
     Optional<String> pausedClock = role() == NodeRole.LEADER
-        ? Clocks.standingStill(store.state().logTime(), Clocks.nanos(clock))
+        ? Clocks.stalledLogTimeWarning(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
-    return Stream.of(Optional.of(reason()).filter(reason -> !reason.isEmpty()),
-        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), components.dispute.get(),
+    return Stream.of(Optional.of(notServingReason()).filter(reason -> !reason.isEmpty()),
+        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), components.warnings.get(),
         pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 
@@ -244,12 +244,12 @@ public final class NodeState {
 
   public NodeStatus status() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
-    return new NodeStatus(seal(), self.address().toString(), version, reasonWithWarnings(), keepers,
+    return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.unsealing().isUnsealed(),
-        FeatureLevel.NEWEST, zone, components.free.getAsLong(), secondsUntilFull.getAsLong());
+        FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong());
   }
 
   public boolean isServing() {
-    return seal() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty();
+    return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty();
   }
 }

@@ -15,64 +15,64 @@ import java.util.List;
  * The status that a node sends to the other Raft members, for status reports and for choosing a leader. Immutable.
  * Append new fields at the end of the encoding: readers ignore what they do not know.
  *
- * @param address the URL at which clients reach it
- * @param reason why it is not serving, and any warnings; empty if there are none
- * @param keepers the state of each Keeper (a server that holds one root key shard), in shard order; empty if this
+ * @param clientAddress the URL at which clients reach it
+ * @param problems why it is not serving, and any warnings; empty if there are none
+ * @param keeperStates the state of each Keeper (a server that holds one root key shard), in shard order; empty if this
  *     node does not check them
- * @param holdsKey whether it holds the root key, though it may not serve yet
- * @param featureLevel the highest version of the log format that it supports; 0 if not reported
+ * @param hasRootKey whether it holds the root key, though it may not serve yet
+ * @param maxFeatureLevel the highest version of the log format that it supports; 0 if not reported
  * @param zone its availability zone; empty if not reported
- * @param free usable disk space in bytes; -1 if not reported
- * @param secondsUntilFull its forecast for that disk; -1 if it has none
+ * @param freeDiskBytes usable disk space in bytes; -1 if not reported
+ * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
  */
-public record NodeStatus(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
-    boolean holdsKey, int featureLevel, String zone, long free, long secondsUntilFull) {
+public record NodeStatus(SealState sealState, String clientAddress, String version, String problems, List<KeeperState> keeperStates,
+    boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
 
   public NodeStatus {
-    keepers = List.copyOf(keepers);
+    keeperStates = List.copyOf(keeperStates);
   }
 
   /** Without a disk forecast. */
-  public NodeStatus(SealState seal, String address, String version, String reason, List<KeeperState> keepers,
-      boolean holdsKey, int featureLevel, String zone, long free) {
-    this(seal, address, version, reason, keepers, holdsKey, featureLevel, zone, free, -1);
+  public NodeStatus(SealState sealState, String clientAddress, String version, String problems, List<KeeperState> keeperStates,
+      boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes) {
+    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes, -1);
   }
 
   /**
    * Ranks this node as the target of a leadership transfer; higher is better. 0 if it is not unsealed, 1 if it has
    * problems, 2 if it is healthy but outside the preferred zone, and otherwise 3.
    *
-   * @param leading the preferred leader zone; empty for none
+   * @param preferredLeaderZone the preferred leader zone; empty for none
    */
-  public int fitness(String leading) {
-    if (seal != SealState.UNSEALED) {
+  public int leaderPriority(String preferredLeaderZone) {
+    if (sealState != SealState.UNSEALED) {
       return 0;
     }
-    if (!reason.isEmpty()) {
+    if (!problems.isEmpty()) {
       return 1;
     }
-    return leading.isEmpty() || zone.equals(leading) ? 3 : 2;
+    return preferredLeaderZone.isEmpty() || zone.equals(preferredLeaderZone) ? 3 : 2;
   }
 
   public byte[] encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeUTF(seal.wire());
-      out.writeUTF(address);
+      out.writeUTF(sealState.wire());
+      out.writeUTF(clientAddress);
       out.writeUTF(version);
-      out.writeUTF(reason);
-      out.writeByte(keepers.size());
-      for (KeeperState state : keepers) {
+      out.writeUTF(problems);
+      out.writeByte(keeperStates.size());
+      for (KeeperState state : keeperStates) {
         out.writeUTF(state.wire());
       }
-      out.writeBoolean(holdsKey);
-      out.writeShort(featureLevel);
+      out.writeBoolean(hasRootKey);
+      out.writeShort(maxFeatureLevel);
       out.writeUTF(zone);
-      out.writeLong(free);
-      out.writeLong(secondsUntilFull);
+      out.writeLong(freeDiskBytes);
+      out.writeLong(secondsUntilDiskFull);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -82,15 +82,15 @@ public record NodeStatus(SealState seal, String address, String version, String 
   /** Reads {@link #encode}; {@link #UNKNOWN} for anything else. */
   public static NodeStatus decode(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-      SealState seal = SealState.fromWire(in.readUTF());
-      String address = in.readUTF();
+      SealState sealState = SealState.fromWire(in.readUTF());
+      String clientAddress = in.readUTF();
       String version = in.readUTF();
-      String reason = in.readUTF();
-      List<KeeperState> keepers = new ArrayList<>();
+      String problems = in.readUTF();
+      List<KeeperState> keeperStates = new ArrayList<>();
       for (int n = in.readUnsignedByte(); n > 0; n--) {
-        keepers.add(KeeperState.fromWire(in.readUTF()));
+        keeperStates.add(KeeperState.fromWire(in.readUTF()));
       }
-      return new NodeStatus(seal, address, version, reason, keepers, in.available() > 0 && in.readBoolean(),
+      return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
           in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1);
     } catch (IOException _) {

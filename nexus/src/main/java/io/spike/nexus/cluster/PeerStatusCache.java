@@ -38,16 +38,16 @@ public final class PeerStatusCache implements AutoCloseable {
   }
 
   private Duration tick() throws Exception {
-    List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     for (PeerReport peer : peers) {
-      NodeStatus facts = NodeStatus.decode(peer.status());
-      if (peer.reachable() && !facts.address().isEmpty()) {
-        statuses.put(peer.id(), facts);
-        addressByName.put(peer.id(), URI.create(facts.address()));
+      NodeStatus status = NodeStatus.decode(peer.status());
+      if (peer.reachable() && !status.clientAddress().isEmpty()) {
+        statuses.put(peer.id(), status);
+        addressByName.put(peer.id(), URI.create(status.clientAddress()));
       }
     }
     addresses = peers.stream().map(peer -> statuses.get(peer.id())).filter(Objects::nonNull)
-        .map(facts -> facts.zone().isEmpty() ? facts.address() : facts.address() + ";zone=" + facts.zone())
+        .map(status -> status.zone().isEmpty() ? status.clientAddress() : status.clientAddress() + ";zone=" + status.zone())
         .collect(Collectors.joining(","));
     return INTERVAL;
   }

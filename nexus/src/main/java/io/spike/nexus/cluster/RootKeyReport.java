@@ -15,26 +15,26 @@ public final class RootKeyReport {
     return cluster == null
         ? null
         : new RootKeyStatus(Integer.toUnsignedLong(cluster.rootEpoch()),
-            Integer.toUnsignedLong(cluster.recoverable()), rotation(cluster));
+            Integer.toUnsignedLong(cluster.recoveryShardsEpoch()), describeRotation(cluster));
   }
 
   /** A rotation's progress and what it is waiting for, as a clause; null if none is in progress. */
-  public static @Nullable String rotation(Cluster cluster) {
+  public static @Nullable String describeRotation(Cluster cluster) {
     Rotation rotation = cluster.rotation();
     if (rotation == null) {
       return null;
     }
-    String old = Integer.toUnsignedString(rotation.from().number());
-    String until = "; recovery shards of epoch " + old + " remain valid until then";
-    if (!rotation.distributed()) {
-      return "distributing new shards to the Keepers, then rewrapping keys and closing epoch " + old
-          + until;
+    String oldEpoch = Integer.toUnsignedString(rotation.previousEpoch().number());
+    String validityNote = "; recovery shards of epoch " + oldEpoch + " remain valid until then";
+    if (!rotation.shardsDistributed()) {
+      return "distributing new shards to the Keepers, then rewrapping keys and closing epoch " + oldEpoch
+          + validityNote;
     }
-    if (rotation.remaining() > 0) {
-      return "rewrapping the keys of " + rotation.remaining() + " remaining entries, then closing epoch " + old + until;
+    if (rotation.remainingKeyRows() > 0) {
+      return "rewrapping the keys of " + rotation.remainingKeyRows() + " remaining entries, then closing epoch " + oldEpoch + validityNote;
     }
-    return rotation.dropsOldRecovery() || cluster.recoverable() == cluster.rootEpoch()
-        ? "closing epoch " + old + until
-        : "waiting for 'spike operator recover' before closing epoch " + old + until;
+    return rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()
+        ? "closing epoch " + oldEpoch + validityNote
+        : "waiting for 'spike operator recover' before closing epoch " + oldEpoch + validityNote;
   }
 }

@@ -16,22 +16,22 @@ final class ZoneSpread {
   /**
    * Describes the zone whose loss would break the quorum; empty if there is none, or too few nodes to survive any loss.
    */
-  static Optional<String> ofVoters(Collection<String> zones) {
+  static Optional<String> quorumRisk(Collection<String> zones) {
     return zones.size() < 3
         ? Optional.empty()
-        : largest(zones).filter(zone -> 2 * (zones.size() - zone.getValue()) <= zones.size())
+        : largestZone(zones).filter(zone -> 2 * (zones.size() - zone.getValue()) <= zones.size())
             .map(zone -> "zone " + zone.getKey() + " has " + zone.getValue() + " of " + zones.size()
                 + " nodes: if it fails, the cluster loses quorum");
   }
 
   /** Likewise, the zone whose loss would leave too few Keeper shards to unseal. */
-  static Optional<String> ofKeepers(Collection<String> zones, int threshold) {
-    return largest(zones).filter(zone -> zones.size() - zone.getValue() < threshold && zones.size() > threshold)
+  static Optional<String> unsealRisk(Collection<String> zones, int threshold) {
+    return largestZone(zones).filter(zone -> zones.size() - zone.getValue() < threshold && zones.size() > threshold)
         .map(zone -> "zone " + zone.getKey() + " has " + zone.getValue() + " of " + zones.size()
             + " Keepers: if it fails, restarted nodes cannot unseal");
   }
 
-  private static Optional<Map.Entry<String, Integer>> largest(Collection<String> zones) {
+  private static Optional<Map.Entry<String, Integer>> largestZone(Collection<String> zones) {
     Map<String, Integer> sizes = new TreeMap<>();
     zones.stream().filter(zone -> !zone.isEmpty()).forEach(zone -> sizes.merge(zone, 1, Integer::sum));
     return sizes.entrySet().stream().max(Map.Entry.comparingByValue());

@@ -32,12 +32,12 @@ public final class ZoneTask implements AutoCloseable {
   /** The pause after a failed transfer; membership may be changing. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
   /** How many Raft entries a transfer candidate may lag; it receives them before it leads. */
-  private static final long CAUGHT_UP = 100;
+  private static final long MAX_CANDIDATE_LAG = 100;
 
   private final RaftNode raft;
   private final Zones zones;
   private final int threshold;
-  private final RunCondition leading;
+  private final RunCondition isUnsealedLeader;
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
 
@@ -46,7 +46,7 @@ public final class ZoneTask implements AutoCloseable {
     this.raft = raft;
     this.zones = zones;
     this.threshold = threshold;
-    this.leading = RunCondition.ofLeaderWithKeys(store, raft);
+    this.isUnsealedLeader = RunCondition.unsealedLeader(store, raft);
     this.running = PeriodicTask.every("zones", INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
 
@@ -54,40 +54,40 @@ public final class ZoneTask implements AutoCloseable {
    * The impact of losing a zone, as a clause; empty if the cluster would survive it, and on followers. Never blocks.
    */
   public Optional<String> warning() {
-    return leading.isMet() ? warning : Optional.empty();
+    return isUnsealedLeader.isMet() ? warning : Optional.empty();
   }
 
   private void tick() throws Exception {
-    if (!leading.isMet()) {
+    if (!isUnsealedLeader.isMet()) {
       return;
     }
-    List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     if (peers.stream().allMatch(PeerReport::reachable)) {
       // An unreachable zone cannot report, so keep the previous finding.
       warning = Stream
-          .of(ZoneSpread.ofVoters(peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList()),
-              ZoneSpread.ofKeepers(zones.keepers(), threshold))
+          .of(ZoneSpread.quorumRisk(peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList()),
+              ZoneSpread.unsealRisk(zones.keepers(), threshold))
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),
               text -> Optional.of(text).filter(message -> !message.isEmpty())));
     }
-    if (!zones.leading().isEmpty() && !zones.leading().equals(zones.own())) {
-      Optional<PeerReport> candidate = candidate(peers);
+    if (!zones.preferredLeaderZone().isEmpty() && !zones.preferredLeaderZone().equals(zones.own())) {
+      Optional<PeerReport> candidate = findTransferCandidate(peers);
       if (candidate.isPresent()) {
-        LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.leading());
+        LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.preferredLeaderZone());
         Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
             Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
       }
     }
   }
 
-  private Optional<PeerReport> candidate(List<PeerReport> peers) {
-    long applied = raft.status().applied();
-    return peers.stream().filter(PeerReport::reachable).filter(peer -> peer.applied() + CAUGHT_UP >= applied)
+  private Optional<PeerReport> findTransferCandidate(List<PeerReport> peers) {
+    long applied = raft.status().appliedIndex();
+    return peers.stream().filter(PeerReport::reachable).filter(peer -> peer.appliedIndex() + MAX_CANDIDATE_LAG >= applied)
         .filter(peer -> {
-          NodeStatus facts = NodeStatus.decode(peer.status());
-          return facts.zone().equals(zones.leading()) && facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
-        }).max(Comparator.comparingLong(PeerReport::applied));
+          NodeStatus status = NodeStatus.decode(peer.status());
+          return status.zone().equals(zones.preferredLeaderZone()) && status.sealState() == SealState.UNSEALED && status.problems().isEmpty();
+        }).max(Comparator.comparingLong(PeerReport::appliedIndex));
   }
 
   @Override

@@ -133,7 +133,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       throw new ConfigException("the web console needs " + Setting.CONSOLE_URL.variable() + " and the token listener, "
           + Setting.VAULT_PORT.variable());
     }
-    if (!issuer.isEmpty() && !IssuerNames.isIssuer(issuer)) {
+    if (!issuer.isEmpty() && !IssuerNames.isValidIssuerName(issuer)) {
       throw new ConfigException(sources.nameOf(Setting.CONSOLE_ISSUER) + " is '" + issuer
           + "'; use a name from 'spike auth issuer list'");
     }
@@ -173,10 +173,10 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * The zones (failure domains) of nodes and Keepers.
    *
    * @param own this node's zone; empty for none
-   * @param leading the preferred leader zone; empty for any
+   * @param preferredLeaderZone the preferred leader zone; empty for any
    * @param keepers each Keeper's zone, in shard order; empty if not configured
    */
-  public record Zones(String own, String leading, List<String> keepers) {
+  public record Zones(String own, String preferredLeaderZone, List<String> keepers) {
 
     public Zones {
       keepers = List.copyOf(keepers);
@@ -185,7 +185,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
 
   private static Zones zones(Sources sources, int shares) throws ConfigException {
     String keepers = Objects.requireNonNullElse(sources.get(Setting.KEEPER_ZONES), "");
-    List<String> each = keepers.isEmpty() ? List.of() : elements(Setting.KEEPER_ZONES, keepers);
+    List<String> each = keepers.isEmpty() ? List.of() : splitOnCommas(Setting.KEEPER_ZONES, keepers);
     if (!each.isEmpty() && each.size() != shares) {
       throw new ConfigException(Setting.KEEPER_ZONES.variable() + " has " + each.size() + " zones for " + shares
           + " Keepers; list one zone for each Keeper");
@@ -213,7 +213,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       throw new ConfigException(Setting.BACKUP_ADDRESSING.variable() + " is '" + addressing + "', not one of "
           + String.join(", ", BucketAddress.ADDRESSING));
     }
-    Backups backups = new Backups(target, atLeastASecond(sources, Setting.BACKUP_INTERVAL, MONTH),
+    Backups backups = new Backups(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
         number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials,
         Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing);
     if (!target.isEmpty() && !target.startsWith("/")) {
@@ -247,7 +247,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         ServerSettings.address(sources, Setting.TLS_PORT),
         dataDirectory(sources),
         keepers(sources.required(Setting.KEEPER_PEERS), shares),
-        atLeastASecond(sources, Setting.KEEPER_UPDATE_INTERVAL, DAY),
+        durationOfAtLeastOneSecond(sources, Setting.KEEPER_UPDATE_INTERVAL, DAY),
         number(sources, Setting.THRESHOLD, 1, shares),
         number(sources, Setting.MAX_SHARE_COUNT, shares, MAX_SHARD_INDEX),
         sources.required(Setting.BACKEND_STORE).toLowerCase(Locale.ROOT),
@@ -266,8 +266,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         rotationInterval(sources, Setting.TENANT_ROTATION_INTERVAL),
         sources.duration(Setting.ERASURE_INTERVAL),
         sources.duration(Setting.PRUNING_DELAY),
-        new Comparison(atLeastASecond(sources, Setting.COMPARISON_INTERVAL, DAY),
-            atLeastASecond(sources, Setting.SCRUB_INTERVAL, MONTH),
+        new Comparison(durationOfAtLeastOneSecond(sources, Setting.COMPARISON_INTERVAL, DAY),
+            durationOfAtLeastOneSecond(sources, Setting.SCRUB_INTERVAL, MONTH),
             number(sources, Setting.SCRUB_BYTES_PER_SECOND, MIN_SCRUB_BYTES, MAX_SCRUB_BYTES)),
         backups(sources),
         zones(sources, shares),
@@ -284,13 +284,13 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   }
 
   /** Whether only the cipher is served, without secrets and policies. */
-  public boolean lite() {
+  public boolean isLite() {
     return backendStore.equals("lite");
   }
 
   /** Whether the configured backend is unsupported here. SPIKE treats an unknown backend as its default. */
-  public boolean backendNotApplicable() {
-    return !lite() && !backendStore.equals(Setting.BACKEND_STORE.fallback());
+  public boolean isBackendUnsupported() {
+    return !isLite() && !backendStore.equals(Setting.BACKEND_STORE.fallback());
   }
 
   public ClusterMember self() {
@@ -307,7 +307,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
 
   private static List<URI> keepers(String text, int shares) throws ConfigException {
     List<URI> keepers = new ArrayList<>();
-    for (String element : elements(Setting.KEEPER_PEERS, text)) {
+    for (String element : splitOnCommas(Setting.KEEPER_PEERS, text)) {
       try {
         keepers.add(HttpsUrl.parse(element));
       } catch (IllegalArgumentException e) {
@@ -326,7 +326,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
 
   private static List<ClusterMember> members(String text) throws ConfigException {
     List<ClusterMember> members = new ArrayList<>();
-    for (String element : elements(Setting.MEMBERS, text)) {
+    for (String element : splitOnCommas(Setting.MEMBERS, text)) {
       try {
         members.add(ClusterMember.parse(element));
       } catch (IllegalArgumentException e) {
@@ -343,7 +343,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return members;
   }
 
-  private static List<String> elements(ServerSetting setting, String text) throws ConfigException {
+  private static List<String> splitOnCommas(ServerSetting setting, String text) throws ConfigException {
     List<String> elements = new ArrayList<>();
     for (int start = 0; start <= text.length();) {
       int comma = text.indexOf(',', start);
@@ -378,7 +378,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return sources.get(setting) == null ? Duration.ZERO : sources.duration(setting, MAX_ROTATION_INTERVAL);
   }
 
-  private static Duration atLeastASecond(Sources sources, ServerSetting setting, Duration max) throws ConfigException {
+  private static Duration durationOfAtLeastOneSecond(Sources sources, ServerSetting setting, Duration max) throws ConfigException {
     Duration value = sources.duration(setting, max);
     if (value.compareTo(Duration.ofSeconds(1)) < 0) {
       throw new ConfigException(sources.nameOf(setting) + " must be at least 1s");

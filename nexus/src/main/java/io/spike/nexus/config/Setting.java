@@ -111,7 +111,7 @@ final class Setting {
       "--audit-resources", "true");
 
   /** All settings that a node recognizes. The address meant for SPIKE's clients is ignored. */
-  static final Sources.Known KNOWN = new Sources.Known(ServerSetting.commonAnd(
+  static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_PILOT", "--trust-root-pilot"),
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "--trust-root-lite-workload"),
       TLS_PORT, DATA_DIR, KEEPER_PEERS, KEEPER_UPDATE_INTERVAL, SHARES, THRESHOLD, MAX_SHARE_COUNT, BACKEND_STORE,

@@ -37,7 +37,7 @@ public final class ErasureTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ErasureTask.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(50);
-  private static final Duration CONFIRM = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
   private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
   private static final Duration PEER_POLL_INTERVAL = Duration.ofSeconds(2);
@@ -45,22 +45,22 @@ public final class ErasureTask implements AutoCloseable {
 
   private final EventStore store;
   private final RaftNode raft;
-  private final String self;
+  private final String nodeName;
   private final Duration interval;
   private final LogPaddingSchedule padding;
   private final RunningTask running;
   private @Nullable Job job;
   /** The earliest start of the next job, in {@link System#nanoTime} because the wall clock may be set back. */
-  private long nextStart = System.nanoTime();
+  private long nextStartNanos = System.nanoTime();
   /** Likewise for the next query to other nodes. */
-  private long nextPeerPoll = nextStart;
+  private long nextPeerPollNanos = nextStartNanos;
   /** The last seen value of {@link RaftNode#inherited}. */
-  private long inherited;
+  private long installedFilesMarker;
   /** What this node had erased earlier; the files it kept are still clean up to this point. */
-  private long erasedBefore;
+  private long previouslyErasedUpTo;
   /** True until this node has caught up on everything acknowledged before it started. */
   private volatile boolean needsCatchUp = true;
-  private volatile boolean behind;
+  private volatile boolean isBehindOnErasure;
 
   /**
    * An erasure job.
@@ -74,27 +74,27 @@ public final class ErasureTask implements AutoCloseable {
   /**
    * Starts immediately.
    *
-   * @param self this node's name
+   * @param nodeName this node's name
    * @param interval the minimum time between the starts of two jobs
    */
-  public ErasureTask(EventStore store, RaftNode raft, String self, Duration interval) {
+  public ErasureTask(EventStore store, RaftNode raft, String nodeName, Duration interval) {
     this.store = store;
     this.raft = raft;
-    this.self = self;
+    this.nodeName = nodeName;
     this.interval = interval;
-    this.padding = new LogPaddingSchedule(self);
-    this.running = PeriodicTask.of("erasure", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).asHeavy().start();
+    this.padding = new LogPaddingSchedule(nodeName);
+    this.running = PeriodicTask.of("erasure", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).onPlatformThread().start();
   }
 
   /**
    * Why this node must not serve yet, as a clause: it has not erased values that were destroyed while it was offline
    * and that another node has erased, or it cannot tell yet. Never blocks.
    */
-  public Optional<String> obstacle() {
+  public Optional<String> mustNotServeReason() {
     if (needsCatchUp) {
       return Optional.of("still checking whether values were destroyed while this node was offline");
     }
-    return behind || raft.files().lastInheritance() != 0
+    return isBehindOnErasure || raft.files().lastFileTransferId() != 0
         ? Optional.of("destroyed values may still be in this node's files")
         : Optional.empty();
   }
@@ -111,33 +111,33 @@ public final class ErasureTask implements AutoCloseable {
     if (cluster == null || status.leader() == null) {
       return;
     }
-    if (raft.files().lastInheritance() != inherited) {
+    if (raft.files().lastFileTransferId() != installedFilesMarker) {
       // The files were replaced, so earlier progress no longer applies.
-      inherited = raft.files().lastInheritance();
+      installedFilesMarker = raft.files().lastFileTransferId();
       job = null;
       needsCatchUp = true;
     }
     if (needsCatchUp && !catchUp()) {
       return;
     }
-    Map<String, Long> erased = store.log().erasures();
-    if (job == null && isDue(cluster.removed(), erased)) {
-      start();
+    Map<String, Long> erasedUpToByNode = store.log().purgedSequenceByNode();
+    if (job == null && isDue(cluster.lastRemovalSequence(), erasedUpToByNode)) {
+      startJob();
     }
-    if (status.ready()) {
-      padLog(erased);
+    if (status.readyLeader()) {
+      padLog(erasedUpToByNode);
     } else {
       padding.clear();
     }
     if (job != null) {
-      finish(job);
+      tryFinishJob(job);
     }
   }
 
   /** Checks once, on a state that includes every acknowledged destroy; returns false if there is no such state yet. */
   private boolean catchUp() throws IOException, InterruptedException {
     try {
-      Await.on(raft.confirmRead(Instant.now().plus(CONFIRM)), Instant.now().plus(CONFIRM).plus(CONFIRM));
+      Await.on(raft.confirmRead(Instant.now().plus(CATCH_UP_TIMEOUT)), Instant.now().plus(CATCH_UP_TIMEOUT).plus(CATCH_UP_TIMEOUT));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -145,61 +145,61 @@ public final class ErasureTask implements AutoCloseable {
       return false;
     }
     // The order matters: a snapshot installed after this check is reflected in the state.
-    boolean installing = raft.status().installing();
+    boolean installing = raft.status().installingSnapshot();
     Cluster cluster = store.state().cluster();
     if (installing || cluster == null) {
       return false;
     }
-    Map<String, Long> erased = store.log().erasures();
-    if (inherited != 0 && cluster.removed() == 0) {
-      forgetInherited();
+    Map<String, Long> erasedUpToByNode = store.log().purgedSequenceByNode();
+    if (installedFilesMarker != 0 && cluster.lastRemovalSequence() == 0) {
+      markInstalledFilesErased();
     }
-    erasedBefore = erased.getOrDefault(self, 0L);
-    if (inherited != 0 && erasedBefore > 0) {
+    previouslyErasedUpTo = erasedUpToByNode.getOrDefault(nodeName, 0L);
+    if (installedFilesMarker != 0 && previouslyErasedUpTo > 0) {
       LOG.warn("repeating erasure: this node's files came from another node and may still contain destroyed values");
-      if (!record(0)) {
+      if (!recordErasure(0)) {
         return false;
       }
     }
-    behind = isBehind(cluster.removed(), erased);
+    isBehindOnErasure = isBehind(cluster.lastRemovalSequence(), erasedUpToByNode);
     needsCatchUp = false;
     return true;
   }
 
-  private void forgetInherited() throws IOException {
-    raft.files().inheritanceErased(inherited);
-    inherited = 0;
+  private void markInstalledFilesErased() throws IOException {
+    raft.files().markReceivedFilesErased(installedFilesMarker);
+    installedFilesMarker = 0;
   }
 
-  private boolean isBehind(long removed, Map<String, Long> erased) {
-    return erased.getOrDefault(self, 0L) < removed && raft.members().stream()
-        .filter(member -> !member.equals(self)).anyMatch(member -> erased.getOrDefault(member, 0L) >= removed);
+  private boolean isBehind(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
+    return erasedUpToByNode.getOrDefault(nodeName, 0L) < lastRemovalSequence && raft.members().stream()
+        .filter(member -> !member.equals(nodeName)).anyMatch(member -> erasedUpToByNode.getOrDefault(member, 0L) >= lastRemovalSequence);
   }
 
-  private boolean isDue(long removed, Map<String, Long> erased) {
-    return inherited != 0 || erased.getOrDefault(self, 0L) < removed
-        && System.nanoTime() - nextStart >= 0;
+  private boolean isDue(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
+    return installedFilesMarker != 0 || erasedUpToByNode.getOrDefault(nodeName, 0L) < lastRemovalSequence
+        && System.nanoTime() - nextStartNanos >= 0;
   }
 
-  private void start() throws IOException {
-    long target = store.state().initialized().removed();
-    long index = store.log().removedBy();
+  private void startJob() throws IOException {
+    long target = store.state().requireCluster().lastRemovalSequence();
+    long index = store.log().lastRemovalIndex();
     LOG.info("erasing data removed by entries up to {}", target);
     store.log().purgeRemoved();
-    job = new Job(target, index, inherited == 0 || erasedBefore < target);
-    nextStart = System.nanoTime() + interval.toNanos();
-    nextPeerPoll = System.nanoTime();
+    job = new Job(target, index, installedFilesMarker == 0 || previouslyErasedUpTo < target);
+    nextStartNanos = System.nanoTime() + interval.toNanos();
+    nextPeerPollNanos = System.nanoTime();
   }
 
   /** Pads the Raft log for this node's job, and for nodes that lag on one that this node has finished. */
-  private void padLog(Map<String, Long> erased) throws UnavailableException, InterruptedException {
-    long target = job != null ? job.target : erased.getOrDefault(self, 0L);
-    if (raft.members().stream().noneMatch(member -> erased.getOrDefault(member, 0L) < target)
-        || System.nanoTime() - nextPeerPoll < 0) {
+  private void padLog(Map<String, Long> erasedUpToByNode) throws UnavailableException, InterruptedException {
+    long target = job != null ? job.target : erasedUpToByNode.getOrDefault(nodeName, 0L);
+    if (raft.members().stream().noneMatch(member -> erasedUpToByNode.getOrDefault(member, 0L) < target)
+        || System.nanoTime() - nextPeerPollNanos < 0) {
       return;
     }
-    nextPeerPoll = System.nanoTime() + PEER_POLL_INTERVAL.toNanos();
-    Set<String> lagging = reachable().stream().filter(member -> erased.getOrDefault(member, 0L) < target)
+    nextPeerPollNanos = System.nanoTime() + PEER_POLL_INTERVAL.toNanos();
+    Set<String> lagging = reachableNodes().stream().filter(member -> erasedUpToByNode.getOrDefault(member, 0L) < target)
         .collect(Collectors.toSet());
     if (padding.isDue(target, lagging, System.nanoTime())) {
       raft.padLog();
@@ -208,40 +208,40 @@ public final class ErasureTask implements AutoCloseable {
   }
 
   /** This node and the peers that respond. */
-  private Set<String> reachable() throws InterruptedException {
+  private Set<String> reachableNodes() throws InterruptedException {
     try {
-      return Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
+      return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
           .filter(PeerReport::reachable).map(PeerReport::id).collect(Collectors.toSet());
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       LOG.debug("cannot query the other nodes", e);
-      return Set.of(self);
+      return Set.of(nodeName);
     }
   }
 
-  private void finish(Job now) throws IOException, InterruptedException {
-    boolean renewed = raft.files().renewSnapshots();
-    if (!renewed || raft.files().firstInLog() <= now.index) {
-      raft.advance();
+  private void tryFinishJob(Job currentJob) throws IOException, InterruptedException {
+    boolean renewed = raft.files().replaceSnapshots();
+    if (!renewed || raft.files().firstLogIndex() <= currentJob.index) {
+      raft.appendEmptyEntry();
       return;
     }
-    if (now.quarantined) {
+    if (currentJob.quarantined) {
       raft.files().deleteQuarantined();
     }
-    if (record(now.target)) {
-      LOG.info("erased data removed by entries up to {} from this node's files", now.target);
-      forgetInherited();
+    if (recordErasure(currentJob.target)) {
+      LOG.info("erased data removed by entries up to {} from this node's files", currentJob.target);
+      markInstalledFilesErased();
       job = null;
-      behind = false;
+      isBehindOnErasure = false;
     }
   }
 
-  private boolean record(long target) throws InterruptedException {
+  private boolean recordErasure(long target) throws InterruptedException {
     Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     try {
       Outcome outcome = Outcome
-          .decode(Await.on(raft.submit(store.control().erasure(self, target), deadline), deadline));
+          .decode(Await.on(raft.submit(store.controlProposals().recordNodeErasure(nodeName, target), deadline), deadline));
       LOG.debug("erasure up to entry {}: {}", target,
           outcome instanceof Outcome.Accepted ? "recorded" : "already recorded");
       return true;

@@ -18,8 +18,8 @@ public final class IndexCompactionTask implements AutoCloseable {
   public IndexCompactionTask(AuditIndex index, Duration interval) {
     this.running = PeriodicTask
         .every("index-compaction", interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval,
-            index::dropRemoved)
-        .asHeavy().start();
+            index::purgeRemoved)
+        .onPlatformThread().start();
   }
 
   @Override

@@ -15,51 +15,51 @@ import java.util.Set;
 final class LogPaddingSchedule {
 
   /** A returning node receives earlier padding as it catches up, so it rarely needs more. */
-  static final Duration SETTLING = Duration.ofSeconds(5);
+  static final Duration CATCH_UP_GRACE = Duration.ofSeconds(5);
   /** A node that has not recorded its erasure by then may have started too late to use the padding. */
   static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
   static final Duration MAX_PAUSE = Duration.ofMinutes(10);
   private static final Backoff BACKOFF = Backoff.of(FIRST_PAUSE, MAX_PAUSE);
 
-  /** @param at a {@link System#nanoTime} value, like every {@code now} in this class */
-  private record Next(long at, long retries) {}
+  /** @param dueNanos a {@link System#nanoTime} value, like every {@code now} in this class */
+  private record NextPadding(long dueNanos, long retries) {}
 
-  private final String self;
-  private final Map<String, Next> next = new HashMap<>();
+  private final String leaderName;
+  private final Map<String, NextPadding> nextPaddingByNode = new HashMap<>();
   private long target;
 
   /** Creates the schedule for the named leader, which never waits if it is lagging itself. */
-  LogPaddingSchedule(String self) {
-    this.self = self;
+  LogPaddingSchedule(String leaderName) {
+    this.leaderName = leaderName;
   }
 
   /** Resets the backoff after a leader change. */
   void clear() {
-    next.clear();
+    nextPaddingByNode.clear();
   }
 
   /**
    * Whether to pad now.
    *
    * @param upTo the erasure target; a new target resets the backoff
-   * @param lagging the reachable nodes that have not erased it
+   * @param laggingNodes the reachable nodes that have not erased it
    */
-  boolean isDue(long upTo, Set<String> lagging, long now) {
+  boolean isDue(long upTo, Set<String> laggingNodes, long now) {
     if (upTo != target) {
-      next.clear();
+      nextPaddingByNode.clear();
       target = upTo;
     }
-    for (String node : lagging) {
-      next.putIfAbsent(node, new Next(node.equals(self) ? now : now + SETTLING.toNanos(), 0));
+    for (String node : laggingNodes) {
+      nextPaddingByNode.putIfAbsent(node, new NextPadding(node.equals(leaderName) ? now : now + CATCH_UP_GRACE.toNanos(), 0));
     }
-    return lagging.stream().anyMatch(node -> now - Objects.requireNonNull(next.get(node)).at >= 0);
+    return laggingNodes.stream().anyMatch(node -> now - Objects.requireNonNull(nextPaddingByNode.get(node)).dueNanos >= 0);
   }
 
   /** Records that the log was padded for these nodes, previously passed to {@link #isDue}. */
-  void markPadded(Set<String> lagging, long now) {
-    for (String node : lagging) {
-      next.computeIfPresent(node,
-          (_, before) -> new Next(now + BACKOFF.delay(before.retries).toNanos(), before.retries + 1));
+  void markPadded(Set<String> laggingNodes, long now) {
+    for (String node : laggingNodes) {
+      nextPaddingByNode.computeIfPresent(node,
+          (_, before) -> new NextPadding(now + BACKOFF.delay(before.retries).toNanos(), before.retries + 1));
     }
   }
 }

@@ -3,7 +3,7 @@ package io.spike.nexus.erasure;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.task.RunCondition;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
@@ -38,22 +38,22 @@ public final class PruningTask implements AutoCloseable {
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SCAN_INTERVAL = Duration.ofDays(1);
   /** Log entries scanned per step. */
-  private static final int ENTRIES = 1000;
+  private static final int ENTRIES_PER_STEP = 1000;
   /** Secrets per proposal; kept small because applying it examines each value. */
-  private static final int SECRETS = 10;
+  private static final int SECRETS_PER_PROPOSAL = 10;
 
   private final EventStore store;
   private final RunCondition condition;
-  private final Writer writer;
-  private final QuietTime quiet;
+  private final LogWriter writer;
+  private final PruningDelay pause;
   private final Caller self;
   private final RunningTask running;
   /** Everything up to here is pruned or was not due. */
-  private long done;
+  private long scannedUpTo;
   /** Where today's scan ends. */
-  private long end;
+  private long scanEnd;
   /** The log time of the next scan. */
-  private long next;
+  private long nextScanTime;
 
   /**
    * Starts immediately.
@@ -61,11 +61,11 @@ public final class PruningTask implements AutoCloseable {
    * @param delay how long to wait after starting, and after log time jumps by more than this
    * @param self this node's SPIFFE ID
    */
-  public PruningTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
+  public PruningTask(EventStore store, RaftNode raft, LogWriter writer, Duration delay, String self) {
     this.store = store;
-    this.condition = RunCondition.ofLeaderWithKeys(store, raft);
+    this.condition = RunCondition.unsealedLeader(store, raft);
     this.writer = writer;
-    this.quiet = new QuietTime(delay, System.nanoTime());
+    this.pause = new PruningDelay(delay, System.nanoTime());
     this.self = new Caller(self, "the history time is over", "");
     this.running = PeriodicTask.of("pruning", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
@@ -74,32 +74,32 @@ public final class PruningTask implements AutoCloseable {
   private Duration tick() throws Exception {
     LogState view = store.state();
     // Followers must track log time too.
-    boolean isQuiet = quiet.isActive(view.logTime(), System.nanoTime());
-    if (isQuiet || !condition.isMet()) {
+    boolean isPaused = pause.isActive(view.logTime(), System.nanoTime());
+    if (isPaused || !condition.isMet()) {
       return POLL_INTERVAL;
     }
-    if (done >= end && view.logTime() >= next) {
-      end = store.prunable().end(view);
-      next = view.logTime() + SCAN_INTERVAL.toNanos();
+    if (scannedUpTo >= scanEnd && view.logTime() >= nextScanTime) {
+      scanEnd = store.prunableValues().newestPrunableSequence(view);
+      nextScanTime = view.logTime() + SCAN_INTERVAL.toNanos();
     }
-    if (done >= end) {
+    if (scannedUpTo >= scanEnd) {
       return POLL_INTERVAL;
     }
-    PrunableValues.Step step = store.prunable().step(done, end, ENTRIES);
+    PrunableValues.ScanResult step = store.prunableValues().scan(scannedUpTo, scanEnd, ENTRIES_PER_STEP);
     for (Map.Entry<Integer, List<Mutation>> mutations : step.mutations().entrySet()) {
       List<Mutation> all = mutations.getValue();
-      for (int from = 0; from < all.size(); from += SECRETS) {
-        prune(mutations.getKey(), all.subList(from, Math.min(all.size(), from + SECRETS)));
+      for (int from = 0; from < all.size(); from += SECRETS_PER_PROPOSAL) {
+        prune(mutations.getKey(), all.subList(from, Math.min(all.size(), from + SECRETS_PER_PROPOSAL)));
       }
     }
-    done = step.upTo();
+    scannedUpTo = step.upTo();
     return BETWEEN_STEPS;
   }
 
   /** Atomic: if one secret has changed concurrently, the proposal is rejected and the step is repeated. */
   private void prune(int tenant, List<Mutation> mutations) throws Exception {
     writer.write(UUID.randomUUID().toString(), mutations, Instant.now().plus(WRITE_TIMEOUT),
-        _ -> new Writer.Authorized(tenant, self));
+        _ -> new LogWriter.Authorized(tenant, self));
     LOG.info("pruned old values of {} secrets of tenant {}", mutations.size(), tenant);
   }
 

@@ -3,12 +3,12 @@ package io.spike.nexus.erasure;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.task.RunCondition;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.ExpiredRecords.Category;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
@@ -40,22 +40,22 @@ public final class RetentionTask implements AutoCloseable {
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SCAN_INTERVAL = Duration.ofDays(1);
   /** Log entries scanned per step. */
-  private static final int ENTRIES = 1000;
+  private static final int ENTRIES_PER_STEP = 1000;
 
   private final EventStore store;
   private final RunCondition condition;
-  private final Writer writer;
-  private final QuietTime quiet;
+  private final LogWriter writer;
+  private final PruningDelay pause;
   private final Caller self;
   private final RunningTask running;
   /** The retention settings when the current scans began. */
   private Map<Category, Integer> retentionDays = Map.of();
   /** For each retention period in days, the entry up to which all expired records are removed. */
-  private final Map<Integer, Long> done = new HashMap<>();
+  private final Map<Integer, Long> scannedUpToByDays = new HashMap<>();
   /** Where today's unfinished scans end, by retention period in days. */
-  private final TreeMap<Integer, Long> ends = new TreeMap<>();
+  private final TreeMap<Integer, Long> scanEndByDays = new TreeMap<>();
   /** The log time of the next scans. */
-  private long next;
+  private long nextScanTime;
 
   /**
    * Starts immediately.
@@ -63,11 +63,11 @@ public final class RetentionTask implements AutoCloseable {
    * @param delay how long to wait after starting, and after log time jumps by more than this
    * @param self this node's SPIFFE ID
    */
-  public RetentionTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
+  public RetentionTask(EventStore store, RaftNode raft, LogWriter writer, Duration delay, String self) {
     this.store = store;
-    this.condition = RunCondition.ofLeaderWithKeys(store, raft);
+    this.condition = RunCondition.unsealedLeader(store, raft);
     this.writer = writer;
-    this.quiet = new QuietTime(delay, System.nanoTime());
+    this.pause = new PruningDelay(delay, System.nanoTime());
     this.self = new Caller(self, "its time is over", "");
     this.running = PeriodicTask.of("retention", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
@@ -76,60 +76,60 @@ public final class RetentionTask implements AutoCloseable {
   private Duration tick() throws Exception {
     LogState view = store.state();
     // Followers must track log time too.
-    boolean isQuiet = quiet.isActive(view.logTime(), System.nanoTime());
-    if (isQuiet || !condition.isMet()) {
+    boolean isPaused = pause.isActive(view.logTime(), System.nanoTime());
+    if (isPaused || !condition.isMet()) {
       return POLL_INTERVAL;
     }
-    begin(view);
-    Map.Entry<Integer, Long> scan = ends.firstEntry();
+    startScansIfDue(view);
+    Map.Entry<Integer, Long> scan = scanEndByDays.firstEntry();
     if (scan == null) {
       return POLL_INTERVAL;
     }
     int days = scan.getKey();
     long end = scan.getValue();
-    long from = done.getOrDefault(days, 0L);
-    long upTo = Math.min(end, from + ENTRIES);
-    for (Map.Entry<Category, List<Long>> found : store.expired().find(retentionDays, days, from, upTo).entrySet()) {
-      for (int at = 0; at < found.getValue().size(); at += RetentionHead.MAX_REMOVED) {
+    long from = scannedUpToByDays.getOrDefault(days, 0L);
+    long upTo = Math.min(end, from + ENTRIES_PER_STEP);
+    for (Map.Entry<Category, List<Long>> found : store.expiredRecords().find(retentionDays, days, from, upTo).entrySet()) {
+      for (int at = 0; at < found.getValue().size(); at += RetentionState.MAX_ENTRIES_PER_REMOVAL) {
         remove(found.getKey(),
-            found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionHead.MAX_REMOVED)));
+            found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionState.MAX_ENTRIES_PER_REMOVAL)));
       }
     }
-    done.put(days, upTo);
+    scannedUpToByDays.put(days, upTo);
     if (upTo >= end) {
-      ends.remove(days);
+      scanEndByDays.remove(days);
     }
     return BETWEEN_STEPS;
   }
 
-  private void begin(LogState view) {
-    ExpiredRecords expired = store.expired();
-    Map<Category, Integer> now = expired.retentionDays();
-    if (!now.equals(retentionDays)) {
-      retentionDays = now;
-      done.clear();
-      next = 0;
+  private void startScansIfDue(LogState view) {
+    ExpiredRecords expired = store.expiredRecords();
+    Map<Category, Integer> currentRetentionDays = expired.retentionDays();
+    if (!currentRetentionDays.equals(retentionDays)) {
+      retentionDays = currentRetentionDays;
+      scannedUpToByDays.clear();
+      nextScanTime = 0;
     }
-    if (view.logTime() >= next) {
-      ends.clear();
+    if (view.logTime() >= nextScanTime) {
+      scanEndByDays.clear();
       for (int days : new TreeSet<>(retentionDays.values())) {
-        long end = expired.end(view, days);
-        if (end > done.getOrDefault(days, 0L)) {
-          ends.put(days, end);
+        long end = expired.newestExpiredSequence(view, days);
+        if (end > scannedUpToByDays.getOrDefault(days, 0L)) {
+          scanEndByDays.put(days, end);
         }
       }
-      next = view.logTime() + SCAN_INTERVAL.toNanos();
+      nextScanTime = view.logTime() + SCAN_INTERVAL.toNanos();
     }
   }
 
-  private void remove(Category group, List<Long> entries) throws Exception {
-    Outcome outcome = writer.control(() -> store.expired().propose(group, entries, self),
+  private void remove(Category category, List<Long> entries) throws Exception {
+    Outcome outcome = writer.submitControlEntry(() -> store.expiredRecords().buildRemovalProposal(category, entries, self),
         Instant.now().plus(WRITE_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
       throw new IOException(
-          "cannot remove expired audit records of tenant " + group.tenant() + ": " + refused.refusal());
+          "cannot remove expired audit records of tenant " + category.tenant() + ": " + refused.refusal());
     }
-    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", group.kind(), group.tenant(),
+    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", category.kind(), category.tenant(),
         entries.size());
   }
 

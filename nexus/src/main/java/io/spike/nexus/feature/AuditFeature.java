@@ -7,16 +7,16 @@ import io.spike.nexus.api.spike.AuditTrailRoutes;
 import io.spike.nexus.api.spike.ReportRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.inspect.AuditTrail;
-import io.spike.nexus.inspect.Differences;
-import io.spike.nexus.inspect.Entries;
-import io.spike.nexus.inspect.Reasons;
+import io.spike.nexus.inspect.ChangeReport;
+import io.spike.nexus.inspect.LogEntryLister;
+import io.spike.nexus.inspect.DenialExplainer;
 import io.spike.nexus.inspect.Reports;
-import io.spike.nexus.inspect.SecretUses;
-import io.spike.nexus.inspect.Simulation;
-import io.spike.nexus.inspect.Unused;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.inspect.SecretUsageReport;
+import io.spike.nexus.inspect.PolicySimulation;
+import io.spike.nexus.inspect.UnusedItemReport;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.LogProofs;
-import io.spike.nexus.secret.Bindings;
+import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.tenant.RecordRetention;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
@@ -36,17 +36,17 @@ public final class AuditFeature {
 
   public List<SpikeRoute<?>> routes(Authorizer authorizer, TenantFeature tenants) {
     EventStore store = node.store();
-    Reader reader = node.reader();
-    Bindings bindings = new Bindings(store, node.newMetadataReader());
+    LogReader reader = node.reader();
+    SecretBindingLookup bindings = new SecretBindingLookup(store, node.newMetadataReader());
     List<SpikeRoute<?>> routes = new ArrayList<>();
-    routes.addAll(AuditRoutes.of(new Entries(store, reader), new LogProofs(store, reader)));
+    routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
-        AuditTrailRoutes.of(trail, new SecretUses(store, trail, authorizer, bindings, ValuesJson::forEachScalar),
-            new Unused(store, trail), tenants.lifecycle,
+        AuditTrailRoutes.of(trail, new SecretUsageReport(store, trail, authorizer, bindings, ValuesJson::forEachScalar),
+            new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
-        ReportRoutes.of(new Reports(new Differences(store, reader), new Reasons(store, trail, authorizer, bindings),
-            new Simulation(store, trail, authorizer, bindings))));
+        ReportRoutes.of(new Reports(new ChangeReport(store, reader), new DenialExplainer(store, trail, authorizer, bindings),
+            new PolicySimulation(store, trail, authorizer, bindings))));
     return routes;
   }
 }

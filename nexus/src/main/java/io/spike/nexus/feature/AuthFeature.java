@@ -8,7 +8,7 @@ import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.issuer.CodeFlow;
+import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.IssuerRules;
 import io.spike.nexus.issuer.Issuers;
@@ -30,7 +30,7 @@ public final class AuthFeature {
   private final JwtSvids svids;
   private final Logins logins;
   private final AuthenticatorChain chain;
-  private final CodeFlow codes;
+  private final OidcCodeFlow codes;
   private final boolean lite;
 
   public AuthFeature(NodeContext node, SvidSource identity) {
@@ -42,8 +42,8 @@ public final class AuthFeature {
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     logins = new Logins(registry, tokens, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
-    codes = new CodeFlow(config.console() == null ? null : config.console().url());
-    lite = node.config().lite();
+    codes = new OidcCodeFlow(config.console() == null ? null : config.console().url());
+    lite = node.config().isLite();
   }
 
   /** In lite mode there is no token listener, and so no login. */

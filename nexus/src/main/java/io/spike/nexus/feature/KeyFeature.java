@@ -5,17 +5,17 @@ import io.spike.nexus.api.spike.OperatorRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TenantKeyRoutes;
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
-import io.spike.nexus.seal.Restoration;
+import io.spike.nexus.seal.RootKeyRestorer;
 import io.spike.nexus.seal.RootRotations;
-import io.spike.nexus.seal.Sealing;
-import io.spike.nexus.seal.TenantKeyHolding;
+import io.spike.nexus.seal.ClusterSealer;
+import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
-import io.spike.nexus.seal.Verification;
+import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +26,18 @@ public final class KeyFeature {
   private KeyFeature() {}
 
   public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
-      Restoration restoration, RootRotations rootRotations, TenantRotations tenantRotations, TenantFeature tenants) {
+      RootKeyRestorer restoration, RootRotations rootRotations, TenantRotations tenantRotations, TenantFeature tenants) {
     EventStore store = node.store();
-    Reader reader = node.reader();
-    Writer writer = node.writer();
+    LogReader reader = node.reader();
+    LogWriter writer = node.writer();
     NexusConfig config = node.config();
     List<SpikeRoute<?>> routes = new ArrayList<>();
-    routes.addAll(OperatorRoutes.of(new Sealing(store, reader, writer, collector),
+    routes.addAll(OperatorRoutes.of(new ClusterSealer(store, reader, writer, collector),
         new RecoveryShards(store, reader, writer, restoration, config.maxShardIndex()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
-        new Verification(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
+        new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
             node.id())));
-    routes.addAll(TenantKeyRoutes.of(new TenantKeyHolding(store, reader, writer, restoration, tenantRotations),
+    routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restoration, tenantRotations),
         tenants.lifecycle));
     return routes;
   }

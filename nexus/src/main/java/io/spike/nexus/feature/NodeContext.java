@@ -1,8 +1,8 @@
 package io.spike.nexus.feature;
 
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.RaftNode;
@@ -14,7 +14,7 @@ import java.time.InstantSource;
  *
  * @param id the node's SPIFFE ID, which is the actor of the entries that it writes itself
  */
-public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, Reader reader, Writer writer,
+public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, LogReader reader, LogWriter writer,
     InstantSource clock, Tenants tenants) {
 
   /** A reader with its own cache, so that its scans do not evict the metadata that requests have cached. */

@@ -6,7 +6,7 @@ import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
-import io.spike.nexus.secret.Bindings;
+import io.spike.nexus.secret.SecretBindingLookup;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,8 +20,8 @@ public final class PolicyFeature {
   public PolicyFeature(NodeContext node, Authorizer authorizer) {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
     checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), authorizer,
-        new Bindings(node.store(), node.newMetadataReader()));
-    lite = node.config().lite();
+        new SecretBindingLookup(node.store(), node.newMetadataReader()));
+    lite = node.config().isLite();
   }
 
   /** In lite mode, as in SPIKE, there are none. */

@@ -32,11 +32,11 @@ public final class SecretFeature {
     metadata = node.newMetadataReader();
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
-        ValuesJson::names, maxVersions, audit.trail::lastRead);
+        ValuesJson::names, maxVersions, audit.trail::lastReadTime);
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
-    lite = node.config().lite();
+    lite = node.config().isLite();
   }
 
   /** In lite mode, as in SPIKE, there are no secret routes. */

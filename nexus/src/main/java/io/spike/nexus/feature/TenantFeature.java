@@ -8,8 +8,8 @@ import io.spike.nexus.api.spike.TenantGrantRoutes;
 import io.spike.nexus.api.spike.TenantMoveRoutes;
 import io.spike.nexus.api.spike.ScopeLimitRoutes;
 import io.spike.nexus.api.spike.TenantRoutes;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
@@ -38,8 +38,8 @@ public final class TenantFeature {
   public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, OperatorGrants grants,
       ScopeUsageTask scopeUsage, SvidSource identity) {
     EventStore store = node.store();
-    Reader reader = node.reader();
-    Writer writer = node.writer();
+    LogReader reader = node.reader();
+    LogWriter writer = node.writer();
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(TenantRoutes.of(lifecycle, policy.policies));
     routes.addAll(TenantGrantRoutes.of(grants));

@@ -14,16 +14,16 @@ import java.util.function.BiConsumer;
 public interface Api {
 
   /** Whether this API handles the path, as sent. APIs are asked in order; the last must accept every path. */
-  boolean takes(String path);
+  boolean handlesPath(String path);
 
   /**
    * Finds the route for a request. Each API chooses its own order of checks, but a route that needs a ready node never
    * runs on one that is not.
    *
    * @param notReady why this node cannot serve data now, for APIs that report that before routing
-   * @throws Failure if no route matches; rendered by {@link #failed}
+   * @throws Failure if no route matches; rendered by {@link #renderFailure}
    */
-  Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure;
+  RouteMatch<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure;
 
   /** Whether callers go through the {@link Authenticator}. If not, each is the connection's verified peer. */
   default boolean acceptsTokens() {
@@ -36,23 +36,23 @@ public interface Api {
   }
 
   /** The read mode, by default from the native headers. Called after the caller is authorized. */
-  default ReadMode mode(Operation operation, HttpRequest request) throws Failure {
-    return ReadHeaders.mode(operation, request);
+  default ReadMode readMode(Operation operation, HttpRequest request) throws Failure {
+    return ReadHeaders.parseReadMode(operation, request);
   }
 
   /**
    * Renders the status, content type and body of a failure outside a route; the rest is filled in. Failures from {@link
    * #find} are passed unchanged, so an API can define its own for a status that no native code has.
    */
-  HttpResponse failed(Failure failure);
+  HttpResponse renderFailure(Failure failure);
 
   /** The request target for the audit stream, truncated to a recognizable length. */
-  String target(HttpRequest request);
+  String auditTarget(HttpRequest request);
 
   /**
    * Adds headers; those that prevent caching are already set.
    *
    * @param add takes a name and a value, in which anything but printable ASCII becomes a question mark
    */
-  void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add);
+  void addHeaders(HttpResponse response, ResponseContext origin, BiConsumer<String, String> add);
 }

@@ -29,29 +29,29 @@ public final class ConsoleHandler extends Handler.Wrapper {
   }
 
   /** Serves the site in front of the APIs; a null site means that the console is disabled. */
-  public static Handler before(Handler apis, @Nullable ConsoleSite site) {
+  public static Handler wrap(Handler apis, @Nullable ConsoleSite site) {
     return site == null ? apis : new ConsoleHandler(site, apis);
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = String.valueOf(request.getHttpURI().getPath());
-    ConsoleSite.Response own = site.checkOrigin(request.getHeaders().get(HttpHeader.ORIGIN));
-    if (own == null) {
-      own = checkProxy(request, path);
+    ConsoleSite.Response consoleResponse = site.checkOrigin(request.getHeaders().get(HttpHeader.ORIGIN));
+    if (consoleResponse == null) {
+      consoleResponse = checkProxy(request, path);
     }
-    if (own == null && !ConsoleSite.serves(path)) {
+    if (consoleResponse == null && !ConsoleSite.serves(path)) {
       return super.handle(request, response, callback);
     }
-    if (own == null) {
-      own = site.checkHost(request.getHttpURI().getAuthority());
+    if (consoleResponse == null) {
+      consoleResponse = site.checkHost(request.getHttpURI().getAuthority());
     }
-    if (own == null) {
-      own = site.serve(request.getMethod(), path);
+    if (consoleResponse == null) {
+      consoleResponse = site.serve(request.getMethod(), path);
     }
-    response.setStatus(own.status());
-    own.headers().forEach(response.getHeaders()::put);
-    response.write(true, ByteBuffer.wrap(own.body()), callback);
+    response.setStatus(consoleResponse.status());
+    consoleResponse.headers().forEach(response.getHeaders()::put);
+    response.write(true, ByteBuffer.wrap(consoleResponse.body()), callback);
     return true;
   }
 

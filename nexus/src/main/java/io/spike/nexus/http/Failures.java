@@ -44,15 +44,15 @@ final class Failures {
       case UnreadBodyException e when e.isShuttingDown() ->
         Failure.notReady(Reason.LAGGING, "this node is shutting down; retry on another node");
       case UnreadBodyException _ -> Failure.of(ErrorCode.DATA_READ_FAILURE, "the request body could not be read");
-      case IOException e -> outOfReach(e);
-      case UncheckedIOException e -> outOfReach(e);
+      case IOException e -> ioFailure(e);
+      case UncheckedIOException e -> ioFailure(e);
       case PeerRefusedException e -> refusedPeer(e);
       case DeniedException e -> switch (e.disclosure()) {
         case NOTHING -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
         case INVALID_TOKEN -> Failure.INVALID_TOKEN;
-        case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIED_BECAUSE + e.caller().policy());
+        case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIAL_REASON_PREFIX + e.caller().policy());
       };
-      case TenantClosedException e -> closed(e.state());
+      case TenantClosedException e -> tenantNotServing(e.state());
       case RefusedException e -> of(e.refusal(), e.scope());
       case PositionException e -> of(e);
       case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
@@ -65,22 +65,22 @@ final class Failures {
     };
   }
 
-  private static String message(Refusal.LimitReached e, String scope) {
-    String what = switch (TenantSetting.of(e.limit())) {
+  private static String limitMessage(Refusal.LimitReached e, String scope) {
+    String limitName = switch (TenantSetting.of(e.limit())) {
       case MAX_SECRETS -> "secrets";
       case MAX_VERSIONS -> "secret versions";
       case MAX_BYTES -> "bytes of secret data";
       case MAX_POLICIES -> "policies";
       default -> "";
     };
-    String whose = scope.isEmpty() ? "the tenant" : "scope " + scope;
-    return what.isEmpty()
-        ? whose + " limits a value to " + e.max() + " bytes, but the size of this value is " + e.use()
-        : whose + " has reached its limit on " + what + ": the limit is " + e.max() + " and current usage is "
+    String owner = scope.isEmpty() ? "the tenant" : "scope " + scope;
+    return limitName.isEmpty()
+        ? owner + " limits a value to " + e.max() + " bytes, but the size of this value is " + e.use()
+        : owner + " has reached its limit on " + limitName + ": the limit is " + e.max() + " and current usage is "
             + e.use();
   }
 
-  private static Failure closed(Tenant.State state) {
+  private static Failure tenantNotServing(Tenant.State state) {
     return switch (state) {
       case SUSPENDED -> Failure.of(ErrorCode.TENANT_SUSPENDED, "the tenant is suspended");
       case SEALED -> Failure.of(ErrorCode.TENANT_SEALED, "the tenant is sealed");
@@ -90,7 +90,7 @@ final class Failures {
   }
 
   private static Failure of(PositionException e) {
-    return switch (e.why()) {
+    return switch (e.error()) {
       case LOST -> Failure.of(ErrorCode.POSITION_LOST, String.valueOf(e.getMessage()));
       case OUTSIDE -> Failure.badRequest(String.valueOf(e.getMessage()));
       case AHEAD -> Failure.notReady(Reason.LAGGING, e.getMessage());
@@ -123,11 +123,11 @@ final class Failures {
         Failure.notFound("none of the requested versions can be undeleted: each one is not deleted, was destroyed or "
             + "does not exist");
       case Refusal.PolicyUnknown _ -> Failure.notFound("there is no such policy");
-      case Refusal.TenantUnknown _ -> Tenants.UNKNOWN;
-      case Refusal.TenantSuspended _ -> closed(Tenant.State.SUSPENDED);
-      case Refusal.TenantSealed _ -> closed(Tenant.State.SEALED);
-      case Refusal.TenantErased _ -> closed(Tenant.State.ERASED);
-      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, message(e, scope));
+      case Refusal.TenantUnknown _ -> Tenants.NOT_FOUND;
+      case Refusal.TenantSuspended _ -> tenantNotServing(Tenant.State.SUSPENDED);
+      case Refusal.TenantSealed _ -> tenantNotServing(Tenant.State.SEALED);
+      case Refusal.TenantErased _ -> tenantNotServing(Tenant.State.ERASED);
+      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, limitMessage(e, scope));
       case Refusal.VersionConflict(long actual) -> Failure.conflict(actual);
       case Refusal.RequestReused _ -> Failure.REQUEST_REUSED;
       case Refusal.ClusterSealed _ ->
@@ -145,7 +145,7 @@ final class Failures {
   }
 
   /** A local disk or connection error: another node may succeed, and a write may have taken effect. */
-  private static Failure outOfReach(Exception failure) {
+  private static Failure ioFailure(Exception failure) {
     LOG.error("request failed with an I/O error", failure);
     return Failure.notReady(Reason.TIMEOUT, "I/O error on this node; retry on another node");
   }

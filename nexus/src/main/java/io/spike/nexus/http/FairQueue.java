@@ -25,88 +25,88 @@ import org.jspecify.annotations.Nullable;
 final class FairQueue {
 
   /** The maximum running requests across all tenants. */
-  static final int MAX = 512;
+  static final int MAX_RUNNING = 512;
   /**
    * The maximum running requests of one tenant while others are active. Fewer would underfill log entries and raise the
    * cost for all tenants.
    */
-  static final int SHARE = 32;
+  static final int MAX_RUNNING_PER_TENANT = 32;
   /** How long a tenant counts as active after its last request. */
-  static final Duration MEMORY = Duration.ofSeconds(10);
+  static final Duration ACTIVITY_WINDOW = Duration.ofSeconds(10);
   /**
    * A request that runs longer is probably blocked, for example on a leader, and must not delay its tenant's other
    * requests.
    */
-  static final Duration LONG = Duration.ofSeconds(1);
+  static final Duration SLOW_REQUEST_THRESHOLD = Duration.ofSeconds(1);
   /**
    * A tenant's requests in flight may be at most this multiple of the remaining capacity, which leaves room for others.
    */
-  private static final int OF_ROOM = 3;
+  private static final int FREE_CAPACITY_FACTOR = 3;
 
-  private final int room;
+  private final int capacity;
   private final LongSupplier clock;
   private final ReentrantLock lock = new ReentrantLock();
   /** Tenants with requests in flight, by name. This and the following fields are guarded by lock. */
-  private final Map<String, Line> lines = new HashMap<>();
+  private final Map<String, TenantQueue> queuesByTenant = new HashMap<>();
   /** Tenants with waiting requests, in the order to serve. */
-  private final Deque<Line> next = new ArrayDeque<>();
+  private final Deque<TenantQueue> roundRobin = new ArrayDeque<>();
   /** Running requests, oldest first. */
-  private final SequencedSet<Ticket> inWork = new LinkedHashSet<>();
-  private int underWay;
+  private final SequencedSet<Ticket> running = new LinkedHashSet<>();
+  private int inFlight;
   /** The last active tenant, when it was active, and when any other tenant was. */
-  private String last = "";
+  private String lastActiveTenant = "";
   private long lastRequestTime;
   private long otherRequestTime;
 
   /**
-   * @param room the maximum number of running and waiting requests
+   * @param capacity the maximum number of running and waiting requests
    * @param clock nanoseconds, like {@link System#nanoTime}
    */
-  FairQueue(int room, LongSupplier clock) {
-    this.room = room;
+  FairQueue(int capacity, LongSupplier clock) {
+    this.capacity = capacity;
     this.clock = clock;
-    this.lastRequestTime = clock.getAsLong() - MEMORY.toNanos();
+    this.lastRequestTime = clock.getAsLong() - ACTIVITY_WINDOW.toNanos();
     this.otherRequestTime = lastRequestTime;
   }
 
   /** One tenant's queue. */
-  private static final class Line {
+  private static final class TenantQueue {
     private final String tenant;
     private final Deque<Ticket> waiting = new ArrayDeque<>();
-    private int underWay;
-    private int inWork;
+    private int inFlight;
+    private int running;
 
-    Line(String tenant) {
+    TenantQueue(String tenant) {
       this.tenant = tenant;
     }
   }
 
   /** One request's place in the queue. Close it when the request completes or is abandoned. */
   final class Ticket implements AutoCloseable {
-    private final Line line;
-    private final CompletableFuture<@Nullable Void> begun = new CompletableFuture<>();
-    private long since;
+    private final TenantQueue tenantQueue;
+    private final CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
+    private long startNanos;
 
-    private Ticket(Line line) {
-      this.line = line;
+    private Ticket(TenantQueue tenantQueue) {
+      this.tenantQueue = tenantQueue;
     }
 
-    boolean hasBegun() {
-      return begun.isDone();
+    boolean hasStarted() {
+      return started.isDone();
     }
 
     /** Waits until the request may run; throws {@link TimeoutException} if the deadline passes first. */
     void await(Instant deadline) throws Exception {
-      while (!hasBegun()) {
-        Instant look = Instant.now().plus(LONG);
+      while (!hasStarted()) {
+        Instant nextCheck = Instant.now().plus(SLOW_REQUEST_THRESHOLD);
         try {
-          Await.on(begun, look.isBefore(deadline) ? look : deadline);
+          Await.on(started, nextCheck.isBefore(deadline) ? nextCheck : deadline);
         } catch (TimeoutException e) {
-          if (!look.isBefore(deadline)) {
+          if (!nextCheck.isBefore(deadline)) {
             throw e;
           }
           // No other thread may come along to notice that the running requests are slow.
-          goOn();
+          startEligibleWithLock();
         }
       }
     }
@@ -115,16 +115,16 @@ final class FairQueue {
     public void close() {
       lock.lock();
       try {
-        if (hasBegun()) {
-          leaveWork(this);
-        } else if (line.waiting.remove(this) && line.waiting.isEmpty()) {
-          next.remove(line);
+        if (hasStarted()) {
+          removeFromRunning(this);
+        } else if (tenantQueue.waiting.remove(this) && tenantQueue.waiting.isEmpty()) {
+          roundRobin.remove(tenantQueue);
         }
-        underWay--;
-        if (--line.underWay == 0) {
-          lines.remove(line.tenant);
+        inFlight--;
+        if (--tenantQueue.inFlight == 0) {
+          queuesByTenant.remove(tenantQueue.tenant);
         }
-        advance();
+        startEligible();
       } finally {
         lock.unlock();
       }
@@ -140,81 +140,81 @@ final class FairQueue {
   Ticket enqueue(String tenant) throws Failure {
     lock.lock();
     try {
-      Line line = lines.getOrDefault(tenant, new Line(tenant));
-      if (line.underWay >= OF_ROOM * (room - underWay)) {
+      TenantQueue tenantQueue = queuesByTenant.getOrDefault(tenant, new TenantQueue(tenant));
+      if (tenantQueue.inFlight >= FREE_CAPACITY_FACTOR * (capacity - inFlight)) {
         throw Failure.of(ErrorCode.TENANT_RATE_REACHED,
-            "too many concurrent requests: this tenant already has " + line.underWay
+            "too many concurrent requests: this tenant already has " + tenantQueue.inFlight
                 + " in progress on this node; retry later");
       }
-      remember(tenant);
-      lines.put(tenant, line);
-      line.underWay++;
-      underWay++;
-      Ticket turn = new Ticket(line);
-      if (line.waiting.isEmpty()) {
-        next.add(line);
+      recordActivity(tenant);
+      queuesByTenant.put(tenant, tenantQueue);
+      tenantQueue.inFlight++;
+      inFlight++;
+      Ticket ticket = new Ticket(tenantQueue);
+      if (tenantQueue.waiting.isEmpty()) {
+        roundRobin.add(tenantQueue);
       }
-      line.waiting.add(turn);
-      advance();
-      return turn;
+      tenantQueue.waiting.add(ticket);
+      startEligible();
+      return ticket;
     } finally {
       lock.unlock();
     }
   }
 
-  private void remember(String tenant) {
-    if (!tenant.equals(last)) {
+  private void recordActivity(String tenant) {
+    if (!tenant.equals(lastActiveTenant)) {
       otherRequestTime = lastRequestTime;
-      last = tenant;
+      lastActiveTenant = tenant;
     }
     lastRequestTime = clock.getAsLong();
   }
 
-  private void goOn() {
+  private void startEligibleWithLock() {
     lock.lock();
     try {
-      advance();
+      startEligible();
     } finally {
       lock.unlock();
     }
   }
 
   /** Starts all requests that may run. */
-  private void advance() {
+  private void startEligible() {
     long now = clock.getAsLong();
-    while (!inWork.isEmpty() && now - inWork.getFirst().since >= LONG.toNanos()) {
-      leaveWork(inWork.getFirst());
+    while (!running.isEmpty() && now - running.getFirst().startNanos >= SLOW_REQUEST_THRESHOLD.toNanos()) {
+      removeFromRunning(running.getFirst());
     }
-    for (int passed = 0; passed < next.size() && inWork.size() < MAX;) {
-      Line line = next.remove();
-      if (line.inWork < max(line, now)) {
-        begin(line.waiting.remove(), now);
-        passed = 0;
+    for (int skippedTenants = 0; skippedTenants < roundRobin.size() && running.size() < MAX_RUNNING;) {
+      TenantQueue tenantQueue = roundRobin.remove();
+      if (tenantQueue.running < runningLimit(tenantQueue, now)) {
+        start(tenantQueue.waiting.remove(), now);
+        skippedTenants = 0;
       } else {
-        passed++;
+        skippedTenants++;
       }
-      if (!line.waiting.isEmpty()) {
-        next.add(line);
+      if (!tenantQueue.waiting.isEmpty()) {
+        roundRobin.add(tenantQueue);
       }
     }
   }
 
-  private int max(Line line, long now) {
-    long others = line.tenant.equals(last) ? otherRequestTime : lastRequestTime;
-    return now - others < MEMORY.toNanos() ? SHARE : MAX;
+  private int runningLimit(TenantQueue tenantQueue, long now) {
+    long otherTenantRequestTime = tenantQueue.tenant.equals(lastActiveTenant) ? otherRequestTime : lastRequestTime;
+    return now - otherTenantRequestTime < ACTIVITY_WINDOW.toNanos() ? MAX_RUNNING_PER_TENANT : MAX_RUNNING;
   }
 
-  private void begin(Ticket turn, long now) {
-    turn.since = now;
-    turn.line.inWork++;
-    inWork.add(turn);
-    turn.begun.complete(null);
+  private void start(Ticket ticket, long now) {
+    ticket.startNanos = now;
+    ticket.tenantQueue.running++;
+    running.add(ticket);
+    ticket.started.complete(null);
   }
 
   /** Does nothing for a request already removed for running too long. */
-  private void leaveWork(Ticket turn) {
-    if (inWork.remove(turn)) {
-      turn.line.inWork--;
+  private void removeFromRunning(Ticket ticket) {
+    if (running.remove(ticket)) {
+      ticket.tenantQueue.running--;
     }
   }
 }

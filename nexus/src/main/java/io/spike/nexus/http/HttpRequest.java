@@ -37,10 +37,10 @@ public interface HttpRequest {
   byte[] body() throws Exception;
 
   /** The body as a stream of any length, instead of {@link #body}. Always returns the same object. */
-  StreamingBody arriving();
+  StreamingBody bodyStream();
 
   /** Whether the client waits for 100 Continue, and so can be rejected before it sends the body. */
-  boolean awaitsLeave();
+  boolean expectsContinue();
 
   /** The SPIFFE ID of the client certificate, verified on each call. */
   SpiffeId peer() throws PeerRefusedException;

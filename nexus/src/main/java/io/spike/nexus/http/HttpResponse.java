@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param failure the failure, for additional headers; null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record HttpResponse(int status, String contentType, byte[] body, @Nullable Streamed streamed,
+public record HttpResponse(int status, String contentType, byte[] body, @Nullable StreamedBody streamed,
     @Nullable LogPosition position, @Nullable Reason reason, @Nullable String error, @Nullable String message,
     @Nullable Failure failure) {
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_BYTES = {};
 
   /** {@code length} is in bytes, negative if open-ended; {@code bytes} is closed once sent or abandoned. */
-  public record Streamed(long length, InputStream bytes) {}
+  public record StreamedBody(long length, InputStream bytes) {}
 
   /** A response whose outcome is given only by its status. */
   public HttpResponse(int status, String contentType, byte[] body, @Nullable LogPosition position) {
@@ -37,17 +37,17 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
   }
 
   /** A streamed response whose outcome is given only by its status. */
-  public HttpResponse(int status, String contentType, Streamed body, LogPosition position) {
-    this(status, contentType, NOTHING, body, position, null, null, null, null);
+  public HttpResponse(int status, String contentType, StreamedBody body, LogPosition position) {
+    this(status, contentType, NO_BYTES, body, position, null, null, null, null);
   }
 
   /** Returns a copy marked as an error, with a stable code and a message in printable ASCII. */
-  public HttpResponse because(String why, String sentence) {
-    return new HttpResponse(status, contentType, body, streamed, position, reason, why, sentence, null);
+  public HttpResponse withError(String errorCode, String errorMessage) {
+    return new HttpResponse(status, contentType, body, streamed, position, reason, errorCode, errorMessage, null);
   }
 
   /** Returns a copy whose audit record and headers report {@code failure}. */
-  HttpResponse because(Failure failure) {
+  HttpResponse withError(Failure failure) {
     return new HttpResponse(status, contentType, body, streamed, position, failure.reason(), failure.code().wire(),
         failure.message(), failure);
   }

@@ -23,9 +23,9 @@ final class JettyRequest implements HttpRequest {
 
   private final Request request;
   private final Instant deadline;
-  private final StreamingBody arriving;
+  private final StreamingBody bodyStream;
   private final String path;
-  private volatile boolean begun;
+  private volatile boolean bodyReadStarted;
   /** Decoded lazily. */
   private volatile @Nullable Fields query;
 
@@ -34,7 +34,7 @@ final class JettyRequest implements HttpRequest {
     this.request = request;
     this.deadline = deadline;
     this.path = String.valueOf(request.getHttpURI().getPath());
-    this.arriving = new StreamingBody(request, request.getLength(), deadline);
+    this.bodyStream = new StreamingBody(request, request.getLength(), deadline);
   }
 
   @Override
@@ -83,18 +83,18 @@ final class JettyRequest implements HttpRequest {
   }
 
   @Override
-  public StreamingBody arriving() {
-    return arriving;
+  public StreamingBody bodyStream() {
+    return bodyStream;
   }
 
   @Override
-  public boolean awaitsLeave() {
-    return !begun && !arriving.hasBegun() && request.getHeaders().contains(HttpHeader.EXPECT);
+  public boolean expectsContinue() {
+    return !bodyReadStarted && !bodyStream.hasReadStarted() && request.getHeaders().contains(HttpHeader.EXPECT);
   }
 
   @Override
   public byte[] body() throws Exception {
-    begun = true;
+    bodyReadStarted = true;
     try {
       return Await.on(MtlsRequest.body(request), deadline);
     } catch (BodyTooLargeException e) {

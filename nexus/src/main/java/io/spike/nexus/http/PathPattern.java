@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class PathPattern {
 
-  private static final String REST = "...}";
+  private static final String REST_VARIABLE_SUFFIX = "...}";
 
   private final List<String> segments;
 
@@ -30,28 +30,28 @@ final class PathPattern {
   /** The variables' values, percent-decoded once; empty if the path does not match. */
   Optional<Map<String, String>> match(String path) throws Failure {
     Map<String, String> variables = new HashMap<>();
-    int at = 0;
+    int offset = 0;
     for (String segment : segments) {
-      if (at > path.length()) {
+      if (offset > path.length()) {
         return Optional.empty();
       }
-      boolean rest = segment.endsWith(REST);
-      int slash = rest ? -1 : path.indexOf('/', at);
-      String there = path.substring(at, slash < 0 ? path.length() : slash);
+      boolean matchesRest = segment.endsWith(REST_VARIABLE_SUFFIX);
+      int slash = matchesRest ? -1 : path.indexOf('/', offset);
+      String pathSegment = path.substring(offset, slash < 0 ? path.length() : slash);
       if (segment.startsWith("{")) {
-        if (there.isEmpty()) {
+        if (pathSegment.isEmpty()) {
           return Optional.empty();
         }
-        variables.put(segment.substring(1, segment.length() - (rest ? REST.length() : 1)), decoded(there));
-      } else if (!there.equals(segment)) {
+        variables.put(segment.substring(1, segment.length() - (matchesRest ? REST_VARIABLE_SUFFIX.length() : 1)), percentDecode(pathSegment));
+      } else if (!pathSegment.equals(segment)) {
         return Optional.empty();
       }
-      at += there.length() + 1;
+      offset += pathSegment.length() + 1;
     }
-    return at == path.length() + 1 ? Optional.of(variables) : Optional.empty();
+    return offset == path.length() + 1 ? Optional.of(variables) : Optional.empty();
   }
 
-  private static String decoded(String sent) throws Failure {
+  private static String percentDecode(String sent) throws Failure {
     try {
       // In a path, a plus sign is not a space.
       return sent.indexOf('%') < 0 ? sent : URLDecoder.decode(sent.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -32,9 +32,9 @@ public final class PathTable<T> {
 
   /** Looks up {@code path}, as sent; fails with 400 if a variable cannot be decoded. */
   public Optional<Found<T>> find(String path) throws Failure {
-    Found<T> there = exact.get(path);
-    if (there != null) {
-      return Optional.of(there);
+    Found<T> exactMatch = exact.get(path);
+    if (exactMatch != null) {
+      return Optional.of(exactMatch);
     }
     for (Map.Entry<PathPattern, T> each : patterns.entrySet()) {
       Optional<Map<String, String>> variables = each.getKey().match(path);

@@ -15,7 +15,7 @@ final class ReadHeaders {
 
   private ReadHeaders() {}
 
-  static ReadMode mode(Operation operation, HttpRequest request) throws Failure {
+  static ReadMode parseReadMode(Operation operation, HttpRequest request) throws Failure {
     Optional<String> consistency = request.header(Headers.CONSISTENCY);
     Optional<String> asOf = request.header(Headers.AS_OF);
     if (consistency.isEmpty() && asOf.isEmpty()) {
@@ -24,19 +24,19 @@ final class ReadHeaders {
     ReadMode mode = new ReadMode(
         consistency.isEmpty()
             ? Consistency.LINEARIZABLE
-            : parsed(Headers.CONSISTENCY, consistency.get(), Consistency::parse),
-        asOf(asOf));
+            : parseHeader(Headers.CONSISTENCY, consistency.get(), Consistency::parse),
+        parseAsOf(asOf));
     if (mode.asOf() != null && !operation.supportsAsOf()) {
-      throw Failure.badRequest(Headers.AS_OF + " is not supported for " + operation.word());
+      throw Failure.badRequest(Headers.AS_OF + " is not supported for " + operation.auditName());
     }
     return mode;
   }
 
-  private static @Nullable AsOf asOf(Optional<String> sent) throws Failure {
-    return sent.isEmpty() ? null : parsed(Headers.AS_OF, sent.get(), AsOf::parse);
+  private static @Nullable AsOf parseAsOf(Optional<String> sent) throws Failure {
+    return sent.isEmpty() ? null : parseHeader(Headers.AS_OF, sent.get(), AsOf::parse);
   }
 
-  private static <T> T parsed(String name, String value, Function<String, T> parse) throws Failure {
+  private static <T> T parseHeader(String name, String value, Function<String, T> parse) throws Failure {
     try {
       return parse.apply(value);
     } catch (IllegalArgumentException e) {

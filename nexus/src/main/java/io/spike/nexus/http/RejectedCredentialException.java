@@ -39,7 +39,7 @@ public final class RejectedCredentialException extends Exception {
     return new RejectedCredentialException(caller, "", reason, Failure.INVALID_TOKEN);
   }
 
-  RejectedCredentialException on(String requested) {
+  RejectedCredentialException withResource(String requested) {
     return new RejectedCredentialException(caller, requested, String.valueOf(getMessage()), response, recorded);
   }
 

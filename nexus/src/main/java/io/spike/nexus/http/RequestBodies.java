@@ -20,12 +20,12 @@ final class RequestBodies {
    * connection.
    */
   static void discard(HttpRequest in) {
-    if (in.awaitsLeave()) {
+    if (in.expectsContinue()) {
       return;
     }
-    in.arriving().until(Call.deadlineFromNow());
+    in.bodyStream().setDeadline(Call.deadlineFromNow());
     try {
-      in.arriving().discard(MAX_DISCARDED);
+      in.bodyStream().discard(MAX_DISCARDED);
     } catch (IOException | RuntimeException e) {
       LOG.debug("cannot drain the rest of a request body", e);
     }

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Collects facts about one request for the access record and the audit stream. Not thread-safe. */
 final class RequestContext {
 
-  private static final String FALLBACK = "fallback";
-  private static final String BLOCKED = "blocked";
+  private static final String FALLBACK_ACTION = "fallback";
+  private static final String BLOCKED_ACTION = "blocked";
   private static final int BAD_REQUEST = 400;
-  private static final int FIRST_ERROR = 400;
+  private static final int MIN_ERROR_STATUS = 400;
 
   private final RequestId id;
   private final Instant startTime = Instant.now();
@@ -30,7 +30,7 @@ final class RequestContext {
   private String subject = "";
   private String presenter = "";
   private String rule = "";
-  private String denial = "";
+  private String denialReason = "";
   private @Nullable Permissions permissions;
   private @Nullable Caller caller;
   private @Nullable Call call;
@@ -71,7 +71,7 @@ final class RequestContext {
 
   /** Records the reason for a denial, which the caller does not see. */
   void setDenialReason(String reason) {
-    denial = reason;
+    denialReason = reason;
   }
 
   void setCall(Call started) {
@@ -99,20 +99,20 @@ final class RequestContext {
             new AccessEvent(permissions,
                 new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
                 id.value(), startTime,
-                response.status() < FIRST_ERROR ? "" : code(response),
-                call == null || response.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(),
+                response.status() < MIN_ERROR_STATUS ? "" : errorCode(response),
+                call == null || response.status() >= MIN_ERROR_STATUS ? 0 : call.audit().versionRead(),
                 call == null ? "" : call.audit().resultTenant(),
                 deadline));
   }
 
-  private static String code(HttpResponse response) {
+  private static String errorCode(HttpResponse response) {
     return response.error() == null ? Integer.toString(response.status()) : response.error();
   }
 
   /** The audit stream line for a response; uses SPIKE's wording if no operation matched. */
-  AuditLine line(String node, HttpRequest in, String target, HttpResponse response) {
-    boolean failed = response.status() >= FIRST_ERROR;
-    String action = operation != null ? operation.word() : response.status() == BAD_REQUEST ? FALLBACK : BLOCKED;
+  AuditLine auditLine(String node, HttpRequest in, String target, HttpResponse response) {
+    boolean failed = response.status() >= MIN_ERROR_STATUS;
+    String action = operation != null ? operation.auditName() : response.status() == BAD_REQUEST ? FALLBACK_ACTION : BLOCKED_ACTION;
     LogPosition position = response.position();
     return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in),
         in.address(),
@@ -134,8 +134,8 @@ final class RequestContext {
   }
 
   private String error(HttpResponse response) {
-    String code = code(response);
-    String reason = denial.isEmpty() ? response.message() : denial;
+    String code = errorCode(response);
+    String reason = denialReason.isEmpty() ? response.message() : denialReason;
     return reason == null ? code : code + ": " + reason;
   }
 }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A request's idempotency key.
  *
  * @param value the client's ID, or a random one
- * @param fault why the client's ID was rejected and replaced by a random one; otherwise null
+ * @param validationError why the client's ID was rejected and replaced by a random one; otherwise null
  */
-record RequestId(String value, @Nullable String fault) {
+record RequestId(String value, @Nullable String validationError) {
 
   private static final int RANDOM_BYTES = 16;
 
@@ -26,8 +26,8 @@ record RequestId(String value, @Nullable String fault) {
     if (sent.isEmpty()) {
       return new RequestId(random.get(), null);
     }
-    String fault = Validation.requestId(sent.get());
-    return fault == null ? new RequestId(sent.get(), null) : new RequestId(random.get(), fault);
+    String validationError = Validation.requestId(sent.get());
+    return validationError == null ? new RequestId(sent.get(), null) : new RequestId(random.get(), validationError);
   }
 
   static String random() {

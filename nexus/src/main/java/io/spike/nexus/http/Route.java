@@ -19,58 +19,58 @@ import org.jspecify.annotations.Nullable;
  * @param resource what to authorize: a SPIKE path as sent, or a path that stands for the operation
  * @param validator returns a message naming the invalid field, or null; runs after authorization
  * @param handler calls a service and renders its result
- * @param failed renders the status, content type and body of a failure; null for the API's default
- * @param always whether it is also served by a sealed node and before initialization
- * @param authorizedFirst the resource to authorize before the body is read; null if it depends on the body
+ * @param failureRenderer renders the status, content type and body of a failure; null for the API's default
+ * @param isServedIfNotReady whether it is also served by a sealed node and before initialization
+ * @param resourceAuthorizedBeforeBody the resource to authorize before the body is read; null if it depends on the body
  * @param streamed whether the handler streams the body instead of buffering it
  * @param credential for a route that needs no prior authentication: the credential in the request itself, if any
  */
-public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String> resource, Function<Q, String> subject,
-    Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failed,
-    boolean always, @Nullable String authorizedFirst, boolean streamed,
+public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q, String> resource, Function<Q, String> subject,
+    Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failureRenderer,
+    boolean isServedIfNotReady, @Nullable String resourceAuthorizedBeforeBody, boolean streamed,
     @Nullable Function<Q, Optional<Credential>> credential) {
 
   /** A route that needs a ready node. */
-  public Route(Operation operation, Source<Q> source, Function<Q, String> resource, Handler<Q> handler) {
+  public Route(Operation operation, RequestReader<Q> source, Function<Q, String> resource, Handler<Q> handler) {
     this(operation, source, resource, resource, _ -> null, handler, null, false, null, false, null);
   }
 
   /** A route whose handler streams the body, after the caller is authorized for {@code resource}. */
   public static Route<StreamingBody> streamed(Operation operation, String resource, Handler<StreamingBody> handler) {
-    return new Route<>(operation, (request, _) -> request.arriving(), _ -> resource, _ -> resource, _ -> null, handler,
+    return new Route<>(operation, (request, _) -> request.bodyStream(), _ -> resource, _ -> resource, _ -> null, handler,
         null, false, resource, true, null);
   }
 
   /** Returns a copy that is authorized on, and audited with, the resource that {@code resourceOf} selects. */
-  public Route<Q> on(Function<Q, String> what) {
-    return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed,
+  public Route<Q> authorizedOn(Function<Q, String> resourceOf) {
+    return new Route<>(operation, source, resourceOf, resourceOf, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed,
         credential);
   }
 
   /** Returns a copy with a separate audit subject, for a resource that only stands for the operation. */
-  public Route<Q> about(Function<Q, String> what) {
-    return new Route<>(operation, source, resource, what, validator, handler, failed, always, authorizedFirst,
+  public Route<Q> auditedAs(Function<Q, String> subjectOf) {
+    return new Route<>(operation, source, resource, subjectOf, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
-  public Route<Q> checked(Function<Q, @Nullable String> fault) {
-    return new Route<>(operation, source, resource, subject, fault, handler, failed, always, authorizedFirst, streamed,
+  public Route<Q> validatedBy(Function<Q, @Nullable String> newValidator) {
+    return new Route<>(operation, source, resource, subject, newValidator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed,
         credential);
   }
 
-  public Route<Q> failing(Function<Failure, HttpResponse> form) {
-    return new Route<>(operation, source, resource, subject, validator, handler, form, always, authorizedFirst,
+  public Route<Q> withFailureRenderer(Function<Failure, HttpResponse> renderer) {
+    return new Route<>(operation, source, resource, subject, validator, handler, renderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
-  public Route<Q> inEveryState() {
-    return new Route<>(operation, source, resource, subject, validator, handler, failed, true, authorizedFirst,
+  public Route<Q> servedEvenIfNotReady() {
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, true, resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
   /** Returns a copy that authorizes {@code fixedResource} before reading the body. */
-  public Route<Q> authorizedFirstBy(String what) {
-    return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed,
+  public Route<Q> authorizedBeforeBodyOn(String fixedResource) {
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady, fixedResource, streamed,
         credential);
   }
 
@@ -79,24 +79,24 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
    * the client certificate, or anonymous.
    */
   public Route<Q> authenticatedBy(Function<Q, Optional<Credential>> verified) {
-    return new Route<>(operation, source, resource, subject, validator, handler, failed, always, authorizedFirst,
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
         streamed, verified);
   }
 
   /** For an operation that needs no permission: returns a copy that still enforces a credential's tenant restriction. */
-  public Route<Q> inTenant(Function<Q, String> tenant) {
+  public Route<Q> withTenantCheck(Function<Q, String> tenant) {
     return new Route<>(operation, source, resource, subject, validator, (call, request) -> {
       call.permissions().requireTenant(tenant.apply(request));
       return handler.handle(call, request);
-    }, failed, always, authorizedFirst, streamed, credential);
+    }, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed, credential);
   }
 
   /** Returns a copy that needs no authentication. */
-  public Route<Q> open() {
+  public Route<Q> withoutAuthentication() {
     return authenticatedBy(_ -> Optional.empty());
   }
 
-  public static <Q> Source<Q> body(Parser<Q> parser) {
+  public static <Q> RequestReader<Q> bodyReader(Parser<Q> parser) {
     return (request, _) -> {
       byte[] body = request.body();
       try {
@@ -109,9 +109,9 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
 
   /** Reads a typed request from an HTTP request. */
   @FunctionalInterface
-  public interface Source<Q> {
+  public interface RequestReader<Q> {
     /** May block. {@code variables} holds the values of the path variables. */
-    Q of(HttpRequest request, Map<String, String> variables) throws Exception;
+    Q read(HttpRequest request, Map<String, String> variables) throws Exception;
   }
 
   /** Parses a body. */

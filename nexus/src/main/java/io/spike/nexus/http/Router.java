@@ -29,22 +29,22 @@ import org.slf4j.MDC;
  */
 public final class Router extends Handler.Abstract.NonBlocking {
 
-  private static final int TOO_MANY = 429;
+  private static final int TOO_MANY_REQUESTS = 429;
 
   /** No route reads a body for these methods, and over HTTP/2 they do not declare that they have none. */
-  private static final Set<String> WITHOUT_BODY = Set.of("GET", "HEAD", "DELETE", "LIST", "SCAN");
+  private static final Set<String> METHODS_WITHOUT_BODY = Set.of("GET", "HEAD", "DELETE", "LIST", "SCAN");
 
-  private static final String REQUEST = "request";
+  private static final String MDC_REQUEST_KEY = "request";
 
   private final List<Api> apis;
   private final Pipeline pipeline;
-  private final Admission admission;
+  private final AdmissionControl admission;
   private final NodeState node;
   private final Consumer<AuditLine> auditStream;
 
   /** Catches this node up with the cluster. */
   @FunctionalInterface
-  public interface Confirmation {
+  public interface ReadBarrier {
     /** Returns once the view includes every write acknowledged by any node before this call; throws if that fails. */
     void await(Instant deadline) throws Exception;
   }
@@ -54,17 +54,17 @@ public final class Router extends Handler.Abstract.NonBlocking {
    *
    * @param apis asked in order; the last handles all remaining paths
    * @param auditStream receives every response before it is sent; must not block
-   * @param confirmation run before denying an access that a newer policy might allow
+   * @param readBarrier run before denying an access that a newer policy might allow
    */
   public Router(List<Api> apis, Authenticator authenticator, Authorizer authorizer, Audit audit,
       Consumer<AuditLine> auditStream, NodeState node,
-      Confirmation confirmation) {
-    this(apis, new Pipeline(authenticator, authorizer, audit, node::state, confirmation, node::notReady),
-        new Admission(MemoryBudget.PROCESS), node,
+      ReadBarrier readBarrier) {
+    this(apis, new Pipeline(authenticator, authorizer, audit, node::logState, readBarrier, node::notReadyFailure),
+        new AdmissionControl(MemoryBudget.PROCESS), node,
         auditStream);
   }
 
-  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node,
+  private Router(List<Api> apis, Pipeline pipeline, AdmissionControl admission, NodeState node,
       Consumer<AuditLine> auditStream) {
     this.apis = List.copyOf(apis);
     this.pipeline = pipeline;
@@ -74,7 +74,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
   }
 
   /** A router for another port of the same node, sharing this one's limits. */
-  public Router beside(List<Api> others) {
+  public Router withApis(List<Api> others) {
     return new Router(others, pipeline, admission, node, auditStream);
   }
 
@@ -83,9 +83,9 @@ public final class Router extends Handler.Abstract.NonBlocking {
     Instant deadline = Instant.now().plus(Call.TIME_LIMIT);
     Exchange exchange = new Exchange(request, response, deadline);
     try {
-      Match<?> match = exchange.find();
-      Admission.Ticket ticket = admission
-          .admit(match.route().streamed() || WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
+      RouteMatch<?> match = exchange.findRoute();
+      AdmissionControl.Ticket ticket = admission
+          .admit(match.route().streamed() || METHODS_WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
       Callback onResponse = Callback.from(ticket::close, callback);
       try {
         MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, onResponse));
@@ -116,20 +116,20 @@ public final class Router extends Handler.Abstract.NonBlocking {
       this.context = new RequestContext(id);
     }
 
-    private Match<?> find() throws Failure {
-      Optional<Failure> notReady = node.notReady();
-      Match<?> match = api.find(in, notReady);
-      if (notReady.isPresent() && !match.route().always()) {
+    private RouteMatch<?> findRoute() throws Failure {
+      Optional<Failure> notReady = node.notReadyFailure();
+      RouteMatch<?> match = api.find(in, notReady);
+      if (notReady.isPresent() && !match.route().isServedIfNotReady()) {
         throw notReady.get();
       }
       return match;
     }
 
-    private void run(Match<?> match, Instant deadline, Admission.Ticket ticket, Callback callback) {
-      try (var _ = MDC.putCloseable(REQUEST, id.value())) {
+    private void run(RouteMatch<?> match, Instant deadline, AdmissionControl.Ticket ticket, Callback callback) {
+      try (var _ = MDC.putCloseable(MDC_REQUEST_KEY, id.value())) {
         HttpResponse result;
         try {
-          result = admitted(pipeline.run(api, match, in, id, deadline, context), ticket);
+          result = admitResponse(pipeline.run(api, match, in, id, deadline, context), ticket);
         } catch (Throwable e) {
           // Always complete the callback: the request holds its admission until then.
           callback.failed(e);
@@ -139,7 +139,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       }
     }
 
-    private HttpResponse admitted(HttpResponse response, Admission.Ticket ticket) {
+    private HttpResponse admitResponse(HttpResponse response, AdmissionControl.Ticket ticket) {
       try {
         if (context.maySkipResponse()) {
           ticket.admitResponse(response.body().length);
@@ -147,13 +147,13 @@ public final class Router extends Handler.Abstract.NonBlocking {
         return response;
       } catch (Failure overloaded) {
         response.abandon();
-        return api.failed(overloaded).because(overloaded);
+        return api.renderFailure(overloaded).withError(overloaded);
       }
     }
 
     /** Runs on its own thread: request threads are few, and draining a slow client's body takes time. */
     private void refuse(Failure refusal, Callback callback) {
-      HttpResponse result = api.failed(refusal).because(refusal);
+      HttpResponse result = api.renderFailure(refusal).withError(refusal);
       Thread.ofVirtual().name("refusal").start(() -> {
         try {
           RequestBodies.discard(in);
@@ -165,15 +165,15 @@ public final class Router extends Handler.Abstract.NonBlocking {
 
     private void send(HttpResponse result, Callback callback) {
       try {
-        auditStream.accept(context.line(node.name(), in, api.target(in), result));
+        auditStream.accept(context.auditLine(node.name(), in, api.auditTarget(in), result));
         ResponseWriter writer = new ResponseWriter(response, result);
         LogPosition position = result.position();
-        api.headers(result,
-            new Origin(node.name(), node.leader(), node.members(), id.value(),
-                position == null ? node.state().position() : position),
-            writer::header);
-        if (result.status() == TOO_MANY) {
-          writer.header("Retry-After", "1");
+        api.addHeaders(result,
+            new ResponseContext(node.name(), node.leader(), node.memberAddresses(), id.value(),
+                position == null ? node.logState().position() : position),
+            writer::addHeader);
+        if (result.status() == TOO_MANY_REQUESTS) {
+          writer.addHeader("Retry-After", "1");
         }
         writer.write(callback);
       } catch (Throwable e) {
@@ -188,7 +188,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
 
   private Api apiOf(String path) {
     for (Api api : apis) {
-      if (api.takes(path)) {
+      if (api.handlesPath(path)) {
         return api;
       }
     }

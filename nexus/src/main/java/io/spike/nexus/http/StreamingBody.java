@@ -15,29 +15,29 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streamed request body, for a virtual thread. Reads block, but never past {@link #until} or for longer than {@link
+ * A streamed request body, for a virtual thread. Reads block, but never past {@link #deadline} or for longer than {@link
  * #TIMEOUT}. Not thread-safe. Needs no closing.
  */
 public final class StreamingBody extends BulkInputStream {
 
   /** The idle timeout. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(9);
-  private static final int FIRST_BUFFER = 1024;
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(9);
+  private static final int INITIAL_BUFFER_BYTES = 1024;
 
   private final Content.Source source;
   private final long length;
-  private Instant until;
-  private long left = Long.MAX_VALUE;
-  private String fault = "";
+  private Instant deadline;
+  private long remainingBytes = Long.MAX_VALUE;
+  private String limitMessage = "";
   private Content.@Nullable Chunk chunk;
-  private boolean begun;
+  private boolean readStarted;
   private boolean ended;
 
   /** Reads nothing yet; {@code length} is the declared length, -1 if unknown. */
-  StreamingBody(Content.Source source, long length, Instant until) {
+  StreamingBody(Content.Source source, long length, Instant deadline) {
     this.source = source;
     this.length = length;
-    this.until = until;
+    this.deadline = deadline;
   }
 
   /** The declared length; -1 if unknown. */
@@ -46,41 +46,41 @@ public final class StreamingBody extends BulkInputStream {
   }
 
   /** Sets the deadline for receiving the whole body. */
-  public void until(Instant end) {
-    until = end;
+  public void setDeadline(Instant end) {
+    deadline = end;
   }
 
   /**
    * Limits the rest of the body to {@code bytes}. A read beyond that fails, and the caller gets a 400 with {@code
    * message}.
    */
-  public void atMost(long bytes, String message) {
-    left = bytes;
-    fault = message;
+  public void setLimit(long bytes, String message) {
+    remainingBytes = bytes;
+    limitMessage = message;
   }
 
-  boolean hasBegun() {
-    return begun;
+  boolean hasReadStarted() {
+    return readStarted;
   }
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
-    begun = true;
+    readStarted = true;
     if (length == 0) {
       return 0;
     }
     while (!ended) {
-      Content.Chunk now = next();
-      ByteBuffer bytes = now.getByteBuffer();
+      Content.Chunk currentChunk = nextChunk();
+      ByteBuffer bytes = currentChunk.getByteBuffer();
       int n = Math.min(length, bytes.remaining());
       bytes.get(into, offset, n);
       if (!bytes.hasRemaining()) {
-        release(now);
+        release(currentChunk);
       }
       if (n > 0) {
-        left -= n;
-        if (left < 0) {
-          throw new LimitException(fault);
+        remainingBytes -= n;
+        if (remainingBytes < 0) {
+          throw new LimitException(limitMessage);
         }
         return n;
       }
@@ -96,46 +96,46 @@ public final class StreamingBody extends BulkInputStream {
 
   /** Discards the rest of the body, up to {@code maxBytes} bytes. */
   void discard(long maxBytes) throws IOException {
-    begun = true;
-    for (long left = maxBytes; !ended && left > 0;) {
-      Content.Chunk now = next();
-      left -= now.remaining();
-      release(now);
+    readStarted = true;
+    for (long remainingBytes = maxBytes; !ended && remainingBytes > 0;) {
+      Content.Chunk currentChunk = nextChunk();
+      remainingBytes -= currentChunk.remaining();
+      release(currentChunk);
     }
   }
 
   /** Unlike the JDK's version, leaves no copies in memory, because the data may be plaintext. */
   @Override
   public byte[] readNBytes(int maxBytes) throws IOException {
-    byte[] bytes = new byte[Math.min(maxBytes, FIRST_BUFFER)];
+    byte[] bytes = new byte[Math.min(maxBytes, INITIAL_BUFFER_BYTES)];
     int size = 0;
-    boolean whole = false;
+    boolean succeeded = false;
     try {
       while (true) {
         int n = read(bytes, size, bytes.length - size);
         size += Math.max(n, 0);
         if (n < 0 || size == maxBytes) {
-          whole = true;
-          return size == bytes.length ? bytes : cut(bytes, size);
+          succeeded = true;
+          return size == bytes.length ? bytes : resizeAndWipe(bytes, size);
         }
         if (size == bytes.length) {
-          bytes = cut(bytes, Math.min(maxBytes, 4 * size));
+          bytes = resizeAndWipe(bytes, Math.min(maxBytes, 4 * size));
         }
       }
     } finally {
-      if (!whole) {
+      if (!succeeded) {
         Crypto.wipe(bytes);
       }
     }
   }
 
-  private static byte[] cut(byte[] bytes, int length) {
+  private static byte[] resizeAndWipe(byte[] bytes, int length) {
     byte[] copy = Arrays.copyOf(bytes, length);
     Crypto.wipe(bytes);
     return copy;
   }
 
-  private Content.Chunk next() throws IOException {
+  private Content.Chunk nextChunk() throws IOException {
     while (chunk == null) {
       chunk = source.read();
       if (chunk == null) {
@@ -149,11 +149,11 @@ public final class StreamingBody extends BulkInputStream {
   }
 
   private void awaitContent() throws IOException {
-    CompletableFuture<@Nullable Void> there = new CompletableFuture<>();
-    source.demand(() -> there.complete(null));
-    long nanos = Math.min(Duration.between(Instant.now(), until).toNanos(), TIMEOUT.toNanos());
+    CompletableFuture<@Nullable Void> contentAvailable = new CompletableFuture<>();
+    source.demand(() -> contentAvailable.complete(null));
+    long nanos = Math.min(Duration.between(Instant.now(), deadline).toNanos(), IDLE_TIMEOUT.toNanos());
     try {
-      there.get(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
+      contentAvailable.get(Math.max(nanos, 0), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new UnreadBodyException("timed out reading the request body", e, source);
     } catch (ExecutionException e) {

@@ -16,7 +16,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
@@ -52,24 +52,24 @@ public final class AuditTrail {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditTrail.class);
   /** Records scanned per page, so that a query for a rare kind stays short. */
-  private static final int MAX_SCANNED = 20_000;
+  private static final int MAX_SCANNED_RECORDS = 20_000;
   /** The same limit for queries that only count. */
-  private static final int MAX_COUNTED = 100_000;
+  private static final int MAX_COUNTED_RECORDS = 100_000;
   /** How many entries an index may lag and still count as in use. */
   private static final int MAX_LAG = 1000;
   /** How long a query waits for a lagging index. */
-  private static final int TIMEOUT = 2;
+  private static final int INDEX_WAIT_SECONDS = 2;
 
   private final EventStore store;
   private final AuditIndex index;
-  private final Reader reader;
+  private final LogReader reader;
   private final Supplier<Collection<String>> members;
-  private final Coverage coverage;
+  private final AuditCoverage coverage;
 
   /** {@code members} supplies the names of the cluster's nodes. */
-  public AuditTrail(EventStore store, AuditIndex index, Reader reader, Supplier<Collection<String>> members) {
+  public AuditTrail(EventStore store, AuditIndex index, LogReader reader, Supplier<Collection<String>> members) {
     this.members = members;
-    this.coverage = new Coverage(store);
+    this.coverage = new AuditCoverage(store);
     this.store = store;
     this.index = index;
     this.reader = reader;
@@ -77,7 +77,7 @@ public final class AuditTrail {
 
   /** Computes a result from the index. */
   interface Query<T> {
-    T on(IndexReader indexReader, ReadView view) throws Exception;
+    T execute(IndexReader indexReader, ReadView view) throws Exception;
   }
 
   /** Queries an index that is at least as current as the view. Rejects point-in-time requests. */
@@ -92,23 +92,23 @@ public final class AuditTrail {
   /** Like {@code run}, for queries that take their time-dependent part from the view. */
   <T> Result<T> runAsOf(Call call, Query<T> query) throws Exception {
     return reader.read(call, view -> {
-      long newest = view.state().sequence();
-      Instant timeout = Instant.now().plusSeconds(TIMEOUT);
-      int builds = index.builds();
-      if (!index.await(newest, timeout.isBefore(call.deadline()) ? timeout : call.deadline())) {
+      long requiredSequence = view.state().sequence();
+      Instant timeout = Instant.now().plusSeconds(INDEX_WAIT_SECONDS);
+      int builds = index.rebuildCount();
+      if (!index.await(requiredSequence, timeout.isBefore(call.deadline()) ? timeout : call.deadline())) {
         throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
-            + (newest - index.position()) + " entries remaining; retry later");
+            + (requiredSequence - index.position()) + " entries remaining; retry later");
       }
       T result;
       try {
-        result = query.on(index.read(), view);
+        result = query.execute(index.newReader(), view);
       } catch (UncheckedIOException e) {
         if (index.isDamaged()) {
           throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
         }
         throw e;
       }
-      if (index.builds() != builds) {
+      if (index.rebuildCount() != builds) {
         throw Failure.notReady(Reason.LAGGING, "the audit index was rebuilt during the query; retry");
       }
       return result;
@@ -123,11 +123,11 @@ public final class AuditTrail {
    */
   @Nullable
   Integer visibleTenant(Call call, @Nullable String requested) throws Exception {
-    Optional<String> own = call.principal().scope().map(Scope::tenant);
-    if (own.isPresent() && requested != null && !own.get().equals(requested)) {
-      call.permissions().deny("outside scope of tenant " + own.get());
+    Optional<String> callerTenant = call.principal().scope().map(Scope::tenant);
+    if (callerTenant.isPresent() && requested != null && !callerTenant.get().equals(requested)) {
+      call.permissions().deny("outside scope of tenant " + callerTenant.get());
     }
-    String name = own.orElse(requested);
+    String name = callerTenant.orElse(requested);
     if (name == null) {
       return null;
     }
@@ -136,7 +136,7 @@ public final class AuditTrail {
     if (tenant != null) {
       TenantClosedException.requireKeys(tenant.state());
     }
-    if (!store.keys().isOpen(number)) {
+    if (!store.keys().isTenantLoaded(number)) {
       throw Failure.notReady(Reason.SEALED,
           "this node does not have the tenant's keys yet; retry, or use another node");
     }
@@ -170,7 +170,7 @@ public final class AuditTrail {
   }
 
   /** The same for a result that depends on the operation and path of each denial. */
-  List<AuditGap> gapsInDetails(AuditFilter filter, IndexReader indexReader) {
+  List<AuditGap> gapsIncludingDenialDetails(AuditFilter filter, IndexReader indexReader) {
     return coverage.gaps(filter, indexReader, true);
   }
 
@@ -187,29 +187,29 @@ public final class AuditTrail {
   private AuditPage page(IndexReader indexReader, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
-    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_SCANNED, record -> {
-      records.add(record(record));
+    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_SCANNED_RECORDS, record -> {
+      records.add(toAuditRecord(record));
       return records.size() < limit;
     });
-    return new AuditPage(records, List.of(), encodeCursor(last), first(filter, state), last(filter, state), null,
+    return new AuditPage(records, List.of(), encodeCursor(last), firstSequence(filter, state), lastSequence(filter, state), null,
         gaps(filter, indexReader), query.login());
   }
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
-  private long first(AuditFilter filter, LogState state) {
+  private long firstSequence(AuditFilter filter, LogState state) {
     long before = filter.since() == 0 ? 1 : store.history().sequenceAt(filter.since() - 1, state);
     return Math.max(1, Math.max(before, filter.from()));
   }
 
-  private long last(AuditFilter filter, LogState state) {
+  private long lastSequence(AuditFilter filter, LogState state) {
     long after = filter.until() == 0 ? state.sequence() : store.history().sequenceAt(filter.until() - 1, state) + 1;
     return Math.min(state.sequence(), filter.to() == 0 ? after : Math.min(after, filter.to()));
   }
 
   private AuditPage count(IndexReader indexReader, AuditFilter filter, AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
-    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_COUNTED, record -> {
-      counts.merge(key(query.groupBy(), record), (long) record.access().count(), Long::sum);
+    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_COUNTED_RECORDS, record -> {
+      counts.merge(groupKey(query.groupBy(), record), (long) record.access().count(), Long::sum);
       return true;
     });
     return new AuditPage(List.of(),
@@ -217,7 +217,7 @@ public final class AuditTrail {
         encodeCursor(last), 0, 0, null, gaps(filter, indexReader), query.login());
   }
 
-  private String key(String groupBy, IndexedRecord record) {
+  private String groupKey(String groupBy, IndexedRecord record) {
     AccessRecord access = record.access();
     return switch (groupBy) {
       case "actor" -> access.actor();
@@ -228,21 +228,21 @@ public final class AuditTrail {
       case "outcome" -> access.outcome().isEmpty() ? AuditFilter.DONE : access.outcome();
       case "policy" -> access.policy();
       case "node" -> record.node();
-      case "day" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02".length());
-      case "hour" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
-      case "minute" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
+      case "day" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02".length());
+      case "hour" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
+      case "minute" -> Clocks.instant(access.lastTime()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
       default -> AuditQuery.ALL;
     };
   }
 
   /** When a secret's values were last read; empty if never, or if the index lags or is unreadable. */
-  public Optional<Instant> lastRead(String path) {
+  public Optional<Instant> lastReadTime(String path) {
     if (!isCaughtUp()) {
       return Optional.empty();
     }
     try {
-      return index.read().usesOf(path).stream().filter(use -> use.newest().isRead())
-          .map(use -> Clocks.instant(use.newest().position().time())).max(Instant::compareTo);
+      return index.newReader().usesOf(path).stream().filter(use -> use.newestRecord().isRead())
+          .map(use -> Clocks.instant(use.newestRecord().position().time())).max(Instant::compareTo);
     } catch (UncheckedIOException e) {
       LOG.warn("cannot determine when a secret was last read: {}", e.getMessage());
       return Optional.empty();
@@ -254,18 +254,18 @@ public final class AuditTrail {
   }
 
   /** Converts an indexed record to its API form. */
-  AuditRecord record(IndexedRecord record) {
+  AuditRecord toAuditRecord(IndexedRecord record) {
     AccessRecord access = record.access();
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.position().sequence()),
-        record.position().ordinal(), Clocks.instant(access.time()), Clocks.instant(access.last()), access.count(),
+        record.position().ordinal(), Clocks.instant(access.time()), Clocks.instant(access.lastTime()), access.count(),
         tenant(record), access.actor(), access.operation(), access.path(), access.version(),
         access.policy(), access.outcome(), record.node(), access.request(), access.address(), access.presenter(),
         access.login());
   }
 
   private String tenant(IndexedRecord record) {
-    return !record.target().isEmpty() && store.tenants().number(record.target()).isPresent()
-        ? record.target()
+    return !record.targetTenant().isEmpty() && store.tenants().number(record.targetTenant()).isPresent()
+        ? record.targetTenant()
         : store.tenants().name(record.tenant()).orElse("");
   }
 

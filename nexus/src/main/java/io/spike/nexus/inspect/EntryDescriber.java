@@ -9,7 +9,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
@@ -51,13 +51,13 @@ final class EntryDescriber {
   LogEntry describe(Entry entry, byte[] stored) {
     int tenant = entry.header().tenant();
     // Checked before and after: keys that arrive in between must not make the entry look damaged.
-    boolean wasOpen = isOpen(tenant);
-    LogEntry described = opened(entry, stored);
-    return described.unopenedPart().map(part -> described.withWithheld(withheld(tenant, part, wasOpen)))
+    boolean hadKeys = hasTenantKeys(tenant);
+    LogEntry described = describeDecrypted(entry, stored);
+    return described.unopenedPart().map(part -> described.withWithheld(withheldReason(tenant, part, hadKeys)))
         .orElse(described);
   }
 
-  private String withheld(int tenant, LogEntry.Part part, boolean wasOpen) {
+  private String withheldReason(int tenant, LogEntry.Part part, boolean hadKeys) {
     Tenant record = store.state().tenants().get(tenant);
     if (record != null && record.state() == Tenant.State.ERASED) {
       return LogEntry.ERASED;
@@ -65,34 +65,34 @@ final class EntryDescriber {
     if (!part.kept()) {
       return LogEntry.REMOVED;
     }
-    return wasOpen && isOpen(tenant) ? LogEntry.DAMAGED : LogEntry.SEALED;
+    return hadKeys && hasTenantKeys(tenant) ? LogEntry.DAMAGED : LogEntry.SEALED;
   }
 
-  private boolean isOpen(int tenant) {
+  private boolean hasTenantKeys(int tenant) {
     try {
-      return store.keys().isOpen(tenant);
+      return store.keys().isTenantLoaded(tenant);
     } catch (SealedException _) {
       return false;
     }
   }
 
-  private LogEntry opened(Entry entry, byte[] stored) {
+  private LogEntry describeDecrypted(Entry entry, byte[] stored) {
     Header header = entry.header();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
-        Clocks.instant(header.stamp()), Integer.toUnsignedLong(header.tenant()),
+        Clocks.instant(header.leaderTime()), Integer.toUnsignedLong(header.tenant()),
         store.unsealing().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null,
         header.kind().label(),
         header.version(), header.generation(),
-        header.previous(), header.ordinal(), header.count(), stored.length,
-        HexFormat.of().formatHex(TreeHash.leaf(stored)), facts(entry.event()), hex(header.stream()),
-        hex(header.actor()), hex(header.request()), parts(header), descriptor(header.sequence()), accesses(entry));
+        header.previousSequence(), header.ordinal(), header.commandCount(), stored.length,
+        HexFormat.of().formatHex(TreeHash.leaf(stored)), summarize(entry.event()), hex(header.stream()),
+        hex(header.actor()), hex(header.request()), describePayloads(header), descriptor(header.sequence()), accesses(entry));
   }
 
-  private List<LogEntry.Part> parts(Header header) {
-    return header.payloads().stream().map(part -> part(header.sequence(), part)).toList();
+  private List<LogEntry.Part> describePayloads(Header header) {
+    return header.payloads().stream().map(part -> describePayload(header.sequence(), part)).toList();
   }
 
-  private LogEntry.Part part(long sequence, PayloadInfo info) {
+  private LogEntry.Part describePayload(long sequence, PayloadInfo info) {
     return new LogEntry.Part(info.type().code(), Integer.toUnsignedLong(info.size()),
         HexFormat.of().formatHex(info.commitment()), store.log().hasPayload(sequence, info.type()));
   }
@@ -116,11 +116,11 @@ final class EntryDescriber {
   }
 
   private List<LogEntry.Access> accesses(Entry entry) {
-    if (!(entry.event() instanceof AuditEvent.AccessRecorded event) || !isOpen(entry.header().tenant())) {
+    if (!(entry.event() instanceof AuditEvent.AccessRecorded event) || !hasTenantKeys(entry.header().tenant())) {
       return List.of();
     }
     try {
-      List<AccessRecord> records = store.accesses().recordsIn(entry);
+      List<AccessRecord> records = store.accessRecords().recordsIn(entry);
       // Empty records are counted by an earlier aggregate.
       return IntStream.range(0, records.size()).filter(i -> !records.get(i).actor().isEmpty())
           .mapToObj(i -> access(event.first() + i, records.get(i))).toList();
@@ -136,28 +136,28 @@ final class EntryDescriber {
         record.version(), record.count(), record.presenter(), record.login());
   }
 
-  private static String hex(Blinded name) {
-    ByteBuffer bytes = ByteBuffer.allocate(Blinded.BYTES);
+  private static String hex(BlindedName name) {
+    ByteBuffer bytes = ByteBuffer.allocate(BlindedName.BYTES);
     name.write(bytes);
     return HexFormat.of().formatHex(bytes.array());
   }
 
-  private static String facts(Event event) {
+  private static String summarize(Event event) {
     return switch (event) {
-      case ClusterEvent e -> facts(e);
-      case TenantEvent e -> facts(e);
-      case SecretEvent e -> facts(e);
-      case PolicyEvent e -> facts(e);
-      case AuditEvent e -> facts(e);
-      case NodeEvent e -> facts(e);
-      case LogEvent e -> facts(e);
+      case ClusterEvent e -> summarize(e);
+      case TenantEvent e -> summarize(e);
+      case SecretEvent e -> summarize(e);
+      case PolicyEvent e -> summarize(e);
+      case AuditEvent e -> summarize(e);
+      case NodeEvent e -> summarize(e);
+      case LogEvent e -> summarize(e);
       case MetadataEvent _,IssuerEvent _ -> "";
-      case ScopeEvent e -> facts(e);
+      case ScopeEvent e -> summarize(e);
       default -> throw new IllegalArgumentException("cannot describe a log entry of kind " + event.kind());
     };
   }
 
-  private static String facts(ClusterEvent event) {
+  private static String summarize(ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.Initialized e ->
         e.threshold() + " of " + e.shares() + " shards, feature level " + e.featureLevel();
@@ -174,14 +174,14 @@ final class EntryDescriber {
         "root epoch " + Integer.toUnsignedString(e.rootEpoch()) + ", " + e.threshold()
             + " of " + e.shares() + " shards" + (e.dropsOldRecovery() ? ", drops old recovery shards" : "");
       case ClusterEvent.KeysRewrapped e ->
-        "root epoch " + Integer.toUnsignedString(e.rootEpoch()) + ", keys of entries " + list(e.entries());
+        "root epoch " + Integer.toUnsignedString(e.rootEpoch()) + ", keys of entries " + joinNumbers(e.entries());
       case ClusterEvent.EpochStarted e -> "cluster epoch " + e.epoch() + ", keeps entries up to " + e.lastKept();
       case ClusterEvent.RootRotationClosed e -> "root epoch " + Integer.toUnsignedString(e.rootEpoch())
           + (e.dropsOldRecovery() ? ", drops old recovery shards" : "");
     };
   }
 
-  private static String facts(TenantEvent event) {
+  private static String summarize(TenantEvent event) {
     return switch (event) {
       case TenantEvent.TenantCreated e -> "tenant " + Integer.toUnsignedString(e.number());
       case TenantEvent.TenantKeyRotated e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", key epoch "
@@ -203,47 +203,47 @@ final class EntryDescriber {
         "tenant " + Integer.toUnsignedString(e.tenant()) + ", up to " + e.upTo();
       case TenantEvent.TenantErasureCertified e ->
         "tenant " + Integer.toUnsignedString(e.tenant()) + ", up to " + e.upTo();
-      case TenantEvent.TenantChanged e -> "tenant " + Integer.toUnsignedString(e.tenant()) + settings(e.changes());
+      case TenantEvent.TenantChanged e -> "tenant " + Integer.toUnsignedString(e.tenant()) + formatSettings(e.changes());
       case TenantEvent.CipherKeyRotated e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", cipher epoch "
           + Integer.toUnsignedString(e.epoch());
     };
   }
 
-  private static String facts(ScopeEvent event) {
+  private static String summarize(ScopeEvent event) {
     return "scope " + event.scope() + switch (event) {
-      case ScopeEvent.ScopeLimited e -> settings(e.changes());
+      case ScopeEvent.ScopeLimited e -> formatSettings(e.changes());
       case ScopeEvent.ScopeCounted e -> ", had " + e.use().secrets() + " secrets, " + e.use().versions()
           + " versions, " + e.use().bytes() + " bytes";
     };
   }
 
-  private static String settings(TenantSettings changes) {
+  private static String formatSettings(TenantSettings changes) {
     return changes.values().entrySet().stream().map(change -> ", "
         + change.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + change.getValue())
         .collect(Collectors.joining());
   }
 
-  private static String facts(SecretEvent event) {
+  private static String summarize(SecretEvent event) {
     return switch (event) {
       case SecretEvent.SecretWritten e ->
-        "keeps " + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + list(e.dropped()));
+        "keeps " + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + joinNumbers(e.dropped()));
       case SecretEvent.SecretImported e -> "originally written at " + Clocks.instant(e.created()) + ", keeps "
-          + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + list(e.dropped()));
-      case SecretEvent.SecretDeleted e -> "versions " + list(e.versions());
-      case SecretEvent.SecretUndeleted e -> "versions " + list(e.versions());
-      case SecretEvent.ValuesRemoved e -> "versions " + list(e.versions())
-          + (e.entries().isEmpty() ? "" : ", values of entries " + list(e.entries()));
+          + e.maxVersions() + (e.dropped().isEmpty() ? "" : ", drops " + joinNumbers(e.dropped()));
+      case SecretEvent.SecretDeleted e -> "versions " + joinNumbers(e.versions());
+      case SecretEvent.SecretUndeleted e -> "versions " + joinNumbers(e.versions());
+      case SecretEvent.ValuesRemoved e -> "versions " + joinNumbers(e.versions())
+          + (e.entries().isEmpty() ? "" : ", values of entries " + joinNumbers(e.entries()));
     };
   }
 
-  private static String facts(PolicyEvent event) {
+  private static String summarize(PolicyEvent event) {
     return switch (event) {
       case PolicyEvent.PolicyWritten _ -> "";
       case PolicyEvent.PolicyDeleted e -> "version " + e.version();
     };
   }
 
-  private static String facts(AuditEvent event) {
+  private static String summarize(AuditEvent event) {
     return switch (event) {
       case AuditEvent.AccessDenied e ->
         e.count() + (e.count() == 1 ? " call" : " calls") + (e.node().isEmpty() ? "" : " by " + e.node());
@@ -251,7 +251,7 @@ final class EntryDescriber {
         "access records " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
             + Clocks.instant(e.start());
       case AuditEvent.RetentionChanged e ->
-        "access records " + days(e.accessDays()) + ", denials " + days(e.denialDays());
+        "access records " + formatDays(e.accessDays()) + ", denials " + formatDays(e.denialDays());
       case AuditEvent.RecordsRemoved e ->
         e.records().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, "
             + e.entries().getFirst()
@@ -259,17 +259,17 @@ final class EntryDescriber {
     };
   }
 
-  private static String days(int days) {
+  private static String formatDays(int days) {
     return days == 0 ? "forever" : days + " days";
   }
 
-  private static String facts(NodeEvent event) {
+  private static String summarize(NodeEvent event) {
     return switch (event) {
       case NodeEvent.NodeErased e -> e.node() + (e.upTo() == 0 ? " must erase again" : " up to " + e.upTo());
     };
   }
 
-  private static String facts(LogEvent event) {
+  private static String summarize(LogEvent event) {
     return switch (event) {
       case LogEvent.StateRootRecorded e -> "state root of " + e.sequence() + " is " + HexFormat.of().formatHex(e.root())
           + e.scrub().map(range -> ", scrubs " + range).orElse("");
@@ -277,7 +277,7 @@ final class EntryDescriber {
     };
   }
 
-  private static String list(List<Long> versions) {
+  private static String joinNumbers(List<Long> versions) {
     return versions.isEmpty() ? "none" : versions.stream().map(String::valueOf).collect(Collectors.joining(" "));
   }
 }

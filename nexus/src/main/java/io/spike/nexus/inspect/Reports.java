@@ -1,4 +1,4 @@
 package io.spike.nexus.inspect;
 
 /** The services that build reports from the log. */
-public record Reports(Differences differences, Reasons reasons, Simulation simulation) {}
+public record Reports(ChangeReport changeReport, DenialExplainer denialExplainer, PolicySimulation simulation) {}

@@ -20,18 +20,18 @@ final class IdentityTemplate {
 
   private static final String SCHEME = "spiffe://";
   private static final int MAX_LENGTH = 512;
-  private static final Pattern PART = Pattern.compile("/(?:\\{([^{}|]+)(?:\\|([a-z]+))?}|([^/{}]+))(?=/|$)");
-  private static final Pattern SEGMENT = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,255}");
+  private static final Pattern TEMPLATE_SEGMENT = Pattern.compile("/(?:\\{([^{}|]+)(?:\\|([a-z]+))?}|([^/{}]+))(?=/|$)");
+  private static final Pattern VALID_SEGMENT = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,255}");
 
   private final SpiffeId prefix;
-  private final List<Segment> rest;
+  private final List<Segment> remainingSegments;
 
   /** Literal text if {@code filter} is null; otherwise a claim's selector. */
   private record Segment(String text, @Nullable UnaryOperator<String> filter, boolean lossy) {}
 
-  private IdentityTemplate(SpiffeId prefix, List<Segment> rest) {
+  private IdentityTemplate(SpiffeId prefix, List<Segment> remainingSegments) {
     this.prefix = prefix;
-    this.rest = rest;
+    this.remainingSegments = remainingSegments;
   }
 
   /**
@@ -46,20 +46,20 @@ final class IdentityTemplate {
           "it must be a path such as /ci/{sub}, or a full SPIFFE ID, of at most " + MAX_LENGTH + " characters");
     }
     StringBuilder literal = new StringBuilder();
-    List<Segment> rest = new ArrayList<>();
-    Matcher part = PART.matcher(template);
-    for (int at = start; at < template.length(); at = part.end()) {
-      if (!part.region(at, template.length()).lookingAt()
-          || (part.group(3) != null && !SEGMENT.matcher(part.group(3)).matches())) {
+    List<Segment> remainingSegments = new ArrayList<>();
+    Matcher segmentMatcher = TEMPLATE_SEGMENT.matcher(template);
+    for (int at = start; at < template.length(); at = segmentMatcher.end()) {
+      if (!segmentMatcher.region(at, template.length()).lookingAt()
+          || (segmentMatcher.group(3) != null && !VALID_SEGMENT.matcher(segmentMatcher.group(3)).matches())) {
         throw new IllegalArgumentException(
             "each segment must be one {claim}, or consist of letters, digits, '.', '_' and '-'");
       }
-      if (part.group(3) == null) {
-        rest.add(new Segment(part.group(1), filter(part.group(2)), "basename".equals(part.group(2))));
-      } else if (rest.isEmpty()) {
-        literal.append(part.group());
+      if (segmentMatcher.group(3) == null) {
+        remainingSegments.add(new Segment(segmentMatcher.group(1), filter(segmentMatcher.group(2)), "basename".equals(segmentMatcher.group(2))));
+      } else if (remainingSegments.isEmpty()) {
+        literal.append(segmentMatcher.group());
       } else {
-        rest.add(new Segment(part.group(3), null, false));
+        remainingSegments.add(new Segment(segmentMatcher.group(3), null, false));
       }
     }
     if (literal.isEmpty()) {
@@ -67,7 +67,7 @@ final class IdentityTemplate {
     }
     return new IdentityTemplate(
         new SpiffeId(start == 0 ? trustDomain : template.substring(SCHEME.length(), start), literal.toString()),
-        List.copyOf(rest));
+        List.copyOf(remainingSegments));
   }
 
   private static UnaryOperator<String> filter(@Nullable String name) {
@@ -101,7 +101,7 @@ final class IdentityTemplate {
   }
 
   boolean hasClaims() {
-    return !rest.isEmpty();
+    return !remainingSegments.isEmpty();
   }
 
   boolean uses(String claim) {
@@ -114,24 +114,24 @@ final class IdentityTemplate {
   }
 
   private Stream<Segment> segmentsOf(String claim) {
-    return rest.stream().filter(segment -> segment.filter != null && Claims.name(segment.text).equals(claim));
+    return remainingSegments.stream().filter(segment -> segment.filter != null && JwtClaims.claimName(segment.text).equals(claim));
   }
 
   /** An ID that the template could yield. */
   SpiffeId example() {
     StringBuilder path = new StringBuilder(prefix.path());
-    rest.forEach(segment -> path.append('/').append(segment.filter == null ? segment.text : "x"));
+    remainingSegments.forEach(segment -> path.append('/').append(segment.filter == null ? segment.text : "x"));
     return new SpiffeId(prefix.trustDomain(), path.toString());
   }
 
-  SpiffeId expand(Claims claims) throws InvalidJwtException {
+  SpiffeId expand(JwtClaims claims) throws InvalidJwtException {
     StringBuilder path = new StringBuilder(prefix.path());
-    for (Segment segment : rest) {
+    for (Segment segment : remainingSegments) {
       String value = segment.filter == null
           ? segment.text
           : segment.filter.apply(claims.text(segment.text)
               .orElseThrow(() -> new InvalidJwtException("claim '" + segment.text + "' is missing or is not text")));
-      if (!SEGMENT.matcher(value).matches()) {
+      if (!VALID_SEGMENT.matcher(value).matches()) {
         throw new InvalidJwtException("claim '" + segment.text + "' is not a valid SPIFFE ID segment");
       }
       path.append('/').append(value);

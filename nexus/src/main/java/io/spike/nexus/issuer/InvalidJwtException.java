@@ -22,12 +22,12 @@ public final class InvalidJwtException extends Exception {
   }
 
   /** The same rejection of a JWT whose signature is valid. */
-  InvalidJwtException signedFor(String jwtSubject) {
+  InvalidJwtException withValidSignature(String jwtSubject) {
     return new InvalidJwtException(String.valueOf(getMessage()), true, jwtSubject);
   }
 
   /** Whether the issuer really signed the JWT. */
-  public boolean isSigned() {
+  public boolean hasValidSignature() {
     return signed;
   }
 

@@ -34,18 +34,18 @@ final class IssuerClient implements AutoCloseable {
   IssuerClient(KeyLocation location) throws IOException {
     this.location = location;
     HttpClient.Builder settings = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-    if (!KeyLocation.isPlainLoopback(location.firstUrl()) || !location.caBundle().isEmpty()) {
-      settings.sslContext(location.tls());
+    if (!KeyLocation.isPlainLoopback(location.initialUrl()) || !location.caBundle().isEmpty()) {
+      settings.sslContext(location.sslContext());
     }
     this.client = settings.build();
   }
 
   /** The URL in a field of the discovery document. */
   URI discover(String field) throws IOException {
-    URI from = location.firstUrl();
+    URI from = location.initialUrl();
     Map<String, Object> fields = metadata();
     try {
-      URI found = KeyLocation.url(String.valueOf(fields.get(field)));
+      URI found = KeyLocation.parseUrl(String.valueOf(fields.get(field)));
       if (KeyLocation.isLoopback(found) && !KeyLocation.isLoopback(from)) {
         throw new IOException(from + " has a " + field + " on loopback");
       }
@@ -58,7 +58,7 @@ final class IssuerClient implements AutoCloseable {
   /** The discovery document, which is fetched once. */
   Map<String, Object> metadata() throws IOException {
     if (metadata == null) {
-      URI from = location.firstUrl();
+      URI from = location.initialUrl();
       String document = get(from);
       try {
         Map<String, Object> fields = JSONObjectUtils.parse(document);

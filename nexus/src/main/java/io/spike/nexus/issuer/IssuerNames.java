@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Validates the names of trusted JWT issuers and of their roles. */
 public final class IssuerNames {
 
-  static final String RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
+  static final String NAME_RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
 
   private static final String SEGMENT = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
   private static final Pattern ROLE = Pattern.compile(SEGMENT);
@@ -18,11 +18,11 @@ public final class IssuerNames {
   private IssuerNames() {}
 
   /** An issuer's name is a Vault auth path, so it can have up to three segments. */
-  public static boolean isIssuer(String name) {
+  public static boolean isValidIssuerName(String name) {
     return name.length() <= MAX_LENGTH && ISSUER.matcher(name).matches() && !RESERVED.contains(name.split("/", 2)[0]);
   }
 
-  static boolean isRole(String name) {
+  static boolean isValidRoleName(String name) {
     return ROLE.matcher(name).matches();
   }
 

@@ -33,9 +33,9 @@ public final class IssuerRegistry {
   private final EventStore store;
   private final Roles trustRoots;
   private final InstantSource clock;
-  private final Map<Long, TrustedIssuer> byEntry = new ConcurrentHashMap<>();
+  private final Map<Long, TrustedIssuer> issuersByLogEntry = new ConcurrentHashMap<>();
   /** Separate from the definitions, so that changing a role during an outage does not lose the keys. */
-  private final Map<KeyLocation, RemoteKeys> published = new ConcurrentHashMap<>();
+  private final Map<KeyLocation, RemoteKeys> remoteKeysByLocation = new ConcurrentHashMap<>();
 
   public IssuerRegistry(EventStore store, Roles trustRoots, InstantSource clock) {
     this.store = store;
@@ -57,12 +57,12 @@ public final class IssuerRegistry {
     }
     TenantClosedException.requireKeys(record.state());
     IssuerHead head = store.issuers().head(number.orElseThrow(), name);
-    return head.exists() ? Optional.of(at(head.last())) : Optional.empty();
+    return head.exists() ? Optional.of(loadFromEntry(head.lastSequence())) : Optional.empty();
   }
 
   /** A tenant's issuers, sorted by name. */
   List<Issuer> list(int tenant) {
-    return store.issuers().entries(tenant).stream().map(entry -> at(entry).definition())
+    return store.issuers().definitionSequences(tenant).stream().map(entry -> loadFromEntry(entry).definition())
         .sorted(Comparator.comparing(Issuer::name)).toList();
   }
 
@@ -71,7 +71,7 @@ public final class IssuerRegistry {
   }
 
   /** For an issuer with a client ID, stored or not. */
-  public ProviderTrust trust(Issuer issuer) {
+  public ProviderTrust providerTrust(Issuer issuer) {
     return ProviderTrust.of(issuer, systemIssuers(), () -> store.state().tenants().entrySet().stream()
         .anyMatch(tenant -> tenant.getValue().state() != Tenant.State.ERASED
             && mayHaveOtherProvider(tenant.getKey(), issuer)));
@@ -79,34 +79,34 @@ public final class IssuerRegistry {
 
   /** A sealed tenant counts if it has any issuer, because a stolen login could be used once it is unsealed. */
   private boolean mayHaveOtherProvider(int tenant, Issuer issuer) {
-    return store.keys().isOpen(tenant)
+    return store.keys().isTenantLoaded(tenant)
         ? list(tenant).stream()
             .filter(other -> !(other.tenant().equals(issuer.tenant()) && other.name().equals(issuer.name())))
             .anyMatch(other -> ProviderTrust.hasOtherProvider(other, issuer))
-        : !store.issuers().entries(tenant).isEmpty();
+        : !store.issuers().definitionSequences(tenant).isEmpty();
   }
 
   /** The issuer as the entry at {@code sequence} wrote it. */
-  TrustedIssuer at(long sequence) {
-    return byEntry.computeIfAbsent(sequence, _ -> {
+  TrustedIssuer loadFromEntry(long sequence) {
+    return issuersByLogEntry.computeIfAbsent(sequence, _ -> {
       Issuer stored = decode(store.issuers().definition(sequence));
-      return new TrustedIssuer(stored.with(stored.roles(), sequence), keys(stored), trustRoots);
+      return new TrustedIssuer(stored.with(stored.roles(), sequence), keySource(stored), trustRoots);
     });
   }
 
-  private KeySource keys(Issuer issuer) {
+  private KeySource keySource(Issuer issuer) {
     Optional<KeyLocation> location = KeyLocation.of(issuer);
     if (location.isPresent()) {
       // Looked up on each use, because only the keys in the map are refreshed.
       return new KeySource() {
         @Override
-        public List<JWK> current() throws Failure {
-          return remote(location.get()).current();
+        public List<JWK> currentKeys() throws Failure {
+          return remoteKeys(location.get()).currentKeys();
         }
 
         @Override
-        public List<JWK> afterMiss() throws Failure {
-          return remote(location.get()).afterMiss();
+        public List<JWK> refetchKeys() throws Failure {
+          return remoteKeys(location.get()).refetchKeys();
         }
       };
     }
@@ -114,8 +114,8 @@ public final class IssuerRegistry {
     return () -> keys;
   }
 
-  private RemoteKeys remote(KeyLocation location) {
-    return published.computeIfAbsent(location, _ -> new RemoteKeys(location::fetch, clock));
+  private RemoteKeys remoteKeys(KeyLocation location) {
+    return remoteKeysByLocation.computeIfAbsent(location, _ -> new RemoteKeys(location::fetch, clock));
   }
 
   /**
@@ -127,20 +127,20 @@ public final class IssuerRegistry {
     Set<KeyLocation> locations = new HashSet<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        for (long entry : store.unsealing().isUnsealed() && store.keys().isOpen(tenant)
-            ? store.issuers().entries(tenant)
+        for (long entry : store.unsealing().isUnsealed() && store.keys().isTenantLoaded(tenant)
+            ? store.issuers().definitionSequences(tenant)
             : List.<Long>of()) {
-          KeyLocation.of(at(entry).definition()).ifPresent(locations::add);
+          KeyLocation.of(loadFromEntry(entry).definition()).ifPresent(locations::add);
           current.add(entry);
         }
       } catch (SealedException _) {
         // Sealed since the check above.
       }
     }
-    published.keySet().retainAll(locations);
-    byEntry.keySet().retainAll(current);
+    remoteKeysByLocation.keySet().retainAll(locations);
+    issuersByLogEntry.keySet().retainAll(current);
     try (ExecutorService fetches = Executors.newVirtualThreadPerTaskExecutor()) {
-      locations.forEach(location -> fetches.execute(remote(location)::refresh));
+      locations.forEach(location -> fetches.execute(remoteKeys(location)::refresh));
     }
   }
 

@@ -34,7 +34,7 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** Throws a 400 that names the first invalid field. Fetches nothing. */
   void validate(Issuer issuer) throws Failure {
-    require(IssuerNames.isIssuer(issuer.name()), "an issuer's name must be " + IssuerNames.RULE
+    require(IssuerNames.isValidIssuerName(issuer.name()), "an issuer's name must be " + IssuerNames.NAME_RULE
         + "; it may have up to three such segments, and cannot start with token, cert, spiffe or tenants");
     require(issuer.roles().size() <= MAX_ROLES && IssuerRegistry.encode(issuer).length <= MAX_BYTES,
         "an issuer is limited to " + MAX_ROLES + " roles and " + MAX_BYTES + " bytes");
@@ -48,7 +48,7 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     validateClient(issuer);
     Set<String> names = new HashSet<>();
     for (IssuerRole role : issuer.roles()) {
-      require(IssuerNames.isRole(role.name()), "a role's name must be " + IssuerNames.RULE);
+      require(IssuerNames.isValidRoleName(role.name()), "a role's name must be " + IssuerNames.NAME_RULE);
       require(names.add(role.name()), "role '" + role.name() + "' is defined twice");
       validate(issuer, role);
     }
@@ -57,10 +57,10 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
   private static void validateKeys(Issuer issuer) throws Failure {
     require(Stream.of(issuer.discoveryUrl(), issuer.jwksUrl(), issuer.keys()).filter(s -> !s.isEmpty()).count() == 1,
         "set exactly one of discoveryUrl, jwksUrl and keys");
-    parse("discoveryUrl", issuer.discoveryUrl(), KeyLocation::url);
-    parse("jwksUrl", issuer.jwksUrl(), KeyLocation::url);
-    parse("keys", issuer.keys(), PublicKeys::parseStatic);
-    parse("caBundle", issuer.caBundle(), ExternalTls::trusting);
+    requireParseable("discoveryUrl", issuer.discoveryUrl(), KeyLocation::parseUrl);
+    requireParseable("jwksUrl", issuer.jwksUrl(), KeyLocation::parseUrl);
+    requireParseable("keys", issuer.keys(), PublicKeys::parseStatic);
+    requireParseable("caBundle", issuer.caBundle(), ExternalTls::trusting);
     require(issuer.caBundle().isEmpty() || issuer.keys().isEmpty() || !issuer.clientId().isEmpty(),
         "caBundle has no effect with static keys; omit it");
   }
@@ -74,40 +74,40 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
         "clientId must be one of the audiences, because it is the audience of ID tokens");
     require(issuer.scopes().stream().allMatch(scope -> SELECTOR.matcher(scope).matches()),
         "a scope cannot be empty or contain spaces");
-    parse("issuer", issuer.issuer(), KeyLocation::url);
+    requireParseable("issuer", issuer.issuer(), KeyLocation::parseUrl);
   }
 
-  private static void validateClaims(String where, Map<String, List<String>> claims) throws Failure {
+  private static void validateClaims(String errorPrefix, Map<String, List<String>> claims) throws Failure {
     for (Map.Entry<String, List<String>> claim : claims.entrySet()) {
       require(SELECTOR.matcher(claim.getKey()).matches(),
-          where + "a bound claim must be a claim's name or a JSON pointer");
-      require(!claim.getValue().isEmpty(), where + "bound claim '" + claim.getKey() + "' has no values");
+          errorPrefix + "a bound claim must be a claim's name or a JSON pointer");
+      require(!claim.getValue().isEmpty(), errorPrefix + "bound claim '" + claim.getKey() + "' has no values");
     }
   }
 
   private void validate(Issuer issuer, IssuerRole role) throws Failure {
-    String where = "role '" + role.name() + "': ";
-    validateClaims(where, role.boundClaims());
+    String errorPrefix = "role '" + role.name() + "': ";
+    validateClaims(errorPrefix, role.boundClaims());
     require(!role.spiffeId().isEmpty() && role.spiffeId().chars().allMatch(c -> c > ' ' && c <= '~'),
-        where + "spiffeId is required, and cannot contain spaces or non-ASCII characters");
-    parse(where + "spiffeId", role.spiffeId(), _ -> new Binding(role, trustRoots));
-    String error = new Binding(role, trustRoots).validationError(issuer.tenant(), issuer.boundClaims());
-    require(error == null, where + error);
-    require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
+        errorPrefix + "spiffeId is required, and cannot contain spaces or non-ASCII characters");
+    requireParseable(errorPrefix + "spiffeId", role.spiffeId(), _ -> new IssuerRoleBinding(role, trustRoots));
+    String error = new IssuerRoleBinding(role, trustRoots).validationError(issuer.tenant(), issuer.boundClaims());
+    require(error == null, errorPrefix + error);
+    require(TOKEN_TYPES.contains(role.tokenType()), errorPrefix + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
-        where + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
+        errorPrefix + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
     require(role.maxTtlSeconds() == 0
         || (role.maxTtlSeconds() >= Math.max(1, role.ttlSeconds()) && role.maxTtlSeconds() <= maxRenewal.toSeconds()),
-        where + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
+        errorPrefix + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
   }
 
   /**
    * Throws a 400 if a new or changed role admits a public service's other customers. A role that keeps its ID passes, so
    * that one which an earlier version accepted does not block a change of the keys or of other roles.
    */
-  static void requireOwnerBound(@Nullable Issuer old, Issuer requested) throws Failure {
+  static void requireOutsidersExcluded(@Nullable Issuer old, Issuer requested) throws Failure {
     for (IssuerRole role : requested.roles()) {
-      Optional<PublicService> service = PublicService.admittingOutsiders(requested, role);
+      Optional<PublicIdentityProvider> service = PublicIdentityProvider.findIfAdmitsOutsiders(requested, role);
       if (service.isPresent()
           && (old == null || old.roles().stream().noneMatch(previous -> previous.id() == role.id()))) {
         throw Failure.badRequest("role '" + role.name() + "': " + service.get().advice());
@@ -116,19 +116,19 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
   }
 
   /** Why only a superuser may replace {@code old} with {@code requested}; empty if a tenant's pilot may. */
-  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer requested, List<Issuer> systemIssuers) {
+  Optional<String> superuserOnlyReason(@Nullable Issuer old, Issuer requested, List<Issuer> systemIssuers) {
     Optional<KeyLocation> location = KeyLocation.of(requested);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       return Optional.of("only a superuser can set URLs that the server fetches; use static keys instead");
     }
     if (!requested.clientId().isEmpty() && Stream.concat(Stream.ofNullable(old), systemIssuers.stream())
-        .noneMatch(approved -> ProviderTrust.sameProvider(approved, requested))) {
+        .noneMatch(approved -> ProviderTrust.hasSameProvider(approved, requested))) {
       return Optional.of("only a superuser can choose the provider at which people sign in; omit the client ID, or use"
           + " the provider URL and CA of a system issuer that has one");
     }
     boolean sameTrust = old != null && old.with(List.of(), 0).equals(requested.with(List.of(), 0));
     for (IssuerRole role : requested.roles()) {
-      if (new Binding(role, trustRoots).isPrivileged() && !(sameTrust && old != null && old.roles().contains(role))) {
+      if (new IssuerRoleBinding(role, trustRoots).isPrivileged() && !(sameTrust && old != null && old.roles().contains(role))) {
         return Optional.of("role '" + role.name() + "' grants a pilot or auditor role, so only a superuser can change"
             + " it or the issuer's own settings");
       }
@@ -138,13 +138,13 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   @FunctionalInterface
   private interface Parser {
-    Object parse(String text) throws IOException;
+    Object requireParseable(String text) throws IOException;
   }
 
-  private static void parse(String field, String text, Parser parser) throws Failure {
+  private static void requireParseable(String field, String text, Parser parser) throws Failure {
     try {
       if (!text.isEmpty()) {
-        var _ = parser.parse(text);
+        var _ = parser.requireParseable(text);
       }
     } catch (IllegalArgumentException | IOException e) {
       throw Failure.badRequest(field + " is invalid: " + e.getMessage());

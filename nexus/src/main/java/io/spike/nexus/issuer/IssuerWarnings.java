@@ -14,29 +14,29 @@ final class IssuerWarnings {
   private IssuerWarnings() {}
 
   static List<IssuerWarning> ofRoles(Issuer issuer, Roles trustRoots) {
-    List<Binding> bindings = issuer.roles().stream().map(role -> new Binding(role, trustRoots)).toList();
+    List<IssuerRoleBinding> bindings = issuer.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
     List<IssuerWarning> warnings = new ArrayList<>();
-    List<Binding> others = new ArrayList<>();
-    for (Binding binding : bindings) {
-      PublicService.admittingOutsiders(issuer, binding.role()).ifPresentOrElse(
+    List<IssuerRoleBinding> remainingBindings = new ArrayList<>();
+    for (IssuerRoleBinding binding : bindings) {
+      PublicIdentityProvider.findIfAdmitsOutsiders(issuer, binding.role()).ifPresentOrElse(
           service -> warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.OPEN_TO_OUTSIDERS,
               "role '" + binding.role().name()
-                  + (PublicService.disables(issuer, binding) ? "' is disabled: " : "' admits outsiders: ")
+                  + (PublicIdentityProvider.isRoleDisabled(issuer, binding) ? "' is disabled: " : "' admits outsiders: ")
                   + service.advice())),
-          () -> others.add(binding));
+          () -> remainingBindings.add(binding));
     }
-    warnings.addAll(about(issuer, others, binding -> !binding.isBound(issuer.boundClaims()),
+    warnings.addAll(warningForRoles(issuer, remainingBindings, binding -> !binding.hasRestrictiveClaim(issuer.boundClaims()),
         IssuerWarning.NO_BOUND_CLAIM,
         "no claim is bound, so everyone who can get a JWT from this issuer can log in; unless only your organization"
             + " uses it, add --bound-claim"));
-    warnings.addAll(about(issuer, bindings, binding -> binding.trustsUnverifiedEmail(issuer.boundClaims()),
+    warnings.addAll(warningForRoles(issuer, bindings, binding -> binding.trustsUnverifiedEmail(issuer.boundClaims()),
         IssuerWarning.UNVERIFIED_EMAIL,
         "'email' is trusted even without 'email_verified', so whoever can set or inherit"
             + " an address logs in as its owner; use 'sub' instead, or add --bound-claim email_verified=true"));
     return warnings;
   }
 
-  private static List<IssuerWarning> about(Issuer issuer, List<Binding> bindings, Predicate<Binding> affected,
+  private static List<IssuerWarning> warningForRoles(Issuer issuer, List<IssuerRoleBinding> bindings, Predicate<IssuerRoleBinding> affected,
       String rule, String text) {
     List<String> roles = bindings.stream().filter(affected).map(binding -> "'" + binding.role().name() + "'").toList();
     return roles.isEmpty()
@@ -58,7 +58,7 @@ final class IssuerWarnings {
                   + "'; unless you trust them with that, create this issuer in a tenant instead"))
           .toList();
     }
-    return switch (registry.trust(issuer)) {
+    return switch (registry.providerTrust(issuer)) {
       case TRUSTED -> List.of();
       case UNTRUSTED -> List.of(new IssuerWarning(issuer.name(), IssuerWarning.RESTRICTED_LOGIN,
           "the cluster has other providers, so the device flow and older CLIs are refused; unless this provider sends"

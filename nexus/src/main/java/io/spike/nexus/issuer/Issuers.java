@@ -11,10 +11,10 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
-import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
@@ -45,12 +45,12 @@ public final class Issuers {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final IssuerRegistry registry;
   private final IssuerRules rules;
 
-  public Issuers(EventStore store, Tenants tenants, Reader reader, Writer writer, IssuerRegistry registry,
+  public Issuers(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, IssuerRegistry registry,
       IssuerRules rules) {
     this.store = store;
     this.tenants = tenants;
@@ -69,12 +69,12 @@ public final class Issuers {
   public Result<Issuer> put(Call call, Issuer sent, OptionalLong cas) throws Exception {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
-    reader.confirm(call.deadline());
-    int tenant = withKeys(draft.tenant());
+    reader.catchUp(call.deadline());
+    int tenant = requireTenantWithKeys(draft.tenant());
     call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
-      Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
+      Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       Issuer requested = withRoleIds(draft, old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
         return new Result<>(old, store.state().position());
@@ -84,7 +84,7 @@ public final class Issuers {
         throw Failure.conflict(version);
       }
       requireAllowed(call, tenant, old, requested);
-      requireKeys(old, requested);
+      requireFetchableKeys(old, requested);
       try {
         LogPosition written = write(call, tenant, head, requested);
         return new Result<>(requested.with(requested.roles(), written.sequence()), written);
@@ -100,13 +100,13 @@ public final class Issuers {
   }
 
   /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
-  public Result<Issuer> check(Call call, Issuer sent, OptionalLong cas) throws Exception {
+  public Result<Issuer> dryRunPut(Call call, Issuer sent, OptionalLong cas) throws Exception {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     return reader.read(call, _ -> {
-      int tenant = withKeys(draft.tenant());
+      int tenant = requireTenantWithKeys(draft.tenant());
       IssuerHead head = store.issuers().head(tenant, draft.name());
-      Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
+      Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
       Issuer requested = withRoleIds(draft, old);
       requested = requested.with(requested.roles(), version);
@@ -128,24 +128,24 @@ public final class Issuers {
   }
 
   private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer requested) throws Exception {
-    IssuerRules.requireOwnerBound(old, requested);
-    if (old == null && store.issuers().entries(tenant).size() >= IssuerRules.MAX_ISSUERS) {
+    IssuerRules.requireOutsidersExcluded(old, requested);
+    if (old == null && store.issuers().definitionSequences(tenant).size() >= IssuerRules.MAX_ISSUERS) {
       throw Failure.badRequest("a tenant is limited to " + IssuerRules.MAX_ISSUERS + " issuers; delete one first");
     }
     Optional<String> reason = call.principal().scope()
-        .flatMap(_ -> rules.whySuperuserOnly(old, requested, registry.systemIssuers()));
+        .flatMap(_ -> rules.superuserOnlyReason(old, requested, registry.systemIssuers()));
     if (reason.isPresent()) {
       throw call.permissions().explainedDenial(reason.get());
     }
   }
 
   private static void requireOpenToCaller(Call call, LogState view, int tenant) throws Failure {
-    if (call.principal().scope().isEmpty() && OperatorClosure.isClosed(view, tenant)) {
-      throw Failure.badRequest(OperatorClosure.NO_ISSUERS);
+    if (call.principal().scope().isEmpty() && OperatorLockout.isClosedToOperators(view, tenant)) {
+      throw Failure.badRequest(OperatorLockout.ISSUER_WRITE_DENIED);
     }
   }
 
-  private static void requireKeys(@Nullable Issuer old, Issuer requested) throws Failure {
+  private static void requireFetchableKeys(@Nullable Issuer old, Issuer requested) throws Failure {
     Optional<KeyLocation> location = KeyLocation.of(requested);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       try {
@@ -157,24 +157,24 @@ public final class Issuers {
   }
 
   private LogPosition write(Call call, int tenant, IssuerHead head, Issuer requested) throws Exception {
-    Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.last()),
+    Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.lastSequence()),
         IssuerRegistry.encode(requested));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       requireOpenToCaller(call, view, tenant);
-      return new Writer.Authorized(tenant, caller);
+      return new LogWriter.Authorized(tenant, caller);
     });
     return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
   }
 
   /** A role keeps its ID, and so its tokens, only while it accepts the same JWTs and yields the same identities. */
   private static Issuer withRoleIds(Issuer draft, @Nullable Issuer old) {
-    List<IssuerRole> kept = old != null && old.issuer().equals(draft.issuer())
+    List<IssuerRole> reusableRoles = old != null && old.issuer().equals(draft.issuer())
         && Set.copyOf(draft.audiences()).containsAll(old.audiences()) && old.boundClaims().equals(draft.boundClaims())
             ? old.roles()
             : List.of();
     return draft.with(draft.roles().stream().sorted(Comparator.comparing(IssuerRole::name))
-        .map(role -> role.withId(kept.stream()
+        .map(role -> role.withId(reusableRoles.stream()
             .filter(previous -> previous.name().equals(role.name()) && previous.spiffeId().equals(role.spiffeId())
                 && previous.boundClaims().equals(role.boundClaims()))
             .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
@@ -189,16 +189,16 @@ public final class Issuers {
   public Result<Issuer> get(Call call, String tenant, String name) throws Exception {
     String owner = tenantOf(call, tenant);
     return reader.read(call, _ -> {
-      IssuerHead head = store.issuers().head(withKeys(owner), name);
+      IssuerHead head = store.issuers().head(requireTenantWithKeys(owner), name);
       if (!head.exists()) {
-        throw unknown();
+        throw issuerNotFound();
       }
-      return registry.at(head.last()).definition();
+      return registry.loadFromEntry(head.lastSequence()).definition();
     });
   }
 
   public Result<List<Issuer>> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> registry.list(withKeys(tenantOf(call, tenant))));
+    return reader.read(call, _ -> registry.list(requireTenantWithKeys(tenantOf(call, tenant))));
   }
 
   /**
@@ -206,34 +206,34 @@ public final class Issuers {
    * logged in.
    */
   public SortedSet<String> visibleNames(Call call, String namespace) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     SortedSet<String> names = new TreeSet<>();
     for (String tenant : List.of(namespace, "")) {
       // A tenant's pilot is authorized for the system's path too, which then stands for its own tenant.
       if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
-          && call.permissions().wouldAllow(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""), store.state())) {
-        registry.list(withKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
+          && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""), store.state())) {
+        registry.list(requireTenantWithKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
       }
     }
-    Credential own = call.principal().credential();
-    if (own.login() != null && (own.tenant().isEmpty() || own.tenant().equals(namespace))) {
-      names.add(own.login().issuer());
+    Credential callerCredential = call.principal().credential();
+    if (callerCredential.login() != null && (callerCredential.tenant().isEmpty() || callerCredential.tenant().equals(namespace))) {
+      names.add(callerCredential.login().issuer());
     }
     return names;
   }
 
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     try {
-      return writer.write(call, withKeys(tenantOf(call, tenant)), Mutation.of(name, new IssuerCommand.DeleteIssuer()))
+      return writer.write(call, requireTenantWithKeys(tenantOf(call, tenant)), Mutation.of(name, new IssuerCommand.DeleteIssuer()))
           .position();
     } catch (RefusedException e) {
-      throw e.refusal() instanceof Refusal.VersionConflict ? unknown() : e;
+      throw e.refusal() instanceof Refusal.VersionConflict ? issuerNotFound() : e;
     }
   }
 
-  private int withKeys(String name) throws Failure, TenantClosedException {
-    int number = tenants.known(name);
+  private int requireTenantWithKeys(String name) throws Failure, TenantClosedException {
+    int number = tenants.requireNumber(name);
     Tenant tenant = store.state().tenants().get(number);
     if (tenant != null) {
       TenantClosedException.requireKeys(tenant.state());
@@ -252,7 +252,7 @@ public final class Issuers {
         issuer.clientId(), issuer.scopes(), issuer.roles(), 0);
   }
 
-  private static Failure unknown() {
+  private static Failure issuerNotFound() {
     return Failure.notFound("there is no such issuer");
   }
 }

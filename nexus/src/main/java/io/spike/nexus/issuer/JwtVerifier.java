@@ -35,7 +35,7 @@ final class JwtVerifier {
       if (!(JWTParser.parse(text) instanceof SignedJWT jwt) || !isSupported(jwt.getHeader().getAlgorithm())) {
         throw new InvalidJwtException("the JWT must be signed with an RSA or ECDSA algorithm");
       }
-      if (!isSigned(jwt, keys.current()) && (hasKey(jwt, keys.current()) || !isSigned(jwt, keys.afterMiss()))) {
+      if (!isSignedByAny(jwt, keys.currentKeys()) && (hasNamedKey(jwt, keys.currentKeys()) || !isSignedByAny(jwt, keys.refetchKeys()))) {
         throw new InvalidJwtException("the JWT is not signed by a key of the issuer");
       }
       return jwt.getJWTClaimsSet();
@@ -49,16 +49,16 @@ final class JwtVerifier {
   }
 
   /** If the key that the JWT names is known, newer keys cannot help. */
-  private static boolean hasKey(SignedJWT jwt, List<JWK> keys) {
+  private static boolean hasNamedKey(SignedJWT jwt, List<JWK> keys) {
     String id = jwt.getHeader().getKeyID();
     return id != null && keys.stream().anyMatch(key -> id.equals(key.getKeyID()));
   }
 
-  private static boolean isSigned(SignedJWT jwt, List<JWK> keys) {
-    return keys.stream().anyMatch(key -> fits(key, jwt.getHeader()) && verifies(key, jwt));
+  private static boolean isSignedByAny(SignedJWT jwt, List<JWK> keys) {
+    return keys.stream().anyMatch(key -> matchesHeader(key, jwt.getHeader()) && verifies(key, jwt));
   }
 
-  private static boolean fits(JWK key, JWSHeader header) {
+  private static boolean matchesHeader(JWK key, JWSHeader header) {
     return (key.getKeyID() == null || header.getKeyID() == null || key.getKeyID().equals(header.getKeyID()))
         && (key.getAlgorithm() == null || key.getAlgorithm().equals(header.getAlgorithm()));
   }

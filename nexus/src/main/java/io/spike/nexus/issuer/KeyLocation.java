@@ -29,7 +29,7 @@ record KeyLocation(String issuer, String discoveryUrl, String jwksUrl, String ca
   }
 
   /** Throws {@link IllegalArgumentException} unless the URL is HTTPS, or HTTP on loopback. */
-  static URI url(String text) {
+  static URI parseUrl(String text) {
     try {
       URI url = new URI(text);
       if (url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null
@@ -53,7 +53,7 @@ record KeyLocation(String issuer, String discoveryUrl, String jwksUrl, String ca
   /** Throws with the cause, for operators; it never quotes a response. */
   List<JWK> fetch() throws IOException {
     try (IssuerClient client = new IssuerClient(this)) {
-      String keys = client.get(jwksUrl.isEmpty() ? client.discover("jwks_uri") : firstUrl());
+      String keys = client.get(jwksUrl.isEmpty() ? client.discover("jwks_uri") : initialUrl());
       try {
         return PublicKeys.parsePublished(keys);
       } catch (IllegalArgumentException e) {
@@ -62,15 +62,15 @@ record KeyLocation(String issuer, String discoveryUrl, String jwksUrl, String ca
     }
   }
 
-  SSLContext tls() throws IOException {
+  SSLContext sslContext() throws IOException {
     return caBundle.isEmpty() ? ExternalTls.context(null, null, System.getenv()) : ExternalTls.trusting(caBundle);
   }
 
   /** The URL of the keys if it is set, and otherwise that of the discovery document. */
-  URI firstUrl() {
+  URI initialUrl() {
     if (!jwksUrl.isEmpty()) {
-      return url(jwksUrl);
+      return parseUrl(jwksUrl);
     }
-    return url(discoveryUrl.endsWith(WELL_KNOWN) ? discoveryUrl : discoveryUrl.replaceFirst("/$", "") + WELL_KNOWN);
+    return parseUrl(discoveryUrl.endsWith(WELL_KNOWN) ? discoveryUrl : discoveryUrl.replaceFirst("/$", "") + WELL_KNOWN);
   }
 }

@@ -8,10 +8,10 @@ import java.util.List;
 @FunctionalInterface
 interface KeySource {
 
-  List<JWK> current() throws Failure;
+  List<JWK> currentKeys() throws Failure;
 
   /** The keys to try for a JWT that none of the current keys signed, because the issuer may have rotated them. */
-  default List<JWK> afterMiss() throws Failure {
+  default List<JWK> refetchKeys() throws Failure {
     return List.of();
   }
 }

@@ -24,7 +24,7 @@ public enum ProviderTrust {
 
   /** @param hasOthers whether the cluster may have a provider other than this issuer's */
   static ProviderTrust of(Issuer issuer, List<Issuer> systemIssuers, BooleanSupplier hasOthers) {
-    if (issuer.tenant().isEmpty() || systemIssuers.stream().anyMatch(system -> sameProvider(system, issuer))) {
+    if (issuer.tenant().isEmpty() || systemIssuers.stream().anyMatch(system -> hasSameProvider(system, issuer))) {
       return TRUSTED;
     }
     if (!isChosenBySuperuser(issuer)) {
@@ -39,7 +39,7 @@ public enum ProviderTrust {
   }
 
   /** A provider includes its CA, because whoever chooses that can impersonate the URL. */
-  static boolean sameProvider(Issuer one, Issuer other) {
+  static boolean hasSameProvider(Issuer one, Issuer other) {
     return !one.clientId().isEmpty() && !other.clientId().isEmpty() && one.issuer().equals(other.issuer())
         && one.caBundle().strip().equals(other.caBundle().strip());
   }

@@ -30,12 +30,12 @@ final class PublicKeys {
 
   /** Static keys, as a JWK set or in PEM. Rejects every key that could not be used. */
   static List<JWK> parseStatic(String text) {
-    List<JWK> keys = text.strip().startsWith("{") ? jwks(text) : pem(text);
+    List<JWK> keys = text.strip().startsWith("{") ? parseJwks(text) : parsePem(text);
     if (keys.stream().anyMatch(JWK::isPrivate)) {
       throw new IllegalArgumentException("they contain a private or symmetric key; give only public keys");
     }
-    List<JWK> usable = usable(keys);
-    if (usable.size() < keys.stream().filter(PublicKeys::signs).count()) {
+    List<JWK> usable = usableKeys(keys);
+    if (usable.size() < keys.stream().filter(PublicKeys::isSigningKey).count()) {
       throw new IllegalArgumentException("each key must be RSA with at least " + MIN_RSA_BITS + " bits, or ECDSA");
     }
     return usable;
@@ -43,11 +43,11 @@ final class PublicKeys {
 
   /** A provider's JWK set, which may also hold keys of other types and uses. */
   static List<JWK> parsePublished(String json) {
-    return usable(jwks(json));
+    return usableKeys(parseJwks(json));
   }
 
-  private static List<JWK> usable(List<JWK> keys) {
-    List<JWK> usable = keys.stream().filter(PublicKeys::signs)
+  private static List<JWK> usableKeys(List<JWK> keys) {
+    List<JWK> usable = keys.stream().filter(PublicKeys::isSigningKey)
         .filter(key -> key instanceof ECKey || (key instanceof RSAKey && key.size() >= MIN_RSA_BITS)).toList();
     if (usable.isEmpty() || usable.size() > MAX_KEYS) {
       throw new IllegalArgumentException(
@@ -56,11 +56,11 @@ final class PublicKeys {
     return usable;
   }
 
-  private static boolean signs(JWK key) {
+  private static boolean isSigningKey(JWK key) {
     return !KeyUse.ENCRYPTION.equals(key.getKeyUse());
   }
 
-  private static List<JWK> jwks(String json) {
+  private static List<JWK> parseJwks(String json) {
     try {
       return JWKSet.parse(json).getKeys();
     } catch (ParseException | RuntimeException _) {
@@ -68,7 +68,7 @@ final class PublicKeys {
     }
   }
 
-  private static List<JWK> pem(String text) {
+  private static List<JWK> parsePem(String text) {
     List<JWK> keys = new ArrayList<>();
     Matcher block = PEM.matcher(text);
     while (block.find()) {
@@ -77,7 +77,7 @@ final class PublicKeys {
             "PEM may contain only PUBLIC KEY blocks; extract one with 'openssl pkey -pubout'");
       }
       try {
-        keys.add(key(new X509EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(2)))));
+        keys.add(toJwk(new X509EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(2)))));
       } catch (GeneralSecurityException | RuntimeException _) {
         throw new IllegalArgumentException("PEM block " + (keys.size() + 1) + " is not an RSA or ECDSA public key");
       }
@@ -88,7 +88,7 @@ final class PublicKeys {
     return keys;
   }
 
-  private static JWK key(X509EncodedKeySpec encoded) throws GeneralSecurityException {
+  private static JWK toJwk(X509EncodedKeySpec encoded) throws GeneralSecurityException {
     try {
       return new RSAKey.Builder((RSAPublicKey) KeyFactory.getInstance("RSA").generatePublic(encoded)).build();
     } catch (InvalidKeySpecException _) {

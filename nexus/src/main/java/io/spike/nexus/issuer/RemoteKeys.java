@@ -16,17 +16,17 @@ import org.slf4j.LoggerFactory;
 final class RemoteKeys implements KeySource {
 
   /** How long a key that the issuer has withdrawn is still accepted, as long as the issuer is reachable. */
-  static final Duration REFRESH = Duration.ofMinutes(5);
+  static final Duration REFRESH_INTERVAL = Duration.ofMinutes(5);
   /** How long the keys are used while the issuer is unreachable. */
   static final Duration MAX_AGE = Duration.ofHours(24);
   /** The pause between fetches, which forged JWTs can trigger. */
-  static final Duration PAUSE = Duration.ofSeconds(2);
+  static final Duration MIN_FETCH_INTERVAL = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteKeys.class);
 
   private final Fetcher fetcher;
   private final InstantSource clock;
-  private final ReentrantLock fetching = new ReentrantLock();
+  private final ReentrantLock fetchLock = new ReentrantLock();
   private volatile State state = new State(List.of(), Instant.EPOCH, Instant.EPOCH, false);
 
   @FunctionalInterface
@@ -34,7 +34,7 @@ final class RemoteKeys implements KeySource {
     List<JWK> fetch() throws IOException;
   }
 
-  private record State(List<JWK> keys, Instant fetched, Instant attempted, boolean failed) {}
+  private record State(List<JWK> keys, Instant fetchedAt, Instant attemptedAt, boolean lastAttemptFailed) {}
 
   RemoteKeys(Fetcher fetcher, InstantSource clock) {
     this.fetcher = fetcher;
@@ -42,17 +42,17 @@ final class RemoteKeys implements KeySource {
   }
 
   @Override
-  public List<JWK> current() throws Failure {
-    if (isWithin(state.fetched, MAX_AGE)) {
+  public List<JWK> currentKeys() throws Failure {
+    if (isWithin(state.fetchedAt, MAX_AGE)) {
       return state.keys;
     }
-    return afterMiss();
+    return refetchKeys();
   }
 
   @Override
-  public List<JWK> afterMiss() throws Failure {
+  public List<JWK> refetchKeys() throws Failure {
     State latest = fetch();
-    if (latest.failed) {
+    if (latest.lastAttemptFailed) {
       throw Failure.notReady(Reason.TIMEOUT, "cannot fetch the issuer's signing keys; this node's log has the cause");
     }
     return latest.keys;
@@ -60,33 +60,33 @@ final class RemoteKeys implements KeySource {
 
   /** Fetches the keys if they are due. Logins leave this to a periodic task, so that they never wait during an outage. */
   void refresh() {
-    if (!isWithin(state.fetched, REFRESH)) {
+    if (!isWithin(state.fetchedAt, REFRESH_INTERVAL)) {
       var _ = fetch();
     }
   }
 
   /** Callers that wait for a running fetch share its result. */
   private State fetch() {
-    fetching.lock();
+    fetchLock.lock();
     try {
       State before = state;
-      if (!isWithin(before.attempted, PAUSE)) {
+      if (!isWithin(before.attemptedAt, MIN_FETCH_INTERVAL)) {
         try {
           List<JWK> keys = fetcher.fetch();
           state = new State(keys, clock.instant(), clock.instant(), false);
-          if (before.failed) {
+          if (before.lastAttemptFailed) {
             LOG.info("fetched an issuer's signing keys again");
           }
         } catch (IOException e) {
-          state = new State(before.keys, before.fetched, clock.instant(), true);
-          if (!before.failed) {
+          state = new State(before.keys, before.fetchedAt, clock.instant(), true);
+          if (!before.lastAttemptFailed) {
             LOG.warn("cannot fetch an issuer's signing keys: {}", e.getMessage());
           }
         }
       }
       return state;
     } finally {
-      fetching.unlock();
+      fetchLock.unlock();
     }
   }
 

@@ -19,7 +19,7 @@ public final class TrustedIssuer {
 
   private final Issuer definition;
   private final KeySource keys;
-  private final List<Binding> bindings;
+  private final List<IssuerRoleBinding> bindings;
 
   /** What a JWT authenticates. */
   public record Identity(SpiffeId id, IssuerRole role, String subject) {}
@@ -27,7 +27,7 @@ public final class TrustedIssuer {
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
     this.keys = keys;
-    this.bindings = definition.roles().stream().map(role -> new Binding(role, trustRoots)).toList();
+    this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
   }
 
   public Issuer definition() {
@@ -39,26 +39,26 @@ public final class TrustedIssuer {
     JWTClaimsSet signed = JwtVerifier.signedClaims(jwt, keys);
     String subject = "";
     try {
-      Claims claims = new Claims(signed.getClaims());
+      JwtClaims claims = new JwtClaims(signed.getClaims());
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
-      claims.require(definition.boundClaims());
+      claims.requireBoundClaims(definition.boundClaims());
       // Only now, so that outsiders cannot probe for role names.
-      Binding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
-          .orElseThrow(() -> new InvalidJwtException(IssuerNames.isRole(role)
+      IssuerRoleBinding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
+          .orElseThrow(() -> new InvalidJwtException(IssuerNames.isValidRoleName(role)
               ? "the issuer has no role '" + role + "'"
               : "the role name is invalid"));
-      if (PublicService.disables(definition, binding)) {
+      if (PublicIdentityProvider.isRoleDisabled(definition, binding)) {
         throw new InvalidJwtException("the role is disabled until an administrator changes it: "
-            + PublicService.admittingOutsiders(definition, binding.role()).orElseThrow().advice());
+            + PublicIdentityProvider.findIfAdmitsOutsiders(definition, binding.role()).orElseThrow().advice());
       }
-      return new Identity(binding.identity(claims), binding.role(), subject);
+      return new Identity(binding.identityFor(claims), binding.role(), subject);
     } catch (InvalidJwtException e) {
-      throw e.signedFor(subject);
+      throw e.withValidSignature(subject);
     }
   }
 
-  private String subject(Claims claims) throws InvalidJwtException {
+  private String subject(JwtClaims claims) throws InvalidJwtException {
     String selector = definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
     Optional<String> subject = claims.text(selector);
     if (subject.isEmpty()) {
@@ -75,8 +75,8 @@ public final class TrustedIssuer {
   /** The role with this ID, if it still exists and may still yield {@code id}. */
   public Optional<IssuerRole> role(long role, SpiffeId id) {
     return bindings.stream()
-        .filter(binding -> binding.role().id() == role && binding.allows(id)
-            && !PublicService.disables(definition, binding))
-        .map(Binding::role).findFirst();
+        .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id)
+            && !PublicIdentityProvider.isRoleDisabled(definition, binding))
+        .map(IssuerRoleBinding::role).findFirst();
   }
 }

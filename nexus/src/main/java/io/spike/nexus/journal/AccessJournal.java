@@ -5,7 +5,7 @@ import io.spike.nexus.access.Scope;
 import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.log.Clocks;
-import io.spike.store.Accesses;
+import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.policy.ReservedPaths;
@@ -19,17 +19,17 @@ import java.time.Duration;
  */
 public final class AccessJournal implements Audit.AccessLog {
 
-  private static final int MAX_PATH = 500;
+  private static final int MAX_PATH_LENGTH = 500;
   /** Extra time for a response completed just before the deadline; clients wait slightly longer. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final EventStore store;
   private final Journal journal;
   private final JournalTask task;
-  private final RecordingMode.OfTenant modes;
+  private final RecordingMode.TenantModeLookup modes;
 
   /** Encrypts with the keys of {@code store}; {@code task} moves the records from {@code journal} into the log. */
-  public AccessJournal(EventStore store, Journal journal, JournalTask task, RecordingMode.OfTenant modes) {
+  public AccessJournal(EventStore store, Journal journal, JournalTask task, RecordingMode.TenantModeLookup modes) {
     this.store = store;
     this.journal = journal;
     this.task = task;
@@ -44,22 +44,22 @@ public final class AccessJournal implements Audit.AccessLog {
     }
     String subject = event.subject();
     long time = Clocks.nanos(event.time());
-    Accesses.EncryptedRecord record = store.accesses().encrypt(tenant(event),
-        new AccessRecord(event.caller().spiffeId(), event.permissions().access().operation().word(),
-            subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, event.caller().policy(),
-            event.caller().address(), event.requestId(), time, event.outcome(), event.version(), 1, time,
+    AccessRecordCrypto.EncryptedRecord record = store.accessRecords().encrypt(owningTenant(event),
+        new AccessRecord(event.caller().spiffeId(), event.permissions().access().operation().auditName(),
+            subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject, event.caller().policy(),
+            event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
             event.caller().presenter(), event.caller().login()));
-    PendingRecord waiting = journal.append(record.tenant(), record.encrypted());
+    PendingRecord pendingRecord = journal.append(record.tenant(), record.encrypted());
     if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.unsealing().isUnsealed()) {
-      task.awaitCommit(waiting, event.deadline().plus(GRACE));
+      task.awaitCommit(pendingRecord, event.deadline().plus(GRACE));
     }
   }
 
-  private static String tenant(AccessEvent event) {
+  private static String owningTenant(AccessEvent event) {
     String resource = event.permissions().access().resource();
     Principal principal = event.permissions().access().principal();
-    if (!principal.restriction().isEmpty()) {
-      return principal.restriction();
+    if (!principal.restrictedTenant().isEmpty()) {
+      return principal.restrictedTenant();
     }
     return resource.equals(ReservedPaths.CIPHER)
         ? principal.tenant()

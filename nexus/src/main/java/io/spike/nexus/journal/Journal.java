@@ -39,33 +39,33 @@ import org.slf4j.LoggerFactory;
 public final class Journal implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
-  private static final Duration SYNC_EVERY = Duration.ofMillis(50);
+  private static final Duration SYNC_INTERVAL = Duration.ofMillis(50);
   private static final long MAX_BYTES = 1L << 30;
-  private static final int FILE_BYTES = 8 << 20;
-  private static final String FILES = "*.journal";
+  private static final int MAX_FILE_BYTES = 8 << 20;
+  private static final String FILE_GLOB = "*.journal";
 
   private final Path directory;
   private final InstantSource clock;
   private final long maxBytes;
-  private final IntToLongFunction recorded;
-  private final long start;
-  private final RunningTask syncing;
+  private final IntToLongFunction lastCommittedRunId;
+  private final long runId;
+  private final RunningTask syncTask;
   private final Queue<PendingAppend> queue = new ConcurrentLinkedQueue<>();
   private final ReentrantLock lock = new ReentrantLock();
   /** Oldest first; the last is being written. This and the following fields are guarded by the lock. */
   private final Deque<JournalFile> files = new ArrayDeque<>();
-  private final Map<Integer, Numbers> numbers = new HashMap<>();
-  private @Nullable JournalFile written;
-  private long nextFile;
+  private final Map<Integer, RecordCounter> countersByTenant = new HashMap<>();
+  private @Nullable JournalFile currentFile;
+  private long nextFileNumber;
   private long bytes;
   private boolean rejecting;
 
-  private static final class Numbers {
-    private final long start;
-    private long last;
+  private static final class RecordCounter {
+    private final long runId;
+    private long lastNumber;
 
-    private Numbers(long start) {
-      this.start = start;
+    private RecordCounter(long runId) {
+      this.runId = runId;
     }
   }
 
@@ -90,42 +90,42 @@ public final class Journal implements AutoCloseable {
     public static final Backlog NONE = new Backlog(0, Duration.ZERO);
   }
 
-  private Journal(Path directory, InstantSource clock, IntToLongFunction recorded, long maxBytes) throws IOException {
+  private Journal(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId, long maxBytes) throws IOException {
     this.directory = directory;
     this.clock = clock;
-    this.recorded = recorded;
+    this.lastCommittedRunId = lastCommittedRunId;
     this.maxBytes = maxBytes;
     Files.createDirectories(directory);
     List<Path> leftovers = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, FILES)) {
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, FILE_GLOB)) {
       found.forEach(leftovers::add);
     }
     Collections.sort(leftovers);
-    long newest = 0;
+    long highestRunId = 0;
     for (Path path : leftovers) {
       JournalFile file = JournalFile.openExisting(path);
-      newest = file.read().stream().mapToLong(PendingRecord::start).reduce(newest, Math::max);
+      highestRunId = file.read().stream().mapToLong(PendingRecord::runId).reduce(highestRunId, Math::max);
       files.add(file);
       bytes += file.bytes();
-      nextFile = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
+      nextFileNumber = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
     }
-    this.start = Math.max(Clocks.nanos(clock), newest + 1);
-    this.syncing = PeriodicTask.every("journal-sync", SYNC_EVERY, this::sync).asHeavy().start();
+    this.runId = Math.max(Clocks.nanos(clock), highestRunId + 1);
+    this.syncTask = PeriodicTask.every("journal-sync", SYNC_INTERVAL, this::sync).onPlatformThread().start();
   }
 
   /**
    * Opens or creates the journal in {@code directory}.
    *
-   * @param recorded for a tenant, this node's latest start that has records in the log, or 0. Called once per tenant,
+   * @param lastCommittedRunId for a tenant, this node's latest start that has records in the log, or 0. Called once per tenant,
    *     at its first record, when the node is up to date
    */
-  public static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded) throws IOException {
-    return open(directory, clock, recorded, MAX_BYTES);
+  public static Journal open(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId) throws IOException {
+    return open(directory, clock, lastCommittedRunId, MAX_BYTES);
   }
 
-  static Journal open(Path directory, InstantSource clock, IntToLongFunction recorded, long maxBytes)
+  static Journal open(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId, long maxBytes)
       throws IOException {
-    return new Journal(directory, clock, recorded, maxBytes);
+    return new Journal(directory, clock, lastCommittedRunId, maxBytes);
   }
 
   /**
@@ -147,7 +147,7 @@ public final class Journal implements AutoCloseable {
     lock.lock();
     try {
       if (record.stored == null && record.refusal.isEmpty()) {
-        write();
+        writeQueued();
       }
     } finally {
       lock.unlock();
@@ -162,20 +162,20 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Writes all waiting records at once. */
-  private void write() {
+  private void writeQueued() {
     List<PendingAppend> all = new ArrayList<>();
     List<PendingRecord> records = new ArrayList<>();
     long addedBytes = 0;
     for (PendingAppend each; (each = queue.poll()) != null;) {
       // A clock that was set back must not put this start before one that the log knows.
-      Numbers ofTenant = numbers.computeIfAbsent(each.tenant,
-          number -> new Numbers(Math.max(start, recorded.applyAsLong(number) + 1)));
-      PendingRecord record = new PendingRecord(each.tenant, ofTenant.start, ofTenant.last + 1, each.encrypted);
+      RecordCounter counter = countersByTenant.computeIfAbsent(each.tenant,
+          number -> new RecordCounter(Math.max(runId, lastCommittedRunId.applyAsLong(number) + 1)));
+      PendingRecord record = new PendingRecord(each.tenant, counter.runId, counter.lastNumber + 1, each.encrypted);
       if (bytes + addedBytes + JournalFile.size(record) > each.limit) {
         each.refusal = "it is full with " + bytes + " bytes not yet committed to the log";
         setRejection(each.refusal);
       } else {
-        ofTenant.last++;
+        counter.lastNumber++;
         addedBytes += JournalFile.size(record);
         all.add(each);
         records.add(record);
@@ -183,7 +183,7 @@ public final class Journal implements AutoCloseable {
     }
     try {
       if (!records.isEmpty()) {
-        file().append(records);
+        writableFile().append(records);
       }
       bytes += addedBytes;
       for (int i = 0; i < all.size(); i++) {
@@ -194,7 +194,7 @@ public final class Journal implements AutoCloseable {
       }
     } catch (IOException e) {
       for (PendingAppend each : all) {
-        Objects.requireNonNull(numbers.get(each.tenant)).last--;
+        Objects.requireNonNull(countersByTenant.get(each.tenant)).lastNumber--;
         each.refusal = String.valueOf(e.getMessage());
       }
       setRejection(String.valueOf(e.getMessage()));
@@ -202,24 +202,24 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Logs once when rejections start and once when they stop; a full disk can cause thousands. */
-  private void setRejection(String why) {
-    if (rejecting == why.isEmpty()) {
-      rejecting = !why.isEmpty();
+  private void setRejection(String reason) {
+    if (rejecting == reason.isEmpty()) {
+      rejecting = !reason.isEmpty();
       if (rejecting) {
-        LOG.error("journal {} cannot accept records, so audited requests fail with 503: {}", directory, why);
+        LOG.error("journal {} cannot accept records, so audited requests fail with 503: {}", directory, reason);
       } else {
         LOG.info("journal {} is accepting records again", directory);
       }
     }
   }
 
-  private JournalFile file() throws IOException {
-    JournalFile file = written;
-    if (file == null || file.bytes() >= FILE_BYTES) {
-      file = JournalFile.create(directory.resolve(String.format("%019d.journal", nextFile)), clock.instant());
-      nextFile++;
+  private JournalFile writableFile() throws IOException {
+    JournalFile file = currentFile;
+    if (file == null || file.bytes() >= MAX_FILE_BYTES) {
+      file = JournalFile.create(directory.resolve(String.format("%019d.journal", nextFileNumber)), clock.instant());
+      nextFileNumber++;
       files.add(file);
-      written = file;
+      currentFile = file;
     }
     return file;
   }
@@ -229,13 +229,13 @@ public final class Journal implements AutoCloseable {
     List<JournalFile> all;
     lock.lock();
     try {
-      written = null;
+      currentFile = null;
       all = List.copyOf(files);
     } finally {
       lock.unlock();
     }
     for (JournalFile file : all) {
-      file.end();
+      file.finish();
     }
     return all;
   }
@@ -268,7 +268,7 @@ public final class Journal implements AutoCloseable {
     lock.lock();
     try {
       JournalFile oldest = files.peek();
-      return oldest == null ? Backlog.NONE : new Backlog(bytes, age(oldest.since()));
+      return oldest == null ? Backlog.NONE : new Backlog(bytes, age(oldest.oldestRecordTime()));
     } finally {
       lock.unlock();
     }
@@ -282,7 +282,7 @@ public final class Journal implements AutoCloseable {
   /** A failure on one file does not block the others. */
   private void sync() throws IOException {
     IOException failure = null;
-    for (JournalFile file : all()) {
+    for (JournalFile file : allFiles()) {
       try {
         file.sync();
       } catch (IOException e) {
@@ -295,7 +295,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  private List<JournalFile> all() {
+  private List<JournalFile> allFiles() {
     lock.lock();
     try {
       return List.copyOf(files);
@@ -307,7 +307,7 @@ public final class Journal implements AutoCloseable {
   /** Leaves pending records for the next start. */
   @Override
   public void close() throws IOException {
-    syncing.stop();
+    syncTask.stop();
     rollOver();
   }
 }

@@ -17,10 +17,10 @@ public final class JournalDrain {
 
   private static final Logger LOG = LoggerFactory.getLogger(JournalDrain.class);
   /** Peer tasks start with a type byte; those about key material use the low numbers. */
-  private static final byte[] REQUEST = {64};
+  private static final byte[] DRAIN_REQUEST = {64};
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   /** Outlasts the removal, and ends by itself if the removal fails. */
-  private static final Duration STRICT_FOR = Duration.ofMinutes(1);
+  private static final Duration SYNCHRONOUS_COMMIT_PERIOD = Duration.ofMinutes(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -43,25 +43,25 @@ public final class JournalDrain {
       if (node.equals(raft.status().self())) {
         drainThisNode();
       } else {
-        Await.on(raft.runTask(node, REQUEST.clone(), TIMEOUT), Instant.now().plus(TIMEOUT));
+        Await.on(raft.runTask(node, DRAIN_REQUEST.clone(), TIMEOUT), Instant.now().plus(TIMEOUT));
       }
       return true;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       LOG.warn("node {} cannot commit its pending access records before its removal: {}", node, e.toString());
-      task.awaitCommit(task.report(LostJournal.of(store, node), "it could not commit them before its removal"),
+      task.awaitCommit(task.reportPossibleLoss(LostJournal.of(store, node), "it could not commit them before its removal"),
           deadline);
       return false;
     }
   }
 
-  public static boolean isRequest(byte[] peerTask) {
-    return Arrays.equals(peerTask, REQUEST);
+  public static boolean isDrainRequest(byte[] peerTask) {
+    return Arrays.equals(peerTask, DRAIN_REQUEST);
   }
 
   /** Handles a peer's request to drain this node. */
-  public byte[] handle() {
+  public byte[] handleDrainRequest() {
     try {
       drainThisNode();
       return new byte[0];
@@ -71,6 +71,6 @@ public final class JournalDrain {
   }
 
   private void drainThisNode() throws Exception {
-    task.drain(STRICT_FOR, Instant.now().plus(TIMEOUT));
+    task.drain(SYNCHRONOUS_COMMIT_PERIOD, Instant.now().plus(TIMEOUT));
   }
 }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalFile {
 
-  private static final int FRAME = 4 + 4;
-  private static final int NUMBERS = 4 + 8 + 8;
+  private static final int FRAME_HEADER_BYTES = 4 + 4;
+  private static final int RECORD_HEADER_BYTES = 4 + 8 + 8;
 
-  private volatile int unread;
+  private volatile int unreadableBytes;
   private final Path path;
-  private final Instant since;
+  private final Instant oldestRecordTime;
   /**
    * Null for a file from an earlier start, and once ended. Not a channel, which an interrupt would close for all
    * threads.
@@ -33,16 +33,16 @@ final class JournalFile {
   private @Nullable RandomAccessFile out;
   private volatile long bytes;
   private volatile boolean unsynced;
-  private boolean named;
+  private boolean directorySynced;
   /** Whether there may be a partial write after {@link #bytes}. */
-  private volatile boolean torn;
+  private volatile boolean hasTornWrite;
 
-  private JournalFile(Path path, Instant since, @Nullable RandomAccessFile out, long bytes) {
+  private JournalFile(Path path, Instant oldestRecordTime, @Nullable RandomAccessFile out, long bytes) {
     this.path = path;
-    this.since = since;
+    this.oldestRecordTime = oldestRecordTime;
     this.out = out;
     this.bytes = bytes;
-    this.named = out == null;
+    this.directorySynced = out == null;
   }
 
   static JournalFile create(Path path, Instant now) throws IOException {
@@ -55,8 +55,8 @@ final class JournalFile {
   }
 
   /** The time of its first record; for a file from an earlier start, of its last. */
-  Instant since() {
-    return since;
+  Instant oldestRecordTime() {
+    return oldestRecordTime;
   }
 
   long bytes() {
@@ -64,17 +64,17 @@ final class JournalFile {
   }
 
   static int size(PendingRecord record) {
-    return FRAME + NUMBERS + record.encrypted().length;
+    return FRAME_HEADER_BYTES + RECORD_HEADER_BYTES + record.encrypted().length;
   }
 
   /** Writes records to the operating system: all of them, or none if this throws. */
   void append(List<PendingRecord> records) throws IOException {
-    byte[] frame = frames(records);
+    byte[] frame = encodeFrames(records);
     RandomAccessFile file = Objects.requireNonNull(out, "cannot append to a closed journal file");
     truncateTornWrite(file);
-    torn = true;
+    hasTornWrite = true;
     file.write(frame);
-    torn = false;
+    hasTornWrite = false;
     bytes += frame.length;
     unsynced = true;
   }
@@ -84,28 +84,28 @@ final class JournalFile {
    * for this, so it is retried until it succeeds.
    */
   private void truncateTornWrite(RandomAccessFile file) throws IOException {
-    if (torn) {
+    if (hasTornWrite) {
       file.setLength(bytes);
       file.seek(bytes);
-      torn = false;
+      hasTornWrite = false;
     }
   }
 
   /** Atomically replaces the content with these records. The file must have ended. */
   void rewrite(List<PendingRecord> records) throws IOException {
-    byte[] kept = frames(records);
+    byte[] kept = encodeFrames(records);
     FileTrees.write(path, kept);
     bytes = kept.length;
   }
 
-  private static byte[] frames(List<PendingRecord> records) {
+  private static byte[] encodeFrames(List<PendingRecord> records) {
     ByteBuffer out = ByteBuffer.allocate(records.stream().mapToInt(JournalFile::size).sum());
     for (PendingRecord record : records) {
       int at = out.position();
-      int length = size(record) - FRAME;
-      out.putInt(length).putInt(0).putInt(record.tenant()).putLong(record.start()).putLong(record.number())
+      int length = size(record) - FRAME_HEADER_BYTES;
+      out.putInt(length).putInt(0).putInt(record.tenant()).putLong(record.runId()).putLong(record.number())
           .put(record.encrypted());
-      out.putInt(at + 4, checksum(out.array(), at + FRAME, length));
+      out.putInt(at + 4, checksum(out.array(), at + FRAME_HEADER_BYTES, length));
     }
     return out.array();
   }
@@ -125,9 +125,9 @@ final class JournalFile {
     unsynced = false;
     try {
       file.getFD().sync();
-      if (!named) {
+      if (!directorySynced) {
         FileTrees.force(Objects.requireNonNull(path.getParent()));
-        named = true;
+        directorySynced = true;
       }
     } catch (IOException e) {
       unsynced = true;
@@ -136,7 +136,7 @@ final class JournalFile {
   }
 
   /** Flushes and ends the file; nothing can be appended afterwards. */
-  synchronized void end() throws IOException {
+  synchronized void finish() throws IOException {
     RandomAccessFile file = out;
     if (file != null) {
       truncateTornWrite(file);
@@ -150,32 +150,32 @@ final class JournalFile {
   List<PendingRecord> read() throws IOException {
     ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(path));
     List<PendingRecord> records = new ArrayList<>();
-    unread = in.remaining();
-    while (in.remaining() >= FRAME + NUMBERS) {
+    unreadableBytes = in.remaining();
+    while (in.remaining() >= FRAME_HEADER_BYTES + RECORD_HEADER_BYTES) {
       int length = in.getInt();
       int checksum = in.getInt();
-      if (length < NUMBERS || length > in.remaining() || checksum(in.array(), in.position(), length) != checksum) {
+      if (length < RECORD_HEADER_BYTES || length > in.remaining() || checksum(in.array(), in.position(), length) != checksum) {
         break;
       }
       int tenant = in.getInt();
-      long start = in.getLong();
+      long runId = in.getLong();
       long number = in.getLong();
-      byte[] encrypted = new byte[length - NUMBERS];
+      byte[] encrypted = new byte[length - RECORD_HEADER_BYTES];
       in.get(encrypted);
-      records.add(new PendingRecord(tenant, start, number, encrypted));
-      unread = in.remaining();
+      records.add(new PendingRecord(tenant, runId, number, encrypted));
+      unreadableBytes = in.remaining();
     }
     return records;
   }
 
   /** The number of unreadable bytes that the last {@link #read} found after the last complete record. */
-  int unread() {
-    return unread;
+  int unreadableBytes() {
+    return unreadableBytes;
   }
 
   /** Deletes the file once its records are in the log. */
   void delete() throws IOException {
-    end();
+    finish();
     Files.deleteIfExists(path);
   }
 

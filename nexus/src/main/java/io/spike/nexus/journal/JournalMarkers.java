@@ -18,13 +18,13 @@ public final class JournalMarkers implements AutoCloseable {
 
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
   /** Followed by the boot ID, because a killed process loses nothing unless the machine has restarted too. */
-  private static final String RUNNING = "running-";
+  private static final String RUNNING_MARKER_PREFIX = "running-";
 
   private final Path directory;
-  private final String running;
+  private final String runningMarker;
 
   /** Why records may be missing. */
-  enum Finding {
+  enum LossCause {
     MACHINE_CRASHED("machine-crashed", "its machine restarted without a clean shutdown"),
     /** No loss if this is the node's first start. */
     CREATED("created", "its journal directory was deleted or its disk was replaced");
@@ -32,14 +32,14 @@ public final class JournalMarkers implements AutoCloseable {
     private final String file;
     final String cause;
 
-    Finding(String file, String cause) {
+    LossCause(String file, String cause) {
       this.file = file;
       this.cause = cause;
     }
   }
 
-  private JournalMarkers(Path directory, String running) {
-    this.running = running;
+  private JournalMarkers(Path directory, String runningMarker) {
+    this.runningMarker = runningMarker;
     this.directory = directory;
   }
 
@@ -50,35 +50,35 @@ public final class JournalMarkers implements AutoCloseable {
   }
 
   public static JournalMarkers open(Path directory, String bootId) throws IOException {
-    JournalMarkers markers = new JournalMarkers(directory, RUNNING + bootId);
+    JournalMarkers markers = new JournalMarkers(directory, RUNNING_MARKER_PREFIX + bootId);
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
       FileTrees.force(directory.resolve(".."));
-      markers.create(Finding.CREATED.file);
+      markers.create(LossCause.CREATED.file);
     }
-    try (DirectoryStream<Path> runs = Files.newDirectoryStream(directory, RUNNING + "*")) {
+    try (DirectoryStream<Path> runs = Files.newDirectoryStream(directory, RUNNING_MARKER_PREFIX + "*")) {
       for (Path run : runs) {
-        if (!run.endsWith(markers.running)) {
-          markers.create(Finding.MACHINE_CRASHED.file);
+        if (!run.endsWith(markers.runningMarker)) {
+          markers.create(LossCause.MACHINE_CRASHED.file);
           Files.delete(run);
         }
       }
     }
-    markers.create(markers.running);
+    markers.create(markers.runningMarker);
     return markers;
   }
 
-  Optional<Finding> unreported() {
-    return Arrays.stream(Finding.values()).filter(finding -> Files.exists(directory.resolve(finding.file))).findFirst();
+  Optional<LossCause> findUnreportedCause() {
+    return Arrays.stream(LossCause.values()).filter(lossCause -> Files.exists(directory.resolve(lossCause.file))).findFirst();
   }
 
-  void clear(Finding finding) throws IOException {
-    delete(finding.file);
+  void clear(LossCause lossCause) throws IOException {
+    delete(lossCause.file);
   }
 
   @Override
   public void close() throws IOException {
-    delete(running);
+    delete(runningMarker);
   }
 
   /** Markers are empty files, so that they take no space from the records. */

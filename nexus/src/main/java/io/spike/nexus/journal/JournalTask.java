@@ -3,12 +3,12 @@ package io.spike.nexus.journal;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
-import io.spike.store.audit.AccessHead;
+import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
@@ -50,23 +50,23 @@ public final class JournalTask implements AutoCloseable {
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
   /** How long to wait for a tenant's keys. Such a tenant gets no new records, so few are waiting. */
-  private static final Duration TIMEOUT_WITH_KEYS = Duration.ofHours(1);
+  private static final Duration MAX_WAIT_FOR_KEYS = Duration.ofHours(1);
   private static final int SYSTEM = 0;
 
   private final Journal journal;
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final InstantSource clock;
   private final String node;
   private final Caller self;
-  private final RecordingMode.OfTenant modes;
+  private final RecordingMode.TenantModeLookup modes;
   /** Tenants whose keys are unavailable although this node is unsealed, and since when. */
   private final Map<Integer, Instant> keylessSince = new HashMap<>();
   /** Held while records are submitted. */
-  private final ReentrantLock submitting = new ReentrantLock();
+  private final ReentrantLock submitLock = new ReentrantLock();
   private final RunningTask running;
   private volatile long drainingUntil = System.nanoTime();
-  /** Null once it has succeeded. Guarded by {@link #submitting}. */
+  /** Null once it has succeeded. Guarded by {@link #submitLock}. */
   private @Nullable Preparation preparation;
 
   /** Work that must see the log before it has any record of this start. Repeated until it succeeds. */
@@ -75,8 +75,8 @@ public final class JournalTask implements AutoCloseable {
     void run(JournalTask task, Instant deadline) throws Exception;
   }
 
-  public JournalTask(Journal journal, EventStore store, Writer writer, InstantSource clock, String node, String self,
-      RecordingMode.OfTenant modes) {
+  public JournalTask(Journal journal, EventStore store, LogWriter writer, InstantSource clock, String node, String self,
+      RecordingMode.TenantModeLookup modes) {
     this(journal, store, writer, clock, node, self, modes, (_, _) -> {});
   }
 
@@ -86,8 +86,8 @@ public final class JournalTask implements AutoCloseable {
    * @param node this node's name
    * @param self its SPIFFE ID
    */
-  public JournalTask(Journal journal, EventStore store, Writer writer, InstantSource clock, String node, String self,
-      RecordingMode.OfTenant modes, Preparation preparation) {
+  public JournalTask(Journal journal, EventStore store, LogWriter writer, InstantSource clock, String node, String self,
+      RecordingMode.TenantModeLookup modes, Preparation preparation) {
     this.preparation = preparation;
     this.journal = journal;
     this.store = store;
@@ -98,24 +98,24 @@ public final class JournalTask implements AutoCloseable {
     this.self = new Caller(self, "this node answered", "");
     // One second's records take about 0.1 s of CPU; on a virtual thread that would delay requests.
     this.running = PeriodicTask.every("journal", FLUSH_INTERVAL, () -> flush(() -> clock.instant().plus(FLUSH_TIMEOUT)))
-        .when(RunCondition.withKeys(store)).asHeavy().start();
+        .onlyWhen(RunCondition.unsealed(store)).onPlatformThread().start();
   }
 
   /** Returns false if some tenant's records must wait for its keys. */
   private boolean flush(Supplier<Instant> deadline) throws Exception {
-    submitting.lockInterruptibly();
+    submitLock.lockInterruptibly();
     try {
       if (preparation != null) {
         preparation.run(this, deadline.get());
         preparation = null;
       }
-      Set<Integer> blocked = new HashSet<>();
+      Set<Integer> blockedTenants = new HashSet<>();
       for (JournalFile file : journal.rollOver()) {
-        flush(file, blocked, deadline);
+        flush(file, blockedTenants, deadline);
       }
-      return blocked.isEmpty();
+      return blockedTenants.isEmpty();
     } finally {
-      submitting.unlock();
+      submitLock.unlock();
     }
   }
 
@@ -135,18 +135,18 @@ public final class JournalTask implements AutoCloseable {
   /**
    * Submits a file's records, each tenant independently.
    *
-   * @param blocked tenants with records pending in an earlier file, which a later record in the log would supersede;
+   * @param blockedTenants tenants with records pending in an earlier file, which a later record in the log would supersede;
    *     updated by this method
    */
-  private void flush(JournalFile file, Set<Integer> blocked, Supplier<Instant> deadline) throws Exception {
+  private void flush(JournalFile file, Set<Integer> blockedTenants, Supplier<Instant> deadline) throws Exception {
     List<PendingRecord> all = file.read();
     Map<Integer, List<PendingRecord>> byTenant = all.stream()
         .collect(Collectors.groupingBy(PendingRecord::tenant, TreeMap::new, Collectors.toList()));
     List<PendingRecord> pending = new ArrayList<>();
     for (Map.Entry<Integer, List<PendingRecord>> ofTenant : byTenant.entrySet()) {
       List<PendingRecord> records = ofTenant.getValue();
-      if (blocked.contains(ofTenant.getKey()) || !tryFlush(records, deadline)) {
-        blocked.add(ofTenant.getKey());
+      if (blockedTenants.contains(ofTenant.getKey()) || !tryFlush(records, deadline)) {
+        blockedTenants.add(ofTenant.getKey());
         pending.addAll(records.subList(firstPending(records, 0), records.size()));
       }
     }
@@ -154,8 +154,8 @@ public final class JournalTask implements AutoCloseable {
       return;
     }
     // Both deleting and rewriting the file discard its unreadable tail.
-    if (file.unread() > 0) {
-      reportLoss("what " + file.unread() + " damaged bytes of a file held, behind " + all.size() + " records",
+    if (file.unreadableBytes() > 0) {
+      reportLoss("what " + file.unreadableBytes() + " damaged bytes of a file held, behind " + all.size() + " records",
           "the file is torn or damaged");
     }
     if (pending.isEmpty()) {
@@ -183,7 +183,7 @@ public final class JournalTask implements AutoCloseable {
       Tenant record = store.state().tenants().get(tenant);
       Tenant.State state = record == null ? Tenant.State.ACTIVE : record.state();
       if (state == Tenant.State.SEALED
-          || state != Tenant.State.ERASED && clock.instant().isBefore(since.plus(TIMEOUT_WITH_KEYS))) {
+          || state != Tenant.State.ERASED && clock.instant().isBefore(since.plus(MAX_WAIT_FOR_KEYS))) {
         return false;
       }
       drop(records.subList(firstPending(records, 0), records.size()), "its tenant's keys did not open");
@@ -196,27 +196,27 @@ public final class JournalTask implements AutoCloseable {
     int next = 0;
     while ((next = firstPending(records, next)) < records.size()) {
       PendingRecord first = records.get(next);
-      List<byte[]> frame = frame(records, next);
-      if (frame.isEmpty()) {
+      List<byte[]> batch = nextBatch(records, next);
+      if (batch.isEmpty()) {
         drop(List.of(first), "it does not open");
         next++;
         continue;
       }
-      Outcome outcome = writer.control(() -> store.accesses().propose(first.tenant(), self, node, first.start(),
-          first.number(), frame), deadline.get());
+      Outcome outcome = writer.submitControlEntry(() -> store.accessRecords().buildProposal(first.tenant(), self, node, first.runId(),
+          first.number(), batch), deadline.get());
       if (firstPending(records, next) > next) {
         continue;
       }
-      if (!isFinal(outcome)) {
+      if (!isPermanentRejection(outcome)) {
         throw new IOException(first + " was rejected: " + outcome);
       }
-      drop(records.subList(next, next + frame.size()), "the log refuses: " + outcome);
-      next += frame.size();
+      drop(records.subList(next, next + batch.size()), "the log refuses: " + outcome);
+      next += batch.size();
     }
   }
 
   /** Whether the proposal can never be accepted: it is malformed, or the tenant is unknown after a restore. */
-  private static boolean isFinal(Outcome outcome) {
+  private static boolean isPermanentRejection(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
         && (refused.refusal() instanceof Refusal.Malformed || refused.refusal() instanceof Refusal.TenantUnknown);
   }
@@ -225,34 +225,34 @@ public final class JournalTask implements AutoCloseable {
    * Drops records of one tenant and start. Later record numbers would show the gap, but there may be none, so the loss
    * is also recorded in the system tenant.
    */
-  private void drop(List<PendingRecord> records, String why) throws Failure {
+  private void drop(List<PendingRecord> records, String reason) throws Failure {
     if (records.isEmpty()) {
       return;
     }
     PendingRecord first = records.getFirst();
     String lost = records.size() == 1 ? first.toString() : first + " to " + records.getLast().number();
     if (first.tenant() == SYSTEM) {
-      LOG.error("{} will be missing from the audit log: {}", lost, why);
+      LOG.error("{} will be missing from the audit log: {}", lost, reason);
     } else {
-      reportLoss(lost, why);
+      reportLoss(lost, reason);
     }
   }
 
   /** Records in the system tenant that a node's pending records may be lost. */
-  PendingRecord report(LostJournal lost, String why) throws Failure {
-    LOG.warn("{} may be missing from the audit log: {}", lost.text(), why);
-    return appendGap(lost.text(), why);
+  PendingRecord reportPossibleLoss(LostJournal lost, String reason) throws Failure {
+    LOG.warn("{} may be missing from the audit log: {}", lost.text(), reason);
+    return appendGap(lost.text(), reason);
   }
 
-  private void reportLoss(String lost, String why) throws Failure {
-    LOG.error("{} will be missing from the audit log: {}", lost, why);
-    appendGap(lost, why);
+  private void reportLoss(String lost, String reason) throws Failure {
+    LOG.error("{} will be missing from the audit log: {}", lost, reason);
+    appendGap(lost, reason);
   }
 
-  private PendingRecord appendGap(String lost, String why) throws Failure {
+  private PendingRecord appendGap(String lost, String reason) throws Failure {
     AccessRecord gap = new AccessRecord(self.spiffeId(), "record answers", lost, self.policy(), "",
-        UUID.randomUUID().toString(), Clocks.nanos(clock), "lost: " + why);
-    return journal.appendIgnoringLimit(SYSTEM, store.accesses().encrypt("", gap).encrypted());
+        UUID.randomUUID().toString(), Clocks.nanos(clock), "lost: " + reason);
+    return journal.appendIgnoringLimit(SYSTEM, store.accessRecords().encrypt("", gap).encrypted());
   }
 
   /** The first record from {@code next} on that is not in this node's view of the log. */
@@ -260,29 +260,29 @@ public final class JournalTask implements AutoCloseable {
     if (next == records.size()) {
       return next;
     }
-    AccessHead head = store.log().accesses(records.get(next).tenant(), node);
+    AccessRecordProgress head = store.log().accessRecordProgress(records.get(next).tenant(), node);
     int pending = next;
-    while (pending < records.size() && head.covers(records.get(pending).start(), records.get(pending).number())) {
+    while (pending < records.size() && head.covers(records.get(pending).runId(), records.get(pending).number())) {
       pending++;
     }
     return pending;
   }
 
   /** The consecutive records from {@code next} on that fit in one entry, stopping at one that does not decrypt. */
-  private List<byte[]> frame(List<PendingRecord> records, int next) {
-    Frame frame = new Frame(modes.of(records.get(next).tenant()) == RecordingMode.FOLDED);
-    for (int at = next; at < records.size() && !frame.isFull(); at++) {
+  private List<byte[]> nextBatch(List<PendingRecord> records, int next) {
+    AuditRecordBatch batch = new AuditRecordBatch(modes.of(records.get(next).tenant()) == RecordingMode.FOLDED);
+    for (int at = next; at < records.size() && !batch.isFull(); at++) {
       PendingRecord record = records.get(at);
       if (at > next && !record.follows(records.get(at - 1))) {
         break;
       }
       try {
-        frame.add(store.accesses().decrypt(record.tenant(), record.encrypted()));
+        batch.add(store.accessRecords().decrypt(record.tenant(), record.encrypted()));
       } catch (DecryptionException _) {
         break;
       }
     }
-    return frame.records();
+    return batch.records();
   }
 
   /**
@@ -294,7 +294,7 @@ public final class JournalTask implements AutoCloseable {
     while (true) {
       // Read before checking, so that no later entry is missed.
       long next = store.state().sequence() + 1;
-      if (store.log().accesses(record.tenant(), node).covers(record.start(), record.number())) {
+      if (store.log().accessRecordProgress(record.tenant(), node).covers(record.runId(), record.number())) {
         return;
       }
       running.wake();

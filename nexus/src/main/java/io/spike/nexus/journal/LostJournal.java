@@ -17,7 +17,7 @@ public record LostJournal(String node, long lastEntry) {
 
   static LostJournal of(EventStore store, String node) {
     return new LostJournal(node, store.state().tenants().keySet().stream()
-        .mapToLong(tenant -> store.log().accesses(tenant, node).last()).max().orElse(0));
+        .mapToLong(tenant -> store.log().accessRecordProgress(tenant, node).lastSequence()).max().orElse(0));
   }
 
   /** Empty if {@code text} is not the result of {@link #text()}. */

@@ -3,21 +3,21 @@ package io.spike.nexus.journal;
 /**
  * An audit record in the local journal that is not yet committed to the replicated log.
  *
- * @param start identifies the process start that served the request
+ * @param runId identifies the process start that served the request
  * @param number its number within that start and tenant, from 1
  * @param encrypted not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record PendingRecord(int tenant, long start, long number, byte[] encrypted) {
+public record PendingRecord(int tenant, long runId, long number, byte[] encrypted) {
 
   /** Whether this one comes next after {@code other}, both of one tenant. */
   boolean follows(PendingRecord other) {
-    return start == other.start && number == other.number + 1;
+    return runId == other.runId && number == other.number + 1;
   }
 
   /** Shows only the numbers. */
   @Override
   public String toString() {
-    return "record " + number + " of tenant " + Integer.toUnsignedString(tenant) + " and start " + start;
+    return "record " + number + " of tenant " + Integer.toUnsignedString(tenant) + " and start " + runId;
   }
 }

@@ -28,13 +28,13 @@ public enum RecordingMode {
   }
 
   /** The name used in the API. */
-  public String word() {
+  public String apiName() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   /** Looks up a tenant's mode. */
   @FunctionalInterface
-  public interface OfTenant {
+  public interface TenantModeLookup {
     RecordingMode of(int tenant);
   }
 }

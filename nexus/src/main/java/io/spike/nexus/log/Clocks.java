@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** Conversions for log time: nanoseconds since 1970-01-01T00:00:00Z. */
 public final class Clocks {
 
-  private static final long TOLERATED = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long MAX_LEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private Clocks() {}
 
@@ -28,9 +28,9 @@ public final class Clocks {
    * @param clock the leader's clock
    * @return a clause; empty if log time is within half a second of the clock
    */
-  public static Optional<String> standingStill(long logTime, long clock) {
+  public static Optional<String> stalledLogTimeWarning(long logTime, long clock) {
     long ahead = logTime - clock;
-    return ahead <= TOLERATED
+    return ahead <= MAX_LEAD_NANOS
         ? Optional.empty()
         : Optional.of(
             "log time is paused: it is " + TimeUnit.NANOSECONDS.toMillis(ahead) + " ms ahead of the leader's clock");

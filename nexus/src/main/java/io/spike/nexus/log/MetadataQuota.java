@@ -25,10 +25,10 @@ import java.util.concurrent.locks.ReentrantLock;
 final class MetadataQuota {
 
   private final EventStore store;
-  private final Writer.CatchUp catchUp;
+  private final LogWriter.CatchUp catchUp;
   private final Map<Integer, Lock> locks = new ConcurrentHashMap<>();
 
-  MetadataQuota(EventStore store, Writer.CatchUp catchUp) {
+  MetadataQuota(EventStore store, LogWriter.CatchUp catchUp) {
     this.store = store;
     this.catchUp = catchUp;
   }
@@ -36,18 +36,18 @@ final class MetadataQuota {
   /** The outcome of {@code submit}, or a refusal without calling it. */
   Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline, Callable<Outcome> submit)
       throws Exception {
-    if (!store.metadataLimits().mayRefuse(tenant, mutations)) {
+    if (!store.metadataLimits().canExceedLimit(tenant, mutations)) {
       return submit.call();
     }
     if (mutations.stream().noneMatch(MetadataLimits::isMetadata)) {
-      return checked(tenant, mutations, proposal, deadline, submit);
+      return checkAndSubmit(tenant, mutations, proposal, deadline, submit);
     }
     Lock lock = locks.computeIfAbsent(tenant, _ -> new ReentrantLock(true));
     if (!lock.tryLock(Duration.between(Instant.now(), deadline).toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException("timed out waiting for other metadata writes in this tenant");
     }
     try {
-      Outcome outcome = checked(tenant, mutations, proposal, deadline, submit);
+      Outcome outcome = checkAndSubmit(tenant, mutations, proposal, deadline, submit);
       if (outcome instanceof Outcome.Accepted accepted) {
         Await.on(store.log().await(accepted.sequence() + mutations.size() - 1), deadline);
       }
@@ -57,12 +57,12 @@ final class MetadataQuota {
     }
   }
 
-  private Outcome checked(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline,
+  private Outcome checkAndSubmit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline,
       Callable<Outcome> submit)
       throws Exception {
     // This node may not yet have applied the previous write, which used or freed space.
     catchUp.await(deadline);
-    Optional<Refusal> refusal = store.metadataLimits().refusal(tenant, mutations, proposal);
+    Optional<Refusal> refusal = store.metadataLimits().findExceededLimit(tenant, mutations, proposal);
     LogState state = store.state();
     return refusal.isEmpty() ? submit.call() : new Outcome.Refused(refusal.get(), state.sequence(), state.logTime());
   }

@@ -6,7 +6,7 @@ public final class PositionException extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** The cause. */
-  public enum Why {
+  public enum PositionError {
     /** The position is not in this log and never will be. */
     LOST,
     /** It is before the log's first entry or after its newest. */
@@ -15,15 +15,15 @@ public final class PositionException extends Exception {
     AHEAD
   }
 
-  private final Why why;
+  private final PositionError error;
 
-  PositionException(Why why, String message) {
+  PositionException(PositionError error, String message) {
     super(message, null, false, false);
-    this.why = why;
+    this.error = error;
   }
 
   /** The cause. */
-  public Why why() {
-    return why;
+  public PositionError error() {
+    return error;
   }
 }

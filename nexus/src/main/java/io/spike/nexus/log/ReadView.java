@@ -1,7 +1,7 @@
 package io.spike.nexus.log;
 
 import io.spike.store.EventStore;
-import io.spike.store.Past;
+import io.spike.store.PointInTimeView;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
@@ -17,13 +17,13 @@ public final class ReadView {
 
   private final EventStore store;
   private final LogState state;
-  private final @Nullable Past past;
+  private final @Nullable PointInTimeView past;
 
   /**
    * @param state the state whose permissions allowed the read
    * @param past the requested point in time; null for that of {@code state}
    */
-  ReadView(EventStore store, LogState state, @Nullable Past past) {
+  ReadView(EventStore store, LogState state, @Nullable PointInTimeView past) {
     this.store = store;
     this.state = state;
     this.past = past;
@@ -44,7 +44,7 @@ public final class ReadView {
   }
 
   /** The number of the tenant of this name; empty where there was none. */
-  public Optional<Integer> tenant(String name) {
+  public Optional<Integer> tenantNumber(String name) {
     return past == null ? store.tenants().number(name) : past.tenant(name);
   }
 
@@ -70,11 +70,11 @@ public final class ReadView {
   }
 
   public List<ActivePolicy> policies(int tenant) {
-    return past == null ? store.policies().of(tenant).all() : past.policies(tenant);
+    return past == null ? store.policies().activePolicies(tenant).all() : past.policies(tenant);
   }
 
   public Optional<ActivePolicy> policy(int tenant, String name) {
-    return past == null ? store.policies().of(tenant).policy(name) : past.policy(tenant, name);
+    return past == null ? store.policies().activePolicies(tenant).policy(name) : past.policy(tenant, name);
   }
 
   /** Which policy allowed an access, or which nearly matched. */

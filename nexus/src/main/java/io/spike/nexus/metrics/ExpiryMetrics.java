@@ -5,8 +5,8 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.spike.nexus.secret.Expirations;
-import io.spike.nexus.secret.Expirations.Summary;
+import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.secret.ExpirationScanner.Summary;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import java.time.Duration;
@@ -20,26 +20,26 @@ public final class ExpiryMetrics implements MultiCollector {
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   /** So that a new leader takes over soon. */
-  private static final Duration STANDBY = Duration.ofSeconds(5);
+  private static final Duration STANDBY_POLL_INTERVAL = Duration.ofSeconds(5);
   /** Keeps the task below this fraction of a processor, however many secrets there are. */
   private static final int PAUSE_FACTOR = 100;
 
-  private final Expirations expirations;
-  private final RunCondition reporting;
+  private final ExpirationScanner expirations;
+  private final RunCondition reportingCondition;
   private volatile List<Summary> summaries = List.of();
 
-  /** @param reporting whether this node reports the metrics */
-  public ExpiryMetrics(Expirations expirations, RunCondition reporting) {
+  /** @param reportingCondition whether this node reports the metrics */
+  public ExpiryMetrics(ExpirationScanner expirations, RunCondition reportingCondition) {
     this.expirations = expirations;
-    this.reporting = reporting;
+    this.reportingCondition = reportingCondition;
   }
 
   public PeriodicTask task() {
-    return PeriodicTask.of("expiry-metrics", STANDBY, () -> {
+    return PeriodicTask.of("expiry-metrics", STANDBY_POLL_INTERVAL, () -> {
       long start = System.nanoTime();
       refresh();
       return INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start));
-    }).when(reporting).asHeavy();
+    }).onlyWhen(reportingCondition).onPlatformThread();
   }
 
   public void refresh() {
@@ -48,21 +48,21 @@ public final class ExpiryMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    List<Summary> all = reporting.isMet() ? summaries : List.of();
+    List<Summary> all = reportingCondition.isMet() ? summaries : List.of();
     GaugeSnapshot.Builder expired = GaugeSnapshot.builder().name("spike_secrets_expired")
         .help("Number of a tenant's secrets whose expiration date has passed. Reported by the leader.");
-    all.stream().sorted(Comparator.comparingInt(Summary::expired).reversed()).limit(RequestMetrics.MAX_TENANTS)
-        .forEach(summary -> expired.dataPoint(point(summary, summary.expired())));
+    all.stream().sorted(Comparator.comparingInt(Summary::expiredCount).reversed()).limit(RequestMetrics.MAX_TENANTS)
+        .forEach(summary -> expired.dataPoint(point(summary, summary.expiredCount())));
     GaugeSnapshot.Builder next = GaugeSnapshot.builder().name("spike_secret_next_expiration_time_seconds")
         .help("Earliest future expiration date among a tenant's secrets. Reported by the leader.");
-    all.stream().filter(summary -> summary.next() != null).sorted(Comparator.comparing(ExpiryMetrics::next))
+    all.stream().filter(summary -> summary.nextExpiration() != null).sorted(Comparator.comparing(ExpiryMetrics::nextExpiration))
         .limit(RequestMetrics.MAX_TENANTS)
-        .forEach(summary -> next.dataPoint(point(summary, (double) next(summary).getEpochSecond())));
+        .forEach(summary -> next.dataPoint(point(summary, (double) nextExpiration(summary).getEpochSecond())));
     return new MetricSnapshots(expired.build(), next.build());
   }
 
-  private static Instant next(Summary summary) {
-    return Objects.requireNonNull(summary.next());
+  private static Instant nextExpiration(Summary summary) {
+    return Objects.requireNonNull(summary.nextExpiration());
   }
 
   private static GaugeDataPointSnapshot point(Summary summary, double value) {

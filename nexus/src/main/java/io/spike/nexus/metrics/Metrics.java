@@ -38,23 +38,23 @@ public final class Metrics {
     JvmMetrics.builder().register(registry);
   }
 
-  public void expiry(ExpiryMetrics metrics) {
+  public void registerExpiry(ExpiryMetrics metrics) {
     registry.register(metrics);
   }
 
-  public void backups(Supplier<Optional<Instant>> lastVerified) {
+  public void registerBackups(Supplier<Optional<Instant>> lastVerified) {
     registry.register(new BackupMetrics(lastVerified));
   }
 
   /** Reports whether the cluster can survive the loss of a zone; {@code warning} says why not. */
-  public void zones(Supplier<Optional<String>> warning) {
+  public void registerZones(Supplier<Optional<String>> warning) {
     registry.register((MultiCollector) () -> new MetricSnapshots(StateMetrics.gauge("spike_zone_indispensable",
         "1 if the cluster cannot survive the loss of one zone because it holds too many nodes or "
             + "Keepers. Reported by the leader.",
         warning.get().isPresent() ? 1 : 0)));
   }
 
-  public void quorumRounds(LongSupplier count) {
+  public void registerQuorumRounds(LongSupplier count) {
     CounterWithCallback.builder().name("spike_request_quorum_rounds")
         .help("How often requests waited for this node to catch up with the quorum.")
         .callback(sample -> sample.call((double) count.getAsLong())).register(registry);
@@ -64,7 +64,7 @@ public final class Metrics {
     requests.record(line);
   }
 
-  public byte[] text() {
+  public byte[] scrape() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {
       WRITER.write(text, registry.scrape(), EscapingScheme.DEFAULT);

@@ -41,19 +41,19 @@ final class ResourceMetrics implements MultiCollector {
         (double) svid.getNotAfter().toInstant().getEpochSecond()));
     all.add(StateMetrics.gauge("spike_svid_lifetime_seconds", "Total validity period of this node's SVID.",
         (double) Duration.between(svid.getNotBefore().toInstant(), svid.getNotAfter().toInstant()).toSeconds()));
-    disk(all);
+    addDiskMetrics(all);
     store.load().ifPresent(load -> {
       all.add(
           StateMetrics.gauge("spike_store_bytes", "Size of the store on disk, excluding the Raft log and snapshots.",
               load.bytes()));
       all.add(StateMetrics.gauge("spike_store_writes_slowed",
           "1 while RocksDB is throttling writes because compaction cannot keep up.",
-          load.slowed() ? 1 : 0));
+          load.writesThrottled() ? 1 : 0));
     });
     return new MetricSnapshots(all);
   }
 
-  private void disk(List<MetricSnapshot> all) {
+  private void addDiskMetrics(List<MetricSnapshot> all) {
     try {
       FileStore disk = Files.getFileStore(directory);
       all.add(StateMetrics.gauge("spike_disk_size_bytes", "Size of the file system that contains the data directory.",

@@ -48,24 +48,24 @@ final class StateMetrics implements MultiCollector {
         .dataPoint(InfoDataPointSnapshot.builder().labels(Labels.of("version", node.version())).build()).build());
     all.add(gauge("spike_serving", "1 if this node can serve reads and writes.", node.isServing() ? 1 : 0));
     all.add(StateSetSnapshot.builder().name("spike_seal_state").help("Seal state of this node.")
-        .dataPoint(oneOf(SealState.values(), SealState::wire, node.seal(), Labels.EMPTY)).build());
+        .dataPoint(stateSet(SealState.values(), SealState::wire, node.sealState(), Labels.EMPTY)).build());
     all.add(StateSetSnapshot.builder().name("spike_raft_role").help("Raft role of this node.")
-        .dataPoint(oneOf(NodeRole.values(), NodeRole::wire, node.role(), Labels.EMPTY)).build());
+        .dataPoint(stateSet(NodeRole.values(), NodeRole::wire, node.role(), Labels.EMPTY)).build());
     node.raft().ifPresent(raft -> {
-      raft(raft, all);
+      addRaftStatus(raft, all);
       all.add(gauge("spike_raft_voters", "Voting members known to this node, including those that are down.",
-          node.voters()));
-      measured(RaftNode.meters(raft.self()), all);
+          node.voterCount()));
+      addRaftMeters(RaftNode.meters(raft.self()), all);
     });
     GaugeSnapshot.Builder clocks = GaugeSnapshot.builder().name("spike_clock_offset_seconds")
         .help("Offset of each voter's clock from the median; positive if it is ahead. Reported by the leader.");
-    node.clocks().forEach((name, offset) -> clocks.dataPoint(GaugeDataPointSnapshot.builder()
+    node.clockOffsets().forEach((name, offset) -> clocks.dataPoint(GaugeDataPointSnapshot.builder()
         .labels(Labels.of("node", name)).value(offset.toNanos() / NANOS_PER_SECOND).build()));
     all.add(clocks.build());
-    log(node.state(), all);
+    addLogMetrics(node.logState(), all);
     all.add(gauge("spike_entries_left_out",
         "Entries that this node skips because it cannot decrypt them. Capped at 1000; 0 while sealed.",
-        node.skipped()));
+        node.skippedEntries()));
     Journal.Backlog backlog = node.journalBacklog();
     all.add(gauge("spike_journal_bytes",
         "Size of the access records in this node's journal that are not yet committed to the log.",
@@ -75,57 +75,57 @@ final class StateMetrics implements MultiCollector {
         backlog.age().toNanos() / NANOS_PER_SECOND));
     all.add(counter("spike_audit_stream_dropped",
         "Requests dropped from the audit stream because its consumer was too slow.", node.droppedAuditLines()));
-    keepers(node.keepers(), all);
+    addKeeperMetrics(node.keepers(), all);
     return new MetricSnapshots(all);
   }
 
-  private static void raft(RaftStatus raft, List<MetricSnapshot> all) {
+  private static void addRaftStatus(RaftStatus raft, List<MetricSnapshot> all) {
     all.add(gauge("spike_raft_term", "Raft term of this node.", raft.term()));
     all.add(gauge("spike_raft_committed_index", "Highest Raft index that this node knows to be committed.",
-        raft.committed()));
-    all.add(gauge("spike_raft_applied_index", "Highest Raft index applied to this node's store.", raft.applied()));
+        raft.commitIndex()));
+    all.add(gauge("spike_raft_applied_index", "Highest Raft index applied to this node's store.", raft.appliedIndex()));
     all.add(counter("spike_raft_snapshots_installed", "Snapshots that this node installed from other nodes.",
         raft.snapshotsInstalled()));
   }
 
-  private static void measured(RaftMeters raft, List<MetricSnapshot> all) {
+  private static void addRaftMeters(RaftMeters raft, List<MetricSnapshot> all) {
     all.add(counter("spike_raft_elections", "Elections started by this node.", raft.elections()));
     all.add(SummarySnapshot.builder().name("spike_raft_sync_seconds")
         .help("Raft log fsync latency over the last 1000 syncs.")
         .dataPoint(SummaryDataPointSnapshot.builder().count(raft.syncs())
-            .quantiles(Quantiles.of(new Quantile(0.5, raft.medianSync()), new Quantile(0.99, raft.slowSync()))).build())
+            .quantiles(Quantiles.of(new Quantile(0.5, raft.medianSyncSeconds()), new Quantile(0.99, raft.p99SyncSeconds()))).build())
         .build());
     GaugeSnapshot.Builder followers = GaugeSnapshot.builder().name("spike_raft_follower_index")
         .help("Highest Raft index known to be replicated to each follower. Reported by the leader.");
-    raft.followers().forEach((name, index) -> followers
+    raft.followerMatchIndexes().forEach((name, index) -> followers
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("follower", name)).value(index).build()));
     all.add(followers.build());
   }
 
-  private static void log(LogState state, List<MetricSnapshot> all) {
+  private static void addLogMetrics(LogState state, List<MetricSnapshot> all) {
     if (state.cluster() == null) {
       return;
     }
     all.add(
         gauge("spike_log_sequence", "Sequence number of the last log entry in this node's store.", state.sequence()));
     all.add(gauge("spike_recovery_shards_exported", "1 if valid recovery shards have been exported.",
-        state.initialized().hasRecoveryShards() ? 1 : 0));
+        state.requireCluster().hasRecoveryShards() ? 1 : 0));
     all.add(gauge("spike_log_time_seconds", "Log time of the last log entry in this node's store, in Unix seconds.",
         state.logTime() / NANOS_PER_SECOND));
   }
 
-  private static void keepers(List<KeeperReport> keepers, List<MetricSnapshot> all) {
+  private static void addKeeperMetrics(List<KeeperReport> keepers, List<MetricSnapshot> all) {
     StateSetSnapshot.Builder states = StateSetSnapshot.builder().name("spike_keeper_state")
         .help("State of each Keeper's shard at the last check. The leader checks the Keepers.");
-    CounterSnapshot.Builder wrong = CounterSnapshot.builder().name("spike_keeper_wrong_shards")
+    CounterSnapshot.Builder wrongShards = CounterSnapshot.builder().name("spike_keeper_wrong_shards")
         .help("Invalid shards returned by each Keeper since this node started monitoring the Keepers.");
     for (KeeperReport keeper : keepers) {
       Labels labels = Labels.of("keeper", Integer.toString(keeper.index()), "address", keeper.address().toString());
-      states.dataPoint(oneOf(KeeperState.values(), KeeperState::wire, keeper.state(), labels));
-      wrong.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(keeper.wrongShards()).build());
+      states.dataPoint(stateSet(KeeperState.values(), KeeperState::wire, keeper.state(), labels));
+      wrongShards.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(keeper.wrongShardCount()).build());
     }
     all.add(states.build());
-    all.add(wrong.build());
+    all.add(wrongShards.build());
   }
 
   static GaugeSnapshot gauge(String name, String help, double value) {
@@ -138,11 +138,11 @@ final class StateMetrics implements MultiCollector {
         .dataPoint(CounterDataPointSnapshot.builder().value(value).build()).build();
   }
 
-  private static <E extends Enum<E>> StateSetDataPointSnapshot oneOf(E[] values, Function<E, String> name, E now,
+  private static <E extends Enum<E>> StateSetDataPointSnapshot stateSet(E[] values, Function<E, String> name, E currentValue,
       Labels labels) {
     StateSetDataPointSnapshot.Builder states = StateSetDataPointSnapshot.builder().labels(labels);
     for (E value : values) {
-      states.state(name.apply(value), value == now);
+      states.state(name.apply(value), value == currentValue);
     }
     return states.build();
   }

@@ -29,30 +29,30 @@ final class TenantMetrics implements MultiCollector {
   private static final int SYSTEM = 0;
 
   private final Supplier<Collection<Tenant>> tenants;
-  private final IntFunction<Usage> uses;
-  private final IntFunction<Optional<String>> names;
+  private final IntFunction<Usage> usageOf;
+  private final IntFunction<Optional<String>> nameOf;
 
   TenantMetrics(EventStore store) {
     this(() -> store.state().tenants().values(), store.log()::usage, store.tenants()::name);
   }
 
   /** The lookups take a tenant's number. */
-  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Usage> uses, IntFunction<Optional<String>> names) {
+  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Usage> usageOf, IntFunction<Optional<String>> nameOf) {
     this.tenants = tenants;
-    this.uses = uses;
-    this.names = names;
+    this.usageOf = usageOf;
+    this.nameOf = nameOf;
   }
 
-  private record Filled(String name, Tenant tenant, Usage use) {
+  private record TenantFillLevel(String name, Tenant tenant, Usage use) {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double usedRatio() {
-      return DoubleStream.of(of(use.bytes(), TenantSetting.MAX_BYTES), of(use.secrets(), TenantSetting.MAX_SECRETS),
-          of(use.versions(), TenantSetting.MAX_VERSIONS), of(use.policies(), TenantSetting.MAX_POLICIES)).max()
+      return DoubleStream.of(ratioOf(use.bytes(), TenantSetting.MAX_BYTES), ratioOf(use.secrets(), TenantSetting.MAX_SECRETS),
+          ratioOf(use.versions(), TenantSetting.MAX_VERSIONS), ratioOf(use.policies(), TenantSetting.MAX_POLICIES)).max()
           .orElse(0);
     }
 
-    private double of(long used, TenantSetting limit) {
+    private double ratioOf(long used, TenantSetting limit) {
       long max = tenant.settings().get(limit);
       return max == 0 ? 0 : (double) used / max;
     }
@@ -60,29 +60,29 @@ final class TenantMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    List<Filled> fullest = fullest();
+    List<TenantFillLevel> fullest = fullestTenants();
     return new MetricSnapshots(
         gauge("spike_tenant_limit_used_ratio",
             "Highest ratio of usage to limit among a tenant's byte, secret, version and policy limits; 1 "
                 + "at the limit, 0 without limits.",
-            fullest, Filled::usedRatio),
+            fullest, TenantFillLevel::usedRatio),
         gauge("spike_tenant_bytes", "Encrypted size of a tenant's secret versions.", fullest,
             usage -> usage.use.bytes()),
-        gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.", limited(fullest,
+        gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.", withLimit(fullest,
             TenantSetting.MAX_BYTES), usage -> usage.tenant.settings().get(TenantSetting.MAX_BYTES)),
         gauge("spike_tenant_secrets", "Number of a tenant's secrets that have a value.", fullest,
             usage -> usage.use.secrets()),
         gauge("spike_tenant_limit_secrets", "Limit on the number of a tenant's secrets.",
-            limited(fullest,
+            withLimit(fullest,
                 TenantSetting.MAX_SECRETS),
             usage -> usage.tenant.settings().get(TenantSetting.MAX_SECRETS)));
   }
 
-  private List<Filled> fullest() {
+  private List<TenantFillLevel> fullestTenants() {
     try {
       return tenants.get().stream()
           .filter(tenant -> tenant.number() != SYSTEM && tenant.state() != Tenant.State.ERASED)
-          .flatMap(this::usage).sorted(Comparator.comparingDouble(Filled::usedRatio).reversed())
+          .flatMap(this::usage).sorted(Comparator.comparingDouble(TenantFillLevel::usedRatio).reversed())
           .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
       // No names are available while sealed or while the store is replaced; still report the other metrics.
@@ -90,17 +90,17 @@ final class TenantMetrics implements MultiCollector {
     }
   }
 
-  private Stream<Filled> usage(Tenant tenant) {
-    return names.apply(tenant.number()).map(name -> new Filled(name, tenant, uses.apply(tenant.number()))).stream();
+  private Stream<TenantFillLevel> usage(Tenant tenant) {
+    return nameOf.apply(tenant.number()).map(name -> new TenantFillLevel(name, tenant, usageOf.apply(tenant.number()))).stream();
   }
 
-  private static List<Filled> limited(List<Filled> all, TenantSetting limit) {
+  private static List<TenantFillLevel> withLimit(List<TenantFillLevel> all, TenantSetting limit) {
     return all.stream().filter(usage -> usage.tenant.settings().get(limit) != 0).toList();
   }
 
-  private static GaugeSnapshot gauge(String name, String help, List<Filled> of, ToDoubleFunction<Filled> value) {
+  private static GaugeSnapshot gauge(String name, String help, List<TenantFillLevel> levels, ToDoubleFunction<TenantFillLevel> value) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    of.forEach(usage -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", usage.name))
+    levels.forEach(usage -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", usage.name))
         .value(value.applyAsDouble(usage)).build()));
     return gauge.build();
   }

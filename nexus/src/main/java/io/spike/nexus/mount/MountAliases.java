@@ -8,9 +8,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
@@ -29,10 +29,10 @@ public final class MountAliases {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
 
-  public MountAliases(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+  public MountAliases(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -42,11 +42,11 @@ public final class MountAliases {
   /** Computes the next table, or rejects the change. */
   @FunctionalInterface
   private interface Edit {
-    MountTable of(MountTable current) throws Failure;
+    MountTable apply(MountTable current) throws Failure;
   }
 
   public Result<MountTable> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> StoredMounts.of(store, withKeys(tenants.known(name(call, tenant)))).table());
+    return reader.read(call, _ -> StoredMounts.of(store, requireTenantKeys(tenants.requireNumber(effectiveTenant(call, tenant)))).table());
   }
 
   /**
@@ -57,14 +57,14 @@ public final class MountAliases {
    */
   public Result<Boolean> put(Call call, String tenant, String sentPath, String sentFolder, boolean createOnly,
       boolean dryRun) throws Exception {
-    String name = name(call, tenant);
-    String path = MountRules.path(sentPath);
-    String folder = MountRules.folder(name, sentFolder);
+    String name = effectiveTenant(call, tenant);
+    String path = MountRules.normalizeMountPath(sentPath);
+    String folder = MountRules.normalizeFolder(name, sentFolder);
     Edit edit = table -> {
       String old = table.folders().get(path);
       if (old == null) {
         MountRules.requireFits(table, path);
-        requireNoNamespace(name, path);
+        requireNotTenantName(name, path);
       } else if (createOnly && !old.equals(folder)) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and points to a different folder");
       }
@@ -72,21 +72,21 @@ public final class MountAliases {
     };
     catchUp(call);
     if (dryRun) {
-      Optional<Integer> number = tenants.possible(name);
-      MountTable table = number.isEmpty() ? MountTable.EMPTY : StoredMounts.of(store, withKeys(number.get())).table();
-      return new Result<>(!edit.of(table).equals(table), store.state().position());
+      Optional<Integer> number = tenants.findNumberForDryRun(name);
+      MountTable table = number.isEmpty() ? MountTable.EMPTY : StoredMounts.of(store, requireTenantKeys(number.get())).table();
+      return new Result<>(!edit.apply(table).equals(table), store.state().position());
     }
-    return change(call, tenants.existingOrNew(call, name), "put " + path + " -> /" + folder, edit);
+    return change(call, tenants.getOrCreate(call, name), "put " + path + " -> /" + folder, edit);
   }
 
   public LogPosition delete(Call call, String tenant, String sentPath) throws Exception {
-    String path = MountRules.path(sentPath);
+    String path = MountRules.normalizeMountPath(sentPath);
     catchUp(call);
-    int number = tenants.known(name(call, tenant));
+    int number = tenants.requireNumber(effectiveTenant(call, tenant));
     return change(call, number, "delete " + path, table -> {
       // A retry does not find the alias that its first attempt deleted.
       if (!table.folders().containsKey(path)
-          && store.requests().find(number, call.principal().toString(), call.requestId()).isEmpty()) {
+          && store.requestProposals().find(number, call.principal().toString(), call.requestId()).isEmpty()) {
         throw Failure.notFound("there is no such mount alias");
       }
       return table.without(path);
@@ -95,11 +95,11 @@ public final class MountAliases {
 
   /** A request that changes nothing writes no entry, so it must be decided on the current state. */
   private void catchUp(Call call) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
-    if (store.state().initialized().featureLevel() < MountTable.SINCE) {
+    if (store.state().requireCluster().featureLevel() < MountTable.MIN_FEATURE_LEVEL) {
       throw Failure.notReady(Reason.LAGGING,
-          "mount aliases require feature level " + MountTable.SINCE
+          "mount aliases require feature level " + MountTable.MIN_FEATURE_LEVEL
               + ": all nodes must be upgraded and reachable first");
     }
   }
@@ -107,13 +107,13 @@ public final class MountAliases {
   /** @param description what the entry records, since it holds the whole table */
   private Result<Boolean> change(Call call, int tenant, String description, Edit edit) throws Exception {
     while (true) {
-      StoredMounts current = StoredMounts.of(store, withKeys(tenant));
-      MountTable next = edit.of(current.table());
+      StoredMounts current = StoredMounts.of(store, requireTenantKeys(tenant));
+      MountTable next = edit.apply(current.table());
       if (next.equals(current.table())) {
         return new Result<>(false, store.state().position());
       }
       try {
-        return writer.write(call, tenant, Mutation.because(description, MountTable.NAME,
+        return writer.write(call, tenant, Mutation.withReason(description, MountTable.RECORD_NAME,
             new MetadataCommand.WriteMetadata(current.sequence()), next.encode())).map(_ -> true);
       } catch (RefusedException e) {
         if (!(e.refusal() instanceof Refusal.VersionConflict)) {
@@ -125,7 +125,7 @@ public final class MountAliases {
   }
 
   /** A system alias takes precedence over a namespace in the path, so it would capture that tenant's requests. */
-  private void requireNoNamespace(String tenant, String path) throws Failure {
+  private void requireNotTenantName(String tenant, String path) throws Failure {
     String first = path.substring(0, path.indexOf('/'));
     if (tenant.isEmpty() && store.tenants().number(first).map(store.state().tenants()::get)
         .filter(other -> other.state() != Tenant.State.ERASED).isPresent()) {
@@ -133,12 +133,12 @@ public final class MountAliases {
     }
   }
 
-  private int withKeys(int tenant) throws TenantClosedException {
-    TenantClosedException.requireKeys(StoredMounts.state(store, tenant));
+  private int requireTenantKeys(int tenant) throws TenantClosedException {
+    TenantClosedException.requireKeys(StoredMounts.tenantState(store, tenant));
     return tenant;
   }
 
-  private static String name(Call call, String tenant) {
+  private static String effectiveTenant(Call call, String tenant) {
     return tenant.isEmpty() ? call.principal().scope().map(Scope::tenant).orElse("") : tenant;
   }
 }

@@ -3,7 +3,7 @@ package io.spike.nexus.mount;
 import io.spike.identity.Role;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.Permission;
@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 public final class MountResolver {
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
 
-  public MountResolver(EventStore store, Reader reader) {
+  public MountResolver(EventStore store, LogReader reader) {
     this.store = store;
     this.reader = reader;
   }
@@ -33,9 +33,9 @@ public final class MountResolver {
    * A path below an alias.
    *
    * @param folder the alias's folder within {@code tenant}
-   * @param rest what follows the mount path
+   * @param remainingPath what follows the mount path
    */
-  public record Resolved(String tenant, String folder, String rest) {}
+  public record ResolvedAlias(String tenant, String folder, String remainingPath) {}
 
   /**
    * Finds the alias for a request's path, as sent. Without a namespace, an alias of the default tenant takes precedence
@@ -43,41 +43,41 @@ public final class MountResolver {
    *
    * @param namespace the tenant in the request's header; empty for none
    */
-  public Optional<Resolved> resolve(Principal caller, String namespace, String path, Instant deadline)
+  public Optional<ResolvedAlias> resolve(Principal caller, String namespace, String path, Instant deadline)
       throws Exception {
-    reader.confirm(deadline);
-    Optional<Resolved> found = find(caller, namespace.isEmpty() ? caller.restriction() : namespace, path);
+    reader.catchUp(deadline);
+    Optional<ResolvedAlias> found = find(caller, namespace.isEmpty() ? caller.restrictedTenant() : namespace, path);
     int slash = path.indexOf('/');
     return found.isEmpty() && namespace.isEmpty() && slash > 0
         ? find(caller, path.substring(0, slash), path.substring(slash + 1))
         : found;
   }
 
-  public MountTable table(Principal caller, String tenant, Instant deadline) throws Exception {
-    reader.confirm(deadline);
-    return table(caller, tenant);
+  public MountTable aliasTable(Principal caller, String tenant, Instant deadline) throws Exception {
+    reader.catchUp(deadline);
+    return aliasTable(caller, tenant);
   }
 
   /** The mount paths under which the caller may have access to something. */
-  public List<String> visible(Principal caller, String tenant, Instant deadline) throws Exception {
-    return table(caller, tenant, deadline).folders().entrySet().stream()
+  public List<String> visibleMounts(Principal caller, String tenant, Instant deadline) throws Exception {
+    return aliasTable(caller, tenant, deadline).folders().entrySet().stream()
         .filter(alias -> hasAccess(caller, tenant, alias.getValue())).map(Map.Entry::getKey).toList();
   }
 
-  private Optional<Resolved> find(Principal caller, String tenant, String path) throws TenantClosedException {
-    return table(caller, tenant).find(path)
-        .map(alias -> new Resolved(tenant, alias.getValue(), path.substring(alias.getKey().length())));
+  private Optional<ResolvedAlias> find(Principal caller, String tenant, String path) throws TenantClosedException {
+    return aliasTable(caller, tenant).find(path)
+        .map(alias -> new ResolvedAlias(tenant, alias.getValue(), path.substring(alias.getKey().length())));
   }
 
-  private MountTable table(Principal caller, String tenant) throws TenantClosedException {
+  private MountTable aliasTable(Principal caller, String tenant) throws TenantClosedException {
     Optional<Integer> number = store.tenants().number(tenant);
     if (number.isEmpty()) {
       return MountTable.EMPTY;
     }
     try {
-      TenantClosedException.requireKeys(StoredMounts.state(store, number.get()));
+      TenantClosedException.requireKeys(StoredMounts.tenantState(store, number.get()));
     } catch (TenantClosedException e) {
-      if (caller.tenant().equals(tenant) || caller.restriction().equals(tenant) || hasAccess(caller, tenant, "")) {
+      if (caller.tenant().equals(tenant) || caller.restrictedTenant().equals(tenant) || hasAccess(caller, tenant, "")) {
         throw e;
       }
       // Others are denied without learning the tenant's state.
@@ -87,16 +87,16 @@ public final class MountResolver {
   }
 
   private boolean hasAccess(Principal caller, String tenant, String folder) {
-    if (!caller.restriction().isEmpty() && !caller.restriction().equals(tenant)) {
+    if (!caller.restrictedTenant().isEmpty() && !caller.restrictedTenant().equals(tenant)) {
       return false;
     }
-    String prefix = new TenantPath(tenant, folder).full();
+    String prefix = new TenantPath(tenant, folder).fullPath();
     if (caller.isAuthorizedByPolicies()) {
       return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
-          .anyMatch(permission -> store.policies().allowsWithin(caller.toString(), prefix, permission));
+          .anyMatch(permission -> store.policies().allowsAnyPathUnder(caller.toString(), prefix, permission));
     }
     return caller.scope()
-        .map(scope -> !tenant.isEmpty() && (prefix.startsWith(scope.root()) || scope.root().startsWith(prefix)))
+        .map(scope -> !tenant.isEmpty() && (prefix.startsWith(scope.pathPrefix()) || scope.pathPrefix().startsWith(prefix)))
         .orElse(caller.has(Role.SUPERUSER) || caller.has(Role.AUDITOR));
   }
 }

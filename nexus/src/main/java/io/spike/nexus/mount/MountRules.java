@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 public final class MountRules {
 
   /** Vault's built-in mounts. A segment in front of one of them is always a namespace. */
-  public static final Set<String> BUILT_IN = Set.of("secret", "sys", "auth");
+  public static final Set<String> BUILT_IN_MOUNTS = Set.of("secret", "sys", "auth");
 
   static final int MAX_ALIASES = 256;
-  static final int MAX_PATH = 128;
-  static final int MAX_FOLDER = 256;
+  static final int MAX_PATH_LENGTH = 128;
+  static final int MAX_FOLDER_BYTES = 256;
 
   /** The first segments of the native API's routes, which take precedence over the Vault API. */
-  private static final Set<String> NATIVE = Set.of("acl", "audit", "bootstrap", "cipher", "cluster", "keys", "operator",
+  private static final Set<String> NATIVE_API_SEGMENTS = Set.of("acl", "audit", "bootstrap", "cipher", "cluster", "keys", "operator",
       "secrets", "store", "tenants", "watch");
   /** Characters that no client percent-encodes, so that a request's path can be matched as sent. */
   private static final Pattern SEGMENT = Pattern.compile("[A-Za-z0-9_.-]+");
@@ -29,10 +29,10 @@ public final class MountRules {
   private MountRules() {}
 
   /** Validates a mount path and returns it with a trailing slash. */
-  static String path(String sent) throws Failure {
+  static String normalizeMountPath(String sent) throws Failure {
     String path = sent.endsWith("/") ? sent : sent + "/";
-    if (path.length() > MAX_PATH + 1) {
-      throw Failure.badRequest("a mount path can have at most " + MAX_PATH + " characters");
+    if (path.length() > MAX_PATH_LENGTH + 1) {
+      throw Failure.badRequest("a mount path can have at most " + MAX_PATH_LENGTH + " characters");
     }
     List<String> segments = segments(path);
     if (!segments.stream().allMatch(segment -> SEGMENT.matcher(segment).matches() && isAddressable(segment))) {
@@ -40,10 +40,10 @@ public final class MountRules {
           + "and no empty, '.' or '..' segment");
     }
     String first = segments.getFirst();
-    if (BUILT_IN.contains(first) || NATIVE.contains(first)) {
+    if (BUILT_IN_MOUNTS.contains(first) || NATIVE_API_SEGMENTS.contains(first)) {
       throw Failure.badRequest("/v1/" + first + "/ is reserved: choose another mount path");
     }
-    if (segments.size() > 1 && BUILT_IN.contains(segments.get(1))) {
+    if (segments.size() > 1 && BUILT_IN_MOUNTS.contains(segments.get(1))) {
       throw Failure.badRequest("/v1/" + first + "/" + segments.get(1) + "/ is reserved for namespace " + first
           + ": choose another mount path");
     }
@@ -51,13 +51,13 @@ public final class MountRules {
   }
 
   /** Validates a folder of {@code tenant} and returns it with a trailing slash, or empty for the whole tenant. */
-  static String folder(String tenant, String sent) throws Failure {
+  static String normalizeFolder(String tenant, String sent) throws Failure {
     if (sent.isEmpty() || sent.equals("/")) {
       return "";
     }
     String folder = sent.endsWith("/") ? sent : sent + "/";
-    if (folder.getBytes(StandardCharsets.UTF_8).length > MAX_FOLDER + 1) {
-      throw Failure.badRequest("a mount's folder can have at most " + MAX_FOLDER + " bytes");
+    if (folder.getBytes(StandardCharsets.UTF_8).length > MAX_FOLDER_BYTES + 1) {
+      throw Failure.badRequest("a mount's folder can have at most " + MAX_FOLDER_BYTES + " bytes");
     }
     String error = Validation.secretPath(folder);
     if (error != null) {
@@ -66,18 +66,18 @@ public final class MountRules {
     if (!segments(folder).stream().allMatch(MountRules::isAddressable)) {
       throw Failure.badRequest("a mount's folder must have no leading slash, and no empty, '.' or '..' segment");
     }
-    requireInside(tenant, folder);
+    requireInsideTenant(tenant, folder);
     return folder;
   }
 
   /** Whether a path within {@code tenant} stays there: the system tenant's paths can name other tenants. */
-  public static boolean isInside(String tenant, String path) {
+  public static boolean isInsideTenant(String tenant, String path) {
     return !tenant.isEmpty() || path.isEmpty()
         || TenantPath.find(path).filter(parsed -> parsed.tenant().isEmpty()).isPresent();
   }
 
-  public static void requireInside(String tenant, String path) throws Failure {
-    if (!isInside(tenant, path)) {
+  public static void requireInsideTenant(String tenant, String path) throws Failure {
+    if (!isInsideTenant(tenant, path)) {
       throw Failure.badRequest("a mount alias cannot lead into another tenant: use an alias of that tenant");
     }
   }

@@ -14,12 +14,12 @@ record StoredMounts(long sequence, MountTable table) {
 
   /** Needs the tenant's keys. */
   static StoredMounts of(EventStore store, int tenant) {
-    return store.metadata().find(tenant, MountTable.NAME)
-        .map(stored -> new StoredMounts(stored.sequence(), MountTable.decode(stored.text())))
+    return store.metadata().find(tenant, MountTable.RECORD_NAME)
+        .map(stored -> new StoredMounts(stored.sequence(), MountTable.decode(stored.readContent())))
         .orElse(new StoredMounts(0, MountTable.EMPTY));
   }
 
-  static Tenant.State state(EventStore store, int tenant) {
+  static Tenant.State tenantState(EventStore store, int tenant) {
     return Optional.ofNullable(store.state().tenants().get(tenant)).map(Tenant::state).orElse(Tenant.State.ACTIVE);
   }
 }

@@ -10,13 +10,13 @@ import java.util.List;
 /** Lists what a tenant's export to another cluster does not contain, each with advice for the operator. */
 final class ExportOmissions {
 
-  static final Loss HELD_KEY = new Loss("tenant-held key",
+  static final Loss TENANT_HELD_KEY_LOSS = new Loss("tenant-held key",
       "only the new cluster's root key protects the tenant until its pilot runs 'spike tenant hold-key' there");
 
   private ExportOmissions() {}
 
   /** Without a default branch, so that a new setting does not compile until it is decided here. */
-  static boolean isCarried(TenantSetting setting) {
+  static boolean isExported(TenantSetting setting) {
     return switch (setting) {
       case CLOSED_TO_OPERATOR, MAX_SECRETS, MAX_VERSIONS, MAX_BYTES, MAX_POLICIES, MAX_VALUE_BYTES, MAX_REQUESTS,
           RECORDING ->
@@ -28,10 +28,10 @@ final class ExportOmissions {
   /** @param logTime nanoseconds since 1970 */
   static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts) {
     List<Loss> losses = new ArrayList<>();
-    if (tenant.isHeld()) {
-      losses.add(HELD_KEY);
+    if (tenant.hasTenantHeldKey()) {
+      losses.add(TENANT_HELD_KEY_LOSS);
     }
-    if (tenant.settings().is(TenantSetting.SUSPENDED)) {
+    if (tenant.settings().isEnabled(TenantSetting.SUSPENDED)) {
       losses.add(new Loss("suspension", "the imported tenant is active"));
     }
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {

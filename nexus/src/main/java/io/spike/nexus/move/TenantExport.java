@@ -6,14 +6,14 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.Prover;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.Past;
+import io.spike.store.PointInTimeView;
 import io.spike.store.StoredMetadata;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
 import io.spike.store.move.ImportKey;
@@ -21,12 +21,12 @@ import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
-import io.spike.store.move.Origin;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.projection.OpenedDescriptor;
+import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -59,12 +59,12 @@ public final class TenantExport {
   private static final int MAX_ENTRIES = 20_000;
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
   private final Prover prover;
   private final Function<AuditHistory, byte[]> historyEncoder;
 
   /** @param historyEncoder serializes a history page to its file format */
-  public TenantExport(EventStore store, Reader reader, Function<AuditHistory, byte[]> historyEncoder) {
+  public TenantExport(EventStore store, LogReader reader, Function<AuditHistory, byte[]> historyEncoder) {
     this.store = store;
     this.reader = reader;
     this.prover = new Prover(store);
@@ -77,11 +77,11 @@ public final class TenantExport {
    * @param encrypted readable only by the destination cluster
    * @param next the cursor for the next chunk; empty for the last
    * @param secrets the number of secrets that begin in it
-   * @param notCarried what the file does not contain; set in the last chunk
+   * @param omissions what the file does not contain; set in the last chunk
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Chunk(byte[] encrypted, String next, long secrets, long versions,
-      List<TenantImport.Loss> notCarried) {}
+      List<TenantImport.Loss> omissions) {}
 
   public Result<ImportKey> importKey() {
     return new Result<>(store.tenantChunks().importKey(), store.state().position());
@@ -89,22 +89,22 @@ public final class TenantExport {
 
   /** Exports one chunk; {@code after} is the previous chunk's {@code next}, empty for the first. */
   public Result<Chunk> exportChunk(Call call, String tenant, ImportKey recipient, String after) throws Exception {
-    Cursor cursor = after.isEmpty() ? first(call) : Cursor.parse(after);
+    Cursor cursor = after.isEmpty() ? initialCursor(call) : Cursor.parse(after);
     reader.await(new Position(store.state().position().clusterEpoch(), cursor.sequence), call.deadline());
     LogState view = store.state();
     call.permissions().authorize(view);
-    int number = store.tenants().number(tenant).orElseThrow(Tenants::unknown);
-    Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::unknown);
+    int number = store.tenants().number(tenant).orElseThrow(Tenants::notFound);
+    Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::notFound);
     TenantClosedException.requireKeys(record.state());
-    Origin origin = store.tenantChunks().origin(tenant, cursor.sequence, cursor.file);
-    ChunkBuilder builder = new ChunkBuilder(origin, number, cursor);
+    ExportSource exportSource = store.tenantChunks().buildExportSource(tenant, cursor.sequence, cursor.exportId);
+    ChunkBuilder builder = new ChunkBuilder(exportSource, number, cursor);
     Optional<Cursor> next = builder.fill();
-    TenantDescription description = cursor.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
-    byte[] metadata = cursor.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
-    try (TenantChunk chunk = new TenantChunk(origin, cursor.number, next.isEmpty(), description, metadata,
+    TenantDescription description = cursor.chunkNumber == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
+    byte[] metadata = cursor.chunkNumber == 0 ? metadata(number, MetadataFields.TENANT_DEFAULTS) : new byte[0];
+    try (TenantChunk chunk = new TenantChunk(exportSource, cursor.chunkNumber, next.isEmpty(), description, metadata,
         builder.secrets,
-        builder.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
-        next.isEmpty() ? ScopeLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
+        builder.policies, next.isEmpty() ? exportedSettings(record) : TenantSettings.NONE,
+        next.isEmpty() ? ScopeLimits.limitsByFolder(store.scopes().list(number)) : Collections.emptySortedMap(),
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
@@ -114,30 +114,30 @@ public final class TenantExport {
   }
 
   private List<TenantImport.Loss> omissions(Tenant tenant, LogState view) {
-    return ExportOmissions.of(tenant, view.logTime(), !store.issuers().entries(tenant.number()).isEmpty(),
-        MountTable.decode(metadata(tenant.number(), MountTable.NAME)));
+    return ExportOmissions.of(tenant, view.logTime(), !store.issuers().definitionSequences(tenant.number()).isEmpty(),
+        MountTable.decode(metadata(tenant.number(), MountTable.RECORD_NAME)));
   }
 
-  private Cursor first(Call call) throws Exception {
-    reader.confirm(call.deadline());
-    return new Cursor(Crypto.random(Origin.FILE), 0, store.state().sequence(), Stage.SECRETS, 0, "");
+  private Cursor initialCursor(Call call) throws Exception {
+    reader.catchUp(call.deadline());
+    return new Cursor(Crypto.random(ExportSource.FILE_ID_BYTES), 0, store.state().sequence(), Stage.SECRETS, 0, "");
   }
 
   private byte[] metadata(int tenant, String name) {
-    return store.metadata().find(tenant, name).map(StoredMetadata.Versioned::text).orElse(new byte[0]);
+    return store.metadata().find(tenant, name).map(StoredMetadata.VersionedRecord::readContent).orElse(new byte[0]);
   }
 
   private MovedControls controls(Tenant tenant) {
-    RetentionHead retention = store.log().retention(tenant.number());
-    return new MovedControls(retention.accessDays(), retention.denialDays(), tenant.isHeld());
+    RetentionState retention = store.log().retention(tenant.number());
+    return new MovedControls(retention.accessDays(), retention.denialDays(), tenant.hasTenantHeldKey());
   }
 
-  private static TenantSettings carried(Tenant tenant) {
-    Map<TenantSetting, Long> carried = new EnumMap<>(TenantSetting.class);
-    Stream.of(TenantSetting.values()).filter(ExportOmissions::isCarried)
+  private static TenantSettings exportedSettings(Tenant tenant) {
+    Map<TenantSetting, Long> exported = new EnumMap<>(TenantSetting.class);
+    Stream.of(TenantSetting.values()).filter(ExportOmissions::isExported)
         .filter(setting -> tenant.settings().get(setting) != 0)
-        .forEach(setting -> carried.put(setting, tenant.settings().get(setting)));
-    return new TenantSettings(carried);
+        .forEach(setting -> exported.put(setting, tenant.settings().get(setting)));
+    return new TenantSettings(exported);
   }
 
   /** Secrets come first, so that no policy grants access to something not yet imported; the history comes last. */
@@ -152,7 +152,7 @@ public final class TenantExport {
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
    * @param name the SPIKE path or policy reached; empty for none
    */
-  private record Cursor(byte[] file, long number, long sequence, Stage stage, long version, String name) {
+  private record Cursor(byte[] exportId, long chunkNumber, long sequence, Stage stage, long version, String name) {
 
     private static final Pattern TEXT = Pattern
         .compile(
@@ -175,18 +175,18 @@ public final class TenantExport {
 
     @Override
     public String toString() {
-      return HexFormat.of().formatHex(file) + "." + number + "." + sequence + "." + stage + "." + version + "." + name;
+      return HexFormat.of().formatHex(exportId) + "." + chunkNumber + "." + sequence + "." + stage + "." + version + "." + name;
     }
   }
 
   /** Builds one chunk; not thread-safe. */
   private final class ChunkBuilder {
 
-    private final Origin origin;
-    private final String root;
+    private final ExportSource exportSource;
+    private final String tenantPrefix;
     private final int tenant;
     private final Cursor cursor;
-    private final Past past;
+    private final PointInTimeView past;
     private final List<MovedSecret> secrets = new ArrayList<>();
     private final List<MovedPolicy> policies = new ArrayList<>();
     private byte[] history = {};
@@ -194,9 +194,9 @@ public final class TenantExport {
     private long versions;
     private long bytes;
 
-    ChunkBuilder(Origin origin, int tenant, Cursor cursor) {
-      this.origin = origin;
-      this.root = "tenants/" + origin.tenant() + "/";
+    ChunkBuilder(ExportSource exportSource, int tenant, Cursor cursor) {
+      this.exportSource = exportSource;
+      this.tenantPrefix = "tenants/" + exportSource.tenant() + "/";
       this.tenant = tenant;
       this.cursor = cursor;
       this.past = store.history().asOf(cursor.sequence);
@@ -205,19 +205,19 @@ public final class TenantExport {
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
     Optional<Cursor> fill() {
       if (cursor.stage == Stage.HISTORY) {
-        AuditHistory page = prover.history(tenant, origin.checkpoint(), cursor.sequence, cursor.version + 1,
+        AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence, cursor.version + 1,
             MAX_ENTRIES);
         history = historyEncoder.apply(page);
-        return page.last() == cursor.sequence ? Optional.empty() : at(Stage.HISTORY, page.last(), "");
+        return page.last() == cursor.sequence ? Optional.empty() : nextCursor(Stage.HISTORY, page.last(), "");
       }
       String last = cursor.name;
       if (cursor.stage == Stage.SECRETS) {
         long from = cursor.version;
         for (Optional<String> next = nextPath(last, from); next.isPresent(); next = nextPath(last, from)) {
           last = next.get();
-          from = secret(last, from);
+          from = addSecretVersions(last, from);
           if (isFull()) {
-            return at(Stage.SECRETS, from, last);
+            return nextCursor(Stage.SECRETS, from, last);
           }
         }
         last = "";
@@ -225,23 +225,23 @@ public final class TenantExport {
       for (ActivePolicy policy : past.policies(tenant)) {
         if (policy.name().compareTo(last) > 0) {
           if (isFull()) {
-            return at(Stage.POLICIES, 0, last);
+            return nextCursor(Stage.POLICIES, 0, last);
           }
           last = policy.name();
           policies.add(new MovedPolicy(last, policy.text()));
           bytes += last.length() + policy.text().encode().length;
         }
       }
-      return at(Stage.HISTORY, 0, "");
+      return nextCursor(Stage.HISTORY, 0, "");
     }
 
     /** The next secret, or the same one if it has versions left. */
     private Optional<String> nextPath(String last, long version) {
-      return past.firstPath(root, last.isEmpty() ? root : version > 0 ? last : last + "\0");
+      return past.firstPath(tenantPrefix, last.isEmpty() ? tenantPrefix : version > 0 ? last : last + "\0");
     }
 
-    private Optional<Cursor> at(Stage stage, long version, String name) {
-      return Optional.of(new Cursor(cursor.file, cursor.number + 1, cursor.sequence, stage, version, name));
+    private Optional<Cursor> nextCursor(Stage stage, long version, String name) {
+      return Optional.of(new Cursor(cursor.exportId, cursor.chunkNumber + 1, cursor.sequence, stage, version, name));
     }
 
     private boolean isFull() {
@@ -249,33 +249,33 @@ public final class TenantExport {
     }
 
     /** Adds at least one version after {@code from}. Returns the last one added if more remain, otherwise 0. */
-    private long secret(String full, long from) {
-      String path = TenantPath.parse(full).path();
+    private long addSecretVersions(String fullPath, long from) {
+      String path = TenantPath.parse(fullPath).path();
       Secret secret = past.secret(tenant, path).orElseThrow();
       // In every part of a secret, because its attributes decide whether the versions may be imported.
-      byte[] metadata = metadata(tenant, MetadataFields.name(path));
-      bytes += full.length() + metadata.length;
-      List<MovedSecret.Version> moved = new ArrayList<>();
-      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, moved));
+      byte[] metadata = metadata(tenant, MetadataFields.recordName(path));
+      bytes += fullPath.length() + metadata.length;
+      List<MovedSecret.Version> exportedVersions = new ArrayList<>();
+      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, exportedVersions));
       secretCount += from == 0 ? 1 : 0;
       for (Secret.Version version : secret.versions()) {
         if (version.number() > from) {
           if (isFull()) {
-            return moved.getLast().number();
+            return exportedVersions.getLast().number();
           }
-          moved.add(version(version));
-          bytes += moved.getLast().value().map(value -> value.length).orElse(0);
+          exportedVersions.add(exportVersion(version));
+          bytes += exportedVersions.getLast().value().map(value -> value.length).orElse(0);
           versions++;
         }
       }
       return 0;
     }
 
-    private MovedSecret.Version version(Secret.Version version) {
+    private MovedSecret.Version exportVersion(Secret.Version version) {
       Optional<byte[]> value = version.hasValue() ? store.secrets().value(version) : Optional.empty();
-      State state = value.isEmpty() ? State.GONE : version.deleted() == 0 ? State.LIVE : State.HIDDEN;
+      State state = value.isEmpty() ? State.GONE : version.withSoftDeleted() == 0 ? State.LIVE : State.HIDDEN;
       return new MovedSecret.Version(version.number(), version.created(), state, value, version.sequence(),
-          store.history().descriptor(version.sequence()).map(OpenedDescriptor::actor).orElse(""));
+          store.history().descriptor(version.sequence()).map(DecryptedDescriptor::actor).orElse(""));
     }
   }
 }

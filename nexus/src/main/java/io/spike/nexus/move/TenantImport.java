@@ -11,28 +11,28 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.ImportedVersion;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretPaths;
-import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
-import io.spike.store.move.Origin;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
@@ -75,32 +75,32 @@ public final class TenantImport {
   private static final byte[] NO_VALUES = "null".getBytes(UTF_8);
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final SecretImport versions;
   private final Policies policies;
   private final TenantLifecycle tenants;
-  private final Predicate<byte[]> isValues;
-  private final Predicate<String> isTrusted;
+  private final Predicate<byte[]> isValidValuesJson;
+  private final Predicate<String> isTrustedDomain;
 
   /**
-   * @param isValues whether bytes are values of a secret in their stored form
-   * @param isTrusted whether this node has the bundle of a trust domain
+   * @param isValidValuesJson whether bytes are values of a secret in their stored form
+   * @param isTrustedDomain whether this node has the bundle of a trust domain
    */
-  public TenantImport(EventStore store, Reader reader, Writer writer, SecretImport versions, Policies policies,
-      TenantLifecycle tenants, Predicate<byte[]> isValues, Predicate<String> isTrusted) {
-    this.isTrusted = isTrusted;
+  public TenantImport(EventStore store, LogReader reader, LogWriter writer, SecretImport versions, Policies policies,
+      TenantLifecycle tenants, Predicate<byte[]> isValidValuesJson, Predicate<String> isTrustedDomain) {
+    this.isTrustedDomain = isTrustedDomain;
     this.store = store;
     this.reader = reader;
     this.writer = writer;
     this.versions = versions;
     this.policies = policies;
     this.tenants = tenants;
-    this.isValues = isValues;
+    this.isValidValuesJson = isValidValuesJson;
   }
 
   /** Something that was not imported unchanged, and why. */
-  public record Loss(String what, String why) {}
+  public record Loss(String item, String reason) {}
 
   /**
    * The result of importing a chunk.
@@ -109,7 +109,7 @@ public final class TenantImport {
    * @param history a page of the tenant's history in the source cluster, empty for none; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Imported(Origin origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
+  public record ChunkResult(ExportSource origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
       List<String> warnings, byte[] history) {}
 
   /** How many items were imported, and how many already existed. */
@@ -121,21 +121,21 @@ public final class TenantImport {
    * @param logKey the key that must have signed it; empty for any
    * @param dryRun whether to report what would be done without changing anything
    */
-  public Result<Imported> importChunk(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
+  public Result<ChunkResult> importChunk(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
     try (TenantChunk chunk = decrypt(encrypted)) {
-      if (!logKey.isEmpty() && !logKey.equals(chunk.origin().logKey())) {
+      if (!logKey.isEmpty() && !logKey.equals(chunk.source().logKey())) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS,
-            "the export chunk is signed by a different log key than expected: " + chunk.origin().logKey());
+            "the export chunk is signed by a different log key than expected: " + chunk.source().logKey());
       }
-      reader.confirm(call.deadline());
-      String name = chunk.origin().tenant();
-      if (!call.permissions().allows(Operation.SECRET_IMPORT, TenantRestore.samplePath("tenants/" + name + "/"),
+      reader.catchUp(call.deadline());
+      String name = chunk.source().tenant();
+      if (!call.permissions().allows(Operation.SECRET_IMPORT, TenantRestore.representativePath("tenants/" + name + "/"),
           store.state())) {
         call.permissions().deny("the tenant is closed to operators, and there is no grant");
       }
       ChunkImport chunkImport = new ChunkImport(call, chunk, dryRun);
       chunkImport.run();
-      return new Result<>(new Imported(chunk.origin(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
+      return new Result<>(new ChunkResult(chunk.source(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
           chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()),
           chunkImport.position());
     }
@@ -144,7 +144,7 @@ public final class TenantImport {
   private TenantChunk decrypt(byte[] encrypted) throws Failure {
     try {
       TenantChunk chunk = store.tenantChunks().decrypt(encrypted);
-      if (!TenantPath.NAME.matcher(chunk.origin().tenant()).matches()) {
+      if (!TenantPath.NAME.matcher(chunk.source().tenant()).matches()) {
         chunk.close();
         throw Failure.badRequest("the export chunk has an invalid tenant name");
       }
@@ -174,57 +174,57 @@ public final class TenantImport {
     private final Call call;
     private final TenantChunk chunk;
     private final boolean dryRun;
-    private final String root;
+    private final String tenantPrefix;
     private final Counter versionCount = new Counter();
     private final Counter policyCount = new Counter();
     private final List<Loss> losses = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
-    private LogPosition reached = store.state().position();
+    private LogPosition lastWritePosition = store.state().position();
 
     ChunkImport(Call call, TenantChunk chunk, boolean dryRun) {
       this.call = call;
       this.chunk = chunk;
       this.dryRun = dryRun;
-      this.root = "tenants/" + chunk.origin().tenant() + "/";
+      this.tenantPrefix = "tenants/" + chunk.source().tenant() + "/";
     }
 
     LogPosition position() {
-      return reached;
+      return lastWritePosition;
     }
 
     void run() throws Exception {
-      String name = chunk.origin().tenant();
-      Optional<Integer> known = store.tenants().number(name);
-      if (known.isEmpty() && !dryRun) {
-        reached = tenants.create(call, name, new TenantChange(TenantSettings.NONE, chunk.description().tenantClass(),
+      String name = chunk.source().tenant();
+      Optional<Integer> tenantNumber = store.tenants().number(name);
+      if (tenantNumber.isEmpty() && !dryRun) {
+        lastWritePosition = tenants.create(call, name, new TenantChange(TenantSettings.NONE, chunk.description().tenantClass(),
             chunk.description().labels())).position();
-        known = store.tenants().number(name);
+        tenantNumber = store.tenants().number(name);
       }
-      Tenant record = known.map(store.state().tenants()::get).orElse(null);
+      Tenant record = tenantNumber.map(store.state().tenants()::get).orElse(null);
       if (record != null) {
         TenantClosedException.requireKeys(record.state());
       }
-      metadata(known, MetadataFields.ALL, chunk.metadata(), "tenant-wide secret settings");
+      importMetadata(tenantNumber, MetadataFields.TENANT_DEFAULTS, chunk.metadata(), "tenant-wide secret settings");
       for (MovedSecret secret : chunk.secrets()) {
-        secret(known, secret);
+        importSecret(tenantNumber, secret);
       }
       for (MovedPolicy policy : chunk.policies()) {
-        policy(known, policy);
+        importPolicy(tenantNumber, policy);
       }
-      if (chunk.controls().keyHeld() && (record == null || !record.isHeld())) {
-        losses.add(ExportOmissions.HELD_KEY);
+      if (chunk.controls().hasTenantHeldKey() && (record == null || !record.hasTenantHeldKey())) {
+        losses.add(ExportOmissions.TENANT_HELD_KEY_LOSS);
       }
       if (record != null) {
-        description(record);
-        retention(record);
-        settings(record.number());
+        importDescription(record);
+        importRetention(record);
+        importSettings(record.number());
       }
-      scopes(known);
+      importScopeLimits(tenantNumber);
     }
 
-    private void secret(Optional<Integer> tenant, MovedSecret secret) throws Exception {
-      String full = root + secret.path();
-      if (secret.path().isEmpty() || SecretPaths.fault(full) != null) {
+    private void importSecret(Optional<Integer> tenant, MovedSecret secret) throws Exception {
+      String fullPath = tenantPrefix + secret.path();
+      if (secret.path().isEmpty() || SecretPaths.validationError(fullPath) != null) {
         losses.add(new Loss("a secret", "its path is invalid"));
         return;
       }
@@ -232,27 +232,27 @@ public final class TenantImport {
       try {
         attributes = MetadataFields.decode(secret.metadata()).attributes();
       } catch (DecryptionException _) {
-        losses.add(new Loss("secret " + full, "this version cannot read its metadata"));
+        losses.add(new Loss("secret " + fullPath, "this version cannot read its metadata"));
         return;
       }
       if (!attributes.equals(SecretAttributes.NONE) && !dryRun) {
-        writer.awaitLevel(FeatureLevel.SECRET_ATTRIBUTES, call.deadline());
+        writer.awaitFeatureLevel(FeatureLevel.SECRET_ATTRIBUTES, call.deadline());
       }
-      if (tenant.isPresent() && hasOtherConsumer(tenant.get(), secret.path(), attributes)) {
-        losses.add(new Loss("secret " + full, "it has a different type or SPIFFE ID in this cluster"));
+      if (tenant.isPresent() && hasDifferentTypeOrBinding(tenant.get(), secret.path(), attributes)) {
+        losses.add(new Loss("secret " + fullPath, "it has a different type or SPIFFE ID in this cluster"));
         return;
       }
-      checkTrustDomain("secret " + full, attributes.spiffeId());
-      metadata(tenant, MetadataFields.name(secret.path()), secret.metadata(), "metadata of " + full);
+      checkTrustDomain("secret " + fullPath, attributes.spiffeId());
+      importMetadata(tenant, MetadataFields.recordName(secret.path()), secret.metadata(), "metadata of " + fullPath);
       for (MovedSecret.Version version : secret.versions()) {
         try {
-          versionCount.add(version(tenant, secret, full, version));
+          versionCount.add(importVersion(tenant, secret, fullPath, version));
         } catch (Failure e) {
           if (e.code() != ErrorCode.ENTITY_EXISTS && e.code() != ErrorCode.API_BAD_REQUEST) {
             throw e;
           }
           // Later ones would be refused for the same reason, or leave a gap that this one could never fill.
-          losses.add(new Loss("secret " + full + ", version " + version.number() + " and later",
+          losses.add(new Loss("secret " + fullPath + ", version " + version.number() + " and later",
               String.valueOf(e.getMessage())));
           return;
         }
@@ -260,23 +260,23 @@ public final class TenantImport {
     }
 
     /** Neither the imported nor the existing values may come under the other side's type or binding. */
-    private boolean hasOtherConsumer(int tenant, String path, SecretAttributes imported) throws DecryptionException {
-      long sequence = store.metadata().sequence(tenant, MetadataFields.name(path));
+    private boolean hasDifferentTypeOrBinding(int tenant, String path, SecretAttributes imported) throws DecryptionException {
+      long sequence = store.metadata().sequence(tenant, MetadataFields.recordName(path));
       if (sequence == 0) {
         return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
       }
-      SecretAttributes local = MetadataFields.decode(store.metadata().text(sequence)).attributes();
+      SecretAttributes local = MetadataFields.decode(store.metadata().readContent(sequence)).attributes();
       return !local.hasConsumerOf(imported);
     }
 
-    private boolean version(Optional<Integer> tenant, MovedSecret secret, String full, MovedSecret.Version version)
+    private boolean importVersion(Optional<Integer> tenant, MovedSecret secret, String fullPath, MovedSecret.Version version)
         throws Exception {
       byte[] json = version.value().orElse(NO_VALUES);
-      if (json.length > Limits.MAX_VALUE_BYTES || !isValues.test(json)) {
+      if (json.length > Limits.MAX_VALUE_BYTES || !isValidValuesJson.test(json)) {
         throw Failure.badRequest("the secret's values are malformed or exceed the size limit");
       }
-      Origin origin = chunk.origin();
-      ImportedVersion imported = new ImportedVersion(TenantPath.parse(full), version.number(), json,
+      ExportSource origin = chunk.source();
+      ImportedVersion imported = new ImportedVersion(TenantPath.parse(fullPath), version.number(), json,
           Clocks.instant(version.created()), Clocks.instant(secret.created()), secret.maxVersions(), version.state(),
           "entry " + new LogPosition(origin.position().clusterEpoch(), version.sequence()) + " of the log "
               + origin.logKey().substring(0, origin.logKey().indexOf('+'))
@@ -285,9 +285,9 @@ public final class TenantImport {
         return tenant.isEmpty() || !versions.isImported(tenant.get(), imported);
       }
       try {
-        Result<Boolean> result = versions.importVersion(call, step(full + "/" + version.number()), tenant.get(),
+        Result<Boolean> result = versions.importVersion(call, stepRequestId(fullPath + "/" + version.number()), tenant.get(),
             imported);
-        reached = result.position();
+        lastWritePosition = result.position();
         return result.value();
       } catch (RefusedException e) {
         if (e.refusal() instanceof Refusal.VersionConflict(long highest)) {
@@ -299,18 +299,18 @@ public final class TenantImport {
       }
     }
 
-    private String step(String what) {
+    private String stepRequestId(String what) {
       return call.requestId() + "/" + what;
     }
 
     /** Existing metadata is kept. */
-    private void metadata(Optional<Integer> tenant, String name, byte[] metadata, String what) throws Exception {
+    private void importMetadata(Optional<Integer> tenant, String name, byte[] metadata, String what) throws Exception {
       if (metadata.length == 0 || tenant.isEmpty() || dryRun) {
         return;
       }
       if (store.metadata().sequence(tenant.get(), name) == 0) {
         try {
-          reached = writer.write(call, step("terms/" + name), tenant.get(),
+          lastWritePosition = writer.write(call, stepRequestId("terms/" + name), tenant.get(),
               List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(0), metadata))).position();
           return;
         } catch (RefusedException e) {
@@ -319,18 +319,18 @@ public final class TenantImport {
           }
         }
       } else if (Arrays.equals(metadata,
-          store.metadata().text(store.metadata().sequence(tenant.get(), name)))) {
+          store.metadata().readContent(store.metadata().sequence(tenant.get(), name)))) {
         return;
       }
       losses.add(new Loss(what, "this cluster already has different settings, which are kept"));
     }
 
-    private void policy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
-      Optional<ActivePolicy> local = tenant.flatMap(number -> store.policies().of(number).policy(policy.name()));
+    private void importPolicy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
+      Optional<ActivePolicy> local = tenant.flatMap(number -> store.policies().activePolicies(number).policy(policy.name()));
       PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
-          policy.text().permissions().stream().map(Permission::word).toList());
-      String error = tenant.filter(number -> OperatorClosure.isClosed(store.state(), number)).isPresent()
-          ? OperatorClosure.NO_POLICIES
+          policy.text().permissions().stream().map(Permission::wireName).toList());
+      String error = tenant.filter(number -> OperatorLockout.isClosedToOperators(store.state(), number)).isPresent()
+          ? OperatorLockout.POLICY_WRITE_DENIED
           : draft.validationError();
       if (local.isPresent() && local.get().text().equals(policy.text())) {
         policyCount.add(false);
@@ -340,7 +340,7 @@ public final class TenantImport {
         return;
       } else {
         if (!dryRun) {
-          reached = policies.putForTenant(call, chunk.origin().tenant(), draft, OptionalLong.of(0));
+          lastWritePosition = policies.putForTenant(call, chunk.source().tenant(), draft, OptionalLong.of(0));
         }
         policyCount.add(true);
       }
@@ -350,13 +350,13 @@ public final class TenantImport {
     private void checkTrustDomain(String what, String idOrPattern) {
       TRUST_DOMAINS.matcher(idOrPattern.replaceAll("\\\\([./-])", "$1").replace("[.]", ".")).results()
           .flatMap(id -> Arrays.stream(id.group(1).toLowerCase(Locale.ROOT).split("\\|"))).distinct()
-          .filter(domain -> !domain.isEmpty() && !isTrusted.test(domain))
+          .filter(domain -> !domain.isEmpty() && !isTrustedDomain.test(domain))
           .forEach(domain -> warnings.add(what + " names the trust domain " + domain
               + ", whose SVIDs this cluster does not accept; change its SPIFFE ID, or federate with that trust domain"));
     }
 
     /** Adds the class and the labels that a tenant which existed before the import lacks. */
-    private void description(Tenant record) throws Exception {
+    private void importDescription(Tenant record) throws Exception {
       TenantDescription exported = chunk.description();
       if (exported.equals(TenantDescription.NONE)) {
         return;
@@ -374,21 +374,21 @@ public final class TenantImport {
         }
       });
       if (!dryRun && !local.equals(new TenantDescription(tenantClass, labels))) {
-        reached = tenants
-            .change(call, chunk.origin().tenant(), new TenantChange(TenantSettings.NONE, tenantClass, labels))
+        lastWritePosition = tenants
+            .change(call, chunk.source().tenant(), new TenantChange(TenantSettings.NONE, tenantClass, labels))
             .position();
       }
     }
 
-    private void retention(Tenant record) throws Exception {
+    private void importRetention(Tenant record) throws Exception {
       int tenant = record.number();
       MovedControls exported = chunk.controls();
-      RetentionHead local = store.log().retention(tenant);
+      RetentionState local = store.log().retention(tenant);
       if ((exported.accessDays() == 0 && exported.denialDays() == 0)
           || (local.accessDays() == exported.accessDays() && local.denialDays() == exported.denialDays())) {
         return;
       }
-      if (local.last() != 0) {
+      if (local.lastSequence() != 0) {
         losses.add(
             conflict("audit retention in days (access records/denials)", local.accessDays() + "/" + local.denialDays(),
                 exported.accessDays() + "/" + exported.denialDays()));
@@ -398,7 +398,7 @@ public final class TenantImport {
                 "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike "
                     + "audit retention'"));
       } else if (!dryRun) {
-        reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(chunk.origin().tenant(),
+        lastWritePosition = writer.write(call, stepRequestId("retention"), tenant, List.of(Mutation.of(chunk.source().tenant(),
             new AuditEvent.RetentionChanged(exported.accessDays(), exported.denialDays())))).position();
       }
     }
@@ -414,29 +414,29 @@ public final class TenantImport {
     }
 
     /** Existing settings are kept. */
-    private void settings(int tenant) throws Exception {
+    private void importSettings(int tenant) throws Exception {
       Tenant record = store.state().tenants().get(tenant);
-      TenantSettings missing = missing(record == null ? chunk.settings() : record.settings(), chunk.settings(), "");
+      TenantSettings missing = missingSettings(record == null ? chunk.settings() : record.settings(), chunk.settings(), "");
       if (!dryRun && !missing.values().isEmpty()) {
-        reached = writer.write(call, step("settings"), SYSTEM, List.of(Mutation.of(chunk.origin().tenant(),
+        lastWritePosition = writer.write(call, stepRequestId("settings"), SYSTEM, List.of(Mutation.of(chunk.source().tenant(),
             new TenantEvent.TenantChanged(tenant, missing)))).position();
       }
     }
 
     /** Likewise for the tenant's scopes. */
-    private void scopes(Optional<Integer> tenant) throws Exception {
+    private void importScopeLimits(Optional<Integer> tenant) throws Exception {
       if (chunk.scopes().isEmpty()) {
         return;
       }
-      Map<String, TenantSettings> local = ScopeLimits.limited(tenant.map(store.scopes()::of).orElse(List.of()));
+      Map<String, TenantSettings> local = ScopeLimits.limitsByFolder(tenant.map(store.scopes()::list).orElse(List.of()));
       for (Map.Entry<String, TenantSettings> scope : chunk.scopes().entrySet()) {
         String folder = scope.getKey();
         TenantSettings old = local.getOrDefault(folder, TenantSettings.NONE);
-        TenantSettings missing = missing(old, scope.getValue(), " of scope " + folder);
+        TenantSettings missing = missingSettings(old, scope.getValue(), " of scope " + folder);
         if (missing.values().isEmpty()) {
           continue;
         }
-        String error = ("/" + folder + "/").contains("//") || SecretPaths.fault(root + folder + "/-") != null
+        String error = ("/" + folder + "/").contains("//") || SecretPaths.validationError(tenantPrefix + folder + "/-") != null
             ? "it is not a valid secret path prefix"
             : old.values().isEmpty() ? ScopeLimits.capacityError(local.keySet(), "") : null;
         if (error != null) {
@@ -445,17 +445,17 @@ public final class TenantImport {
         }
         local.put(folder, missing);
         if (tenant.isPresent() && !dryRun) {
-          reached = writer.write(call, step("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
+          lastWritePosition = writer.write(call, stepRequestId("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
               new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, missing)))).position();
         }
       }
     }
 
     /** The wanted settings that are unset here; those with another value are reported. */
-    private TenantSettings missing(TenantSettings local, TenantSettings exported, String owner) {
+    private TenantSettings missingSettings(TenantSettings local, TenantSettings exported, String owner) {
       Map<TenantSetting, Long> missing = new EnumMap<>(TenantSetting.class);
       exported.values().forEach((setting, value) -> {
-        if (!ExportOmissions.isCarried(setting)) {
+        if (!ExportOmissions.isExported(setting)) {
           // Anyone can sign a file. A grant from one would have no reason and no limit on its duration.
           losses.add(new Loss("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
               "an import cannot set it"));

@@ -11,14 +11,14 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
-import io.spike.store.Past;
+import io.spike.store.PointInTimeView;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogPosition;
@@ -53,12 +53,12 @@ public final class TenantRestore {
   private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(4);
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final InstantSource clock;
   private final MetadataReader metadata;
 
-  public TenantRestore(EventStore store, Reader reader, Writer writer, MetadataReader metadata, InstantSource clock) {
+  public TenantRestore(EventStore store, LogReader reader, LogWriter writer, MetadataReader metadata, InstantSource clock) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -71,10 +71,10 @@ public final class TenantRestore {
    *
    * @param path a secret's path, or a prefix ending with a slash; within one tenant or outside all
    * @param to the point in time to restore
-   * @param seen secrets changed after this position are left alone; empty for now
+   * @param concurrencyBaseline secrets changed after this position are left alone; empty for now
    * @param after the last path of the previous page; empty for the first page
    */
-  public record Request(String path, AsOf to, Optional<Position> seen, String after, boolean dryRun) {
+  public record Request(String path, AsOf to, Optional<Position> concurrencyBaseline, String after, boolean dryRun) {
 
     private boolean isFolder() {
       return path.endsWith("/");
@@ -82,22 +82,22 @@ public final class TenantRestore {
   }
 
   /** A page of the secrets that differ, in order. {@code nextPath} is the cursor for the next page; empty for the last. */
-  public record Page(LogPosition to, LogPosition seen, List<Change> changes, String nextPath) {}
+  public record Page(LogPosition to, LogPosition concurrencyBaseline, List<Change> changes, String nextPath) {}
 
   /** Restores a page of secrets, or previews the changes. */
   public Result<Page> restore(Call call, Request request) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     LogState view = store.state();
     call.permissions().authorize(view);
-    int tenant = store.tenants().number(TenantPath.parse(samplePath(request.path)).tenant())
-        .orElseThrow(Tenants::unknown);
+    int tenant = store.tenants().number(TenantPath.parse(representativePath(request.path)).tenant())
+        .orElseThrow(Tenants::notFound);
     Tenant record = view.tenants().get(tenant);
     if (record != null) {
       TenantClosedException.requireKeys(record.state());
     }
-    Past target = reader.asOf(view, request.to);
-    Past seen = request.seen.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, request.seen.get());
-    RestoreRun run = new RestoreRun(call, tenant, target, request.to, seen, request.dryRun);
+    PointInTimeView target = reader.asOf(view, request.to);
+    PointInTimeView concurrencyBaseline = request.concurrencyBaseline.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, request.concurrencyBaseline.get());
+    RestoreRun run = new RestoreRun(call, tenant, target, request.to, concurrencyBaseline, request.dryRun);
     List<Change> changes = new ArrayList<>();
     String last = request.after;
     int scanned = 0;
@@ -115,12 +115,12 @@ public final class TenantRestore {
     }
     Await.on(store.log().await(run.lastSequence), call.deadline());
     long epoch = view.position().clusterEpoch();
-    return new Result<>(new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, seen.sequence()),
+    return new Result<>(new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, concurrencyBaseline.sequence()),
         changes, last), store.state().position());
   }
 
   /** A representative secret path for authorizing a restore of {@code path}. */
-  public static String samplePath(String path) {
+  public static String representativePath(String path) {
     return path.endsWith("/") ? path + "-" : path;
   }
 
@@ -138,18 +138,18 @@ public final class TenantRestore {
 
     private final Call call;
     private final int tenant;
-    private final Past target;
-    private final Past seen;
+    private final PointInTimeView target;
+    private final PointInTimeView concurrencyBaseline;
     private final boolean dryRun;
     private final String reason;
     private final MetadataReader.Snapshot targetMetadata;
     private long lastSequence;
 
-    RestoreRun(Call call, int tenant, Past target, AsOf to, Past seen, boolean dryRun) {
+    RestoreRun(Call call, int tenant, PointInTimeView target, AsOf to, PointInTimeView concurrencyBaseline, boolean dryRun) {
       this.call = call;
       this.tenant = tenant;
       this.target = target;
-      this.seen = seen;
+      this.concurrencyBaseline = concurrencyBaseline;
       this.dryRun = dryRun;
       this.reason = "as of " + store.state().position().clusterEpoch() + "." + target.sequence();
       this.targetMetadata = metadata.asOf(target, to);
@@ -160,9 +160,9 @@ public final class TenantRestore {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
       Secret head = Objects.requireNonNull(state.stored());
-      Optional<Secret.Version> currentVersion = head.live(0).filter(version -> state.describe(version).readable());
+      Optional<Secret.Version> currentVersion = head.live(0).filter(version -> state.describe(version).isReadable());
       Optional<Secret.Version> targetVersion = target.version(tenant, path, 0)
-          .filter(version -> targetMetadata.settings(tenant, path).describe(version).readable());
+          .filter(version -> targetMetadata.secretWithoutVersions(tenant, path).describe(version).isReadable());
       if (currentVersion.map(Secret.Version::number).equals(targetVersion.map(Secret.Version::number))) {
         return Optional.empty();
       }
@@ -178,11 +178,11 @@ public final class TenantRestore {
         if (hasValue(currentVersion, value.get())) {
           return Optional.empty();
         }
-        SecretAttributes earlier = targetMetadata.settings(tenant, path).attributes();
-        return earlier.type() == SecretType.WORKLOAD && !earlier.hasConsumerOf(state.attributes())
+        SecretAttributes targetAttributes = targetMetadata.secretWithoutVersions(tenant, path).attributes();
+        return targetAttributes.type() == SecretType.WORKLOAD && !targetAttributes.hasConsumerOf(state.attributes())
             ? Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
                 "its values were for a workload that it is no longer bound to"))
-            : Optional.of(apply(fullPath, head, currentVersion, targetVersion, Mutation.because(reason, path,
+            : Optional.of(apply(fullPath, head, currentVersion, targetVersion, Mutation.withReason(reason, path,
                 state.writeCommand(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
       } finally {
         value.ifPresent(Crypto::wipe);
@@ -192,7 +192,7 @@ public final class TenantRestore {
     /** Deletes all live versions; otherwise readers would get the previous one. */
     private Mutation delete(String path, Secret head) {
       List<Long> live = head.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
-      return Mutation.because(reason, path,
+      return Mutation.withReason(reason, path,
           new SecretCommand.IfCurrent(head.current(), new SecretCommand.DeleteVersions(live)));
     }
 
@@ -210,7 +210,7 @@ public final class TenantRestore {
         Mutation mutation)
         throws Exception {
       Becomes action = targetVersion.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
-      if (seen.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
+      if (concurrencyBaseline.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
         return conflict(fullPath, currentVersion, targetVersion);
       }
       if (dryRun) {
@@ -240,7 +240,7 @@ public final class TenantRestore {
 
     /** Looks for the entry after the restore point that removed the value. */
     private String removalReason(Secret head, Secret.Version version) {
-      for (long at = head.last(); at > target.sequence();) {
+      for (long at = head.lastSequence(); at > target.sequence();) {
         var entry = store.log().requireEntry(at);
         Header header = entry.header();
         if (entry.event() instanceof SecretEvent.ValuesRemoved removed
@@ -249,7 +249,7 @@ public final class TenantRestore {
               ? "its values were pruned 30 days after they became unreadable, at "
               : "its values were destroyed at ") + Clocks.instant(header.logTime()).truncatedTo(ChronoUnit.SECONDS);
         }
-        at = header.previous();
+        at = header.previousSequence();
       }
       return "its values no longer exist";
     }

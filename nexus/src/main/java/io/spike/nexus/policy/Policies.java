@@ -7,9 +7,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.ReadView;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
-import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
@@ -17,7 +17,7 @@ import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.projection.OpenedDescriptor;
+import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 
 /**
  * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
- * its tenant, and it sees only those, filtered by {@link OwnPolicies}. All other policies belong to the system tenant.
+ * its tenant, and it sees only those, filtered by {@link ScopedPolicyFilter}. All other policies belong to the system tenant.
  * Thread-safe.
  */
 public final class Policies {
@@ -36,10 +36,10 @@ public final class Policies {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
 
-  public Policies(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+  public Policies(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -59,10 +59,10 @@ public final class Policies {
    */
   public LogPosition put(Call call, PolicyDraft draft, OptionalLong cas) throws Exception {
     String tenant = tenantOf(call);
-    PolicyText text = draft.text(tenant);
-    OwnPolicies.requireInside(call, text);
-    awaitSupport(call, text);
-    return write(call, tenants.existingOrNew(call, tenant),
+    PolicyText text = draft.toPolicyText(tenant);
+    ScopedPolicyFilter.requireInsideScope(call, text);
+    awaitRequiredFeatureLevel(call, text);
+    return write(call, tenants.getOrCreate(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
             + "another name"));
@@ -77,55 +77,55 @@ public final class Policies {
    * @param cas the version that must be current, 0 for none at all
    */
   public LogPosition putForTenant(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
-    int number = tenants.existing(call, tenant);
-    PolicyText text = draft.text(tenant);
-    awaitSupport(call, text);
+    int number = tenants.requireNumberAfterCatchUp(call, tenant);
+    PolicyText text = draft.toPolicyText(tenant);
+    awaitRequiredFeatureLevel(call, text);
     Outcome.Accepted written = writer.write(call, call.requestId() + "/" + draft.name(),
         List.of(Mutation.of(draft.name(),
             new PolicyCommand.WritePolicy(cas), text.encode())),
         view -> {
           Caller caller = call.permissions().authorize(view);
-          if (OperatorClosure.isClosed(view, number)) {
-            throw Failure.badRequest(OperatorClosure.NO_POLICIES);
+          if (OperatorLockout.isClosedToOperators(view, number)) {
+            throw Failure.badRequest(OperatorLockout.POLICY_WRITE_DENIED);
           }
-          return new Writer.Authorized(number, caller);
+          return new LogWriter.Authorized(number, caller);
         });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
 
   /** Waits until every node can read such a policy; throws a 503 failure if some node is not upgraded in time. */
-  public void awaitSupport(Call call, PolicyText text) throws Exception {
-    writer.awaitLevel(text.since(), call.deadline());
+  public void awaitRequiredFeatureLevel(Call call, PolicyText text) throws Exception {
+    writer.awaitFeatureLevel(text.minFeatureLevel(), call.deadline());
   }
 
   /** Deletes a policy; {@code cas} is the version that must be current. */
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
-    return write(call, tenants.existing(call, tenantOf(call)), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
-        unknown());
+    return write(call, tenants.requireNumberAfterCatchUp(call, tenantOf(call)), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
+        policyNotFound());
   }
 
-  /** @param foreign the failure if a policy of that name exists but is not the caller's */
-  private LogPosition write(Call call, int tenant, Mutation mutation, Failure foreign) throws Exception {
+  /** @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's */
+  private LogPosition write(Call call, int tenant, Mutation mutation, Failure failureIfNotOwned) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
-      Optional<ActivePolicy> existing = store.policies().of(tenant).policy(mutation.path());
-      if (existing.isPresent() && !OwnPolicies.has(call, existing.get().text())) {
-        throw foreign;
+      Optional<ActivePolicy> existing = store.policies().activePolicies(tenant).policy(mutation.path());
+      if (existing.isPresent() && !ScopedPolicyFilter.isOwnedByCaller(call, existing.get().text())) {
+        throw failureIfNotOwned;
       }
-      return new Writer.Authorized(tenant, caller);
+      return new LogWriter.Authorized(tenant, caller);
     });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }
 
-  private static Failure unknown() {
+  private static Failure policyNotFound() {
     return Failure.notFound("there is no such policy");
   }
 
   /** Reads any version of a policy; 0 means the active one. */
   public Result<ActivePolicy> get(Call call, String name, long version) throws Exception {
     return reader.read(call, view -> find(view, tenant(call, view), name, version)
-        .filter(policy -> OwnPolicies.has(call, policy.text())).orElseThrow(Policies::unknown));
+        .filter(policy -> ScopedPolicyFilter.isOwnedByCaller(call, policy.text())).orElseThrow(Policies::policyNotFound));
   }
 
   private Optional<ActivePolicy> find(ReadView view, int tenant, String name, long version) {
@@ -136,11 +136,11 @@ public final class Policies {
 
   /** All active policies, sorted by name. */
   public Result<List<ActivePolicy>> list(Call call) throws Exception {
-    return reader.read(call, view -> OwnPolicies.of(call, view.policies(tenant(call, view))));
+    return reader.read(call, view -> ScopedPolicyFilter.filterOwned(call, view.policies(tenant(call, view))));
   }
 
   private static int tenant(Call call, ReadView view) throws Failure {
-    return view.tenant(tenantOf(call)).orElseThrow(Tenants::unknown);
+    return view.tenantNumber(tenantOf(call)).orElseThrow(Tenants::notFound);
   }
 
   /**
@@ -152,19 +152,19 @@ public final class Policies {
   public record History(List<Change> changes, long next) {}
 
   /** A write or deletion of a version, with the actor's SPIFFE ID; empty if unknown. */
-  public record Change(PolicyHistory.Change what, String actor) {}
+  public record Change(PolicyHistory.Change revision, String actor) {}
 
   /** @param from sequence of the entry to begin with, 0 for the newest */
   public Result<History> history(Call call, String name, long from) throws Exception {
     return reader.read(call, view -> {
-      int tenant = tenants.known(tenantOf(call));
+      int tenant = tenants.requireNumber(tenantOf(call));
       PolicyHistory page = store.policies().history(tenant, name, from, Limits.MAX_POLICY_CHANGES)
           .orElseThrow(() -> Failure.notFound(from == 0
               ? "no policy with this name has ever existed"
               : "entry " + from + " of the log is not a change to this policy"));
       List<Change> changes = page.changes().stream()
           .filter(change -> call.principal().scope().filter(Scope::isNested).isEmpty()
-              || find(view, tenant, name, change.version()).filter(previous -> OwnPolicies.has(call, previous.text()))
+              || find(view, tenant, name, change.version()).filter(previous -> ScopedPolicyFilter.isOwnedByCaller(call, previous.text()))
                   .isPresent())
           .map(this::withActor).toList();
       return new History(changes, page.next());
@@ -172,6 +172,6 @@ public final class Policies {
   }
 
   private Change withActor(PolicyHistory.Change change) {
-    return new Change(change, store.history().descriptor(change.sequence()).map(OpenedDescriptor::actor).orElse(""));
+    return new Change(change, store.history().descriptor(change.sequence()).map(DecryptedDescriptor::actor).orElse(""));
   }
 }

@@ -9,9 +9,9 @@ import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.secret.Bindings;
-import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
@@ -36,11 +36,11 @@ public final class PolicyChecks {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
+  private final LogReader reader;
   private final Authorizer authorizer;
-  private final Bindings bindings;
+  private final SecretBindingLookup bindings;
 
-  public PolicyChecks(EventStore store, Tenants tenants, Reader reader, Authorizer authorizer, Bindings bindings) {
+  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer, SecretBindingLookup bindings) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -54,23 +54,23 @@ public final class PolicyChecks {
    * @param decision the decision that a real call would get
    * @param explanation the policies consulted, limited to those that the caller may see
    */
-  public record Explained(AuthorizationDecision decision, Explanation explanation) {}
+  public record ExplainedDecision(AuthorizationDecision decision, Explanation explanation) {}
 
   /** Explains an access by {@code caller}; {@code path} must be in the caller's scope. */
-  public Result<Explained> explain(Call call, SpiffeId caller, String path, Permission permission) throws Exception {
-    call.permissions().requireWithin(path);
+  public Result<ExplainedDecision> explain(Call call, SpiffeId caller, String path, Permission permission) throws Exception {
+    call.permissions().requireWithinScope(path);
     return reader.read(call, view -> {
-      Explanation explanation = within(call, view.explain(caller.toString(), path, permission));
+      Explanation explanation = filterToCallerScope(call, view.explain(caller.toString(), path, permission));
       Principal principal = authorizer.principal(caller);
       AuthorizationDecision decision = authorizer.authorize(principal, path, permission,
           (_, _, _) -> explanation.allowing());
-      return new Explained(WorkloadBinding.narrow(decision, principal, bindings.of(view, path, permission)),
+      return new ExplainedDecision(WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
           explanation);
     });
   }
 
   /** A caller confined to a tenant sees the deciding policy and its own tenant's near misses, but no other tenant's. */
-  private Explanation within(Call call, Explanation explanation) {
+  private Explanation filterToCallerScope(Call call, Explanation explanation) {
     Optional<Scope> scope = call.principal().scope();
     if (scope.isEmpty()) {
       return explanation;
@@ -79,16 +79,16 @@ public final class PolicyChecks {
     return new Explanation(explanation.allowing(), explanation.nearMisses().stream()
         .filter(near -> tenant
             .equals(Optional.of(store.log().requireEntry(near.policy().sequence()).header().tenant()))
-            && OwnPolicies.has(call, near.policy().text()))
+            && ScopedPolicyFilter.isOwnedByCaller(call, near.policy().text()))
         .toList());
   }
 
   /**
    * The likely mistakes.
    *
-   * @param unchecked the number of policies not checked against all paths because there are too many
+   * @param uncheckedPolicies the number of policies not checked against all paths because there are too many
    */
-  public record Findings(List<PolicyLint.Finding> findings, long unchecked) {}
+  public record Findings(List<PolicyLint.Finding> findings, long uncheckedPolicies) {}
 
   /**
    * Lints a tenant's policies.
@@ -99,51 +99,51 @@ public final class PolicyChecks {
   public Result<Findings> lint(Call call, String name, List<PolicyDraft> drafts) throws Exception {
     String tenant = name.isEmpty() ? Policies.tenantOf(call) : name;
     for (PolicyDraft draft : drafts) {
-      OwnPolicies.requireInside(call, draft.text(tenant));
+      ScopedPolicyFilter.requireInsideScope(call, draft.toPolicyText(tenant));
     }
     return reader.read(call, view -> lint(call, tenant, drafts, view.state()));
   }
 
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view) throws Failure {
-    PolicySet active = PolicySet.of(tenant, OwnPolicies.of(call, store.policies().of(tenants.known(tenant)).all()));
+    PolicySet active = PolicySet.of(tenant, ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(tenants.requireNumber(tenant)).all()));
     TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
       proposed.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
-          draft.text(tenant)));
+          draft.toPolicyText(tenant)));
     }
     Collection<ActivePolicy> linted = proposed.isEmpty() ? active.all() : proposed.values();
-    Use use = new Use(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
-    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(linted, active.with(proposed.values()), use));
-    if (proposed.isEmpty() && OperatorClosure.isClosed(view, tenants.known(tenant))) {
-      linted.stream().filter(policy -> OperatorClosure.isByOperator(store, policy))
+    MatchesAnyResource matchesAnyResource = new MatchesAnyResource(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
+    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(linted, active.with(proposed.values()), matchesAnyResource));
+    if (proposed.isEmpty() && OperatorLockout.isClosedToOperators(view, tenants.requireNumber(tenant))) {
+      linted.stream().filter(policy -> OperatorLockout.isWrittenByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,
               "an operator wrote this policy, and it grants access although the tenant is closed to "
                   + "operators; the tenant's pilot should delete it, and recreate it if it is needed")));
     }
-    return new Findings(findings, use.unchecked);
+    return new Findings(findings, matchesAnyResource.uncheckedPolicies);
   }
 
   /** Whether a policy matches any secret within its reach, or an operation. */
-  private final class Use implements Predicate<ActivePolicy> {
-    private final String root;
+  private final class MatchesAnyResource implements Predicate<ActivePolicy> {
+    private final String tenantPrefix;
     private int scanned;
-    private long unchecked;
+    private long uncheckedPolicies;
 
-    private Use(String root) {
-      this.root = root;
+    private MatchesAnyResource(String tenantPrefix) {
+      this.tenantPrefix = tenantPrefix;
     }
 
     @Override
     public boolean test(ActivePolicy policy) {
-      if (root.isEmpty() && !policy.reserved().isEmpty()) {
+      if (tenantPrefix.isEmpty() && !policy.reservedPaths().isEmpty()) {
         return true;
       }
-      int outer = policy.text().form() == PatternForm.FULL ? 0 : root.length();
-      String prefix = root.substring(0, outer) + policy.pathPrefix();
-      boolean stopped = store.secrets().anyPath(prefix.startsWith(root) ? prefix : root,
-          path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(outer)));
-      unchecked += scanned > MAX_SCANNED ? 1 : 0;
-      return stopped;
+      int strippedPrefixLength = policy.text().form() == PatternForm.FULL ? 0 : tenantPrefix.length();
+      String prefix = tenantPrefix.substring(0, strippedPrefixLength) + policy.pathPrefix();
+      boolean matchedOrGaveUp = store.secrets().hasMatchingPath(prefix.startsWith(tenantPrefix) ? prefix : tenantPrefix,
+          path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(strippedPrefixLength)));
+      uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
+      return matchedOrGaveUp;
     }
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A submitted policy, not yet validated. */
 public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions) {
 
-  public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::word)
+  public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::wireName)
       .collect(Collectors.joining(", "));
 
   /**
@@ -29,10 +29,10 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
         () -> Validation.pathPattern(pathPattern), this::permissionError,
-        () -> PolicyPattern.fault("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES),
-        () -> SpiffeIdPatterns.fault(spiffeIdPattern),
-        () -> PolicyPattern.fault("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
-        () -> ReservedPaths.fault(spiffeIdPattern, pathPattern))
+        () -> PolicyPattern.validationError("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES),
+        () -> SpiffeIdPatterns.validationError(spiffeIdPattern),
+        () -> PolicyPattern.validationError("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
+        () -> ReservedPaths.validationError(spiffeIdPattern, pathPattern))
         .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
   }
 
@@ -45,15 +45,15 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
     if (permissions.isEmpty()) {
       return "permissions must include at least one of " + PERMISSIONS;
     }
-    return permissions.stream().allMatch(word -> Permission.ofWord(word).isPresent())
+    return permissions.stream().allMatch(word -> Permission.ofWireName(word).isPresent())
         ? null
         : "each permission must be one of " + PERMISSIONS;
   }
 
   /** The text of a valid draft, without duplicate permissions; {@code tenant} is "" for the system tenant. */
-  public PolicyText text(String tenant) {
+  public PolicyText toPolicyText(String tenant) {
     return new PolicyText(spiffeIdPattern, pathPattern,
-        permissions.stream().distinct().map(word -> Permission.ofWord(word).orElseThrow()).toList(),
+        permissions.stream().distinct().map(word -> Permission.ofWireName(word).orElseThrow()).toList(),
         PatternForm.of(tenant, pathPattern));
   }
 }

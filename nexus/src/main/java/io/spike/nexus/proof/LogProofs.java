@@ -10,8 +10,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.BootstrapAdvice;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.OwnEntries;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.VisibleEntries;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Entry;
 import io.spike.store.log.LogState;
@@ -31,13 +31,13 @@ import java.util.function.Predicate;
 public final class LogProofs {
 
   /** Checkpoints are a second apart. */
-  private static final Duration UNTIL_SIGNED = Duration.ofSeconds(3);
+  private static final Duration CHECKPOINT_WAIT = Duration.ofSeconds(3);
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
   private final Prover prover;
 
-  public LogProofs(EventStore store, Reader reader) {
+  public LogProofs(EventStore store, LogReader reader) {
     this.store = store;
     this.reader = reader;
     this.prover = new Prover(store);
@@ -46,16 +46,16 @@ public final class LogProofs {
   /** The newest signed head of the log. */
   public Result<String> checkpoint() throws Failure {
     LogState state = store.state();
-    String checkpoint = store.log().head().checkpoint();
+    String checkpoint = store.log().checkpointState().checkpoint();
     if (checkpoint.isEmpty()) {
-      throw unsigned(state);
+      throw noCheckpointFailure(state);
     }
     return new Result<>(checkpoint, state.position());
   }
 
-  public Result<String> key() throws Failure {
+  public Result<String> logPublicKey() throws Failure {
     LogState state = store.state();
-    return new Result<>(Prover.key(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitialized),
+    return new Result<>(Prover.logPublicKey(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitializedFailure),
         state.position());
   }
 
@@ -65,22 +65,22 @@ public final class LogProofs {
    * @param size the size of the known tree, at least 1
    * @param to the size of the newer tree, at least {@code size}; 0 for the latest signed head
    */
-  public Result<ConsistencyProof> consistency(Call call, long size, long to) throws Exception {
+  public Result<ConsistencyProof> proveConsistency(Call call, long size, long to) throws Exception {
     return reader.read(call, view -> {
       if (to > view.state().sequence()) {
         throw Failure.notFound("there is no entry " + to + ": the log ends before it");
       }
-      return prover.consistency(size, to).orElseThrow(() -> unsigned(view.state()));
+      return prover.proveConsistency(size, to).orElseThrow(() -> noCheckpointFailure(view.state()));
     });
   }
 
-  private static Failure unsigned(LogState state) {
+  private static Failure noCheckpointFailure(LogState state) {
     return state.cluster() == null
-        ? uninitialized()
+        ? uninitializedFailure()
         : Failure.notReady(Reason.LAGGING, "no signed checkpoint exists yet; retry later");
   }
 
-  private static Failure uninitialized() {
+  private static Failure uninitializedFailure() {
     return Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
   }
 
@@ -93,7 +93,7 @@ public final class LogProofs {
       if (view.state().sequence() < sequence) {
         throw Failure.notFound("there is no such entry: the log ends before it");
       }
-      requireOwn(call, sequence, sequence);
+      requireVisible(call, sequence, sequence);
       awaitSigned(sequence, call.deadline());
       return prover.prove(sequence);
     });
@@ -110,31 +110,31 @@ public final class LogProofs {
    * @param last the last sequence number, at least {@code first}
    * @param withSupport whether the caller can read {@link AuditSpan#support()}
    */
-  public Result<AuditSpan> span(Call call, long first, long last, boolean withSupport) throws Exception {
+  public Result<AuditSpan> proveSpan(Call call, long first, long last, boolean withSupport) throws Exception {
     Result<AuditSpan> span = reader.read(call, view -> {
       if (view.state().sequence() < last) {
         throw Failure.notFound("there is no entry " + last + ": the log ends before it");
       }
-      Predicate<Entry> own = requireOwn(call, first, last);
+      Predicate<Entry> isVisible = requireVisible(call, first, last);
       requireNoneSealed(first, last, view.state());
-      SortedSet<Long> support = withSupport ? prover.support(first, last) : new TreeSet<>();
-      support.removeIf(at -> !own.test(store.log().requireEntry(at)));
-      awaitSigned(support.isEmpty() ? last : Math.max(last, support.last()), call.deadline());
-      return prover.span(first, last, support);
+      SortedSet<Long> supportingEntries = withSupport ? prover.findSupportingEntries(first, last) : new TreeSet<>();
+      supportingEntries.removeIf(at -> !isVisible.test(store.log().requireEntry(at)));
+      awaitSigned(supportingEntries.isEmpty() ? last : Math.max(last, supportingEntries.last()), call.deadline());
+      return prover.proveSpan(first, last, supportingEntries);
     });
     call.audit().setNamesDecrypted();
     return span;
   }
 
   /** Denies the call unless the caller may see all of these entries, and returns the test for others. */
-  private Predicate<Entry> requireOwn(Call call, long first, long last) throws Exception {
-    Predicate<Entry> own = OwnEntries.of(call.principal(), store);
+  private Predicate<Entry> requireVisible(Call call, long first, long last) throws Exception {
+    Predicate<Entry> isVisible = VisibleEntries.filterFor(call.principal(), store);
     for (long at = first; at <= last; at++) {
-      if (!own.test(store.log().requireEntry(at))) {
+      if (!isVisible.test(store.log().requireEntry(at))) {
         call.permissions().deny("entry " + at + " is outside of the caller's scope");
       }
     }
-    return own;
+    return isVisible;
   }
 
   /** A span must disclose the content of all its entries, or it proves nothing. */
@@ -151,10 +151,10 @@ public final class LogProofs {
 
   /** A checkpoint is itself an entry, so wait for the log to grow. */
   private void awaitSigned(long sequence, Instant deadline) throws Exception {
-    Instant timeout = Instant.now().plus(UNTIL_SIGNED);
+    Instant timeout = Instant.now().plus(CHECKPOINT_WAIT);
     while (true) {
       long end = store.state().sequence();
-      if (prover.covers(sequence)) {
+      if (prover.isCoveredByCheckpoint(sequence)) {
         return;
       }
       try {

@@ -8,13 +8,13 @@ import io.spike.api.AuditSpan;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.wire.GoTime;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.OwnEntries;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead.Records;
+import io.spike.store.audit.RetentionState.RecordKind;
 import io.spike.store.checkpoint.Checkpoint;
-import io.spike.store.checkpoint.LogHead;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.codec.EntryCodec;
@@ -23,7 +23,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
-import io.spike.store.projection.OpenedDescriptor;
+import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -57,13 +57,13 @@ public final class Prover {
     this.store = store;
   }
 
-  public static Optional<String> key(Optional<Cluster> cluster) {
-    return cluster.map(c -> LogKey.vkey(Checkpoint.origin(c), c.logPublicKey()));
+  public static Optional<String> logPublicKey(Optional<Cluster> cluster) {
+    return cluster.map(c -> LogKey.verifierKey(Checkpoint.origin(c), c.logPublicKey()));
   }
 
   /** Whether the newest checkpoint covers the entry at {@code sequence}. */
-  public boolean covers(long sequence) {
-    return store.log().head().size() >= sequence;
+  public boolean isCoveredByCheckpoint(long sequence) {
+    return store.log().checkpointState().treeSize() >= sequence;
   }
 
   /**
@@ -73,23 +73,23 @@ public final class Prover {
    * @throws IllegalArgumentException if there is no such entry, or no checkpoint covers it
    */
   public AuditBundle prove(long sequence) {
-    LogHead head = store.log().head();
-    byte[] stored = store.log().stored(sequence)
+    CheckpointState head = store.log().checkpointState();
+    byte[] stored = store.log().entryBytes(sequence)
         .orElseThrow(() -> new IllegalArgumentException("there is no entry " + sequence));
     Cluster cluster = store.state().cluster();
-    if (cluster == null || head.size() < sequence) {
+    if (cluster == null || head.treeSize() < sequence) {
       throw new IllegalArgumentException("no checkpoint covers entry " + sequence);
     }
     Header header = EntryCodec.decode(stored).header();
-    Optional<OpenedDescriptor> descriptor = descriptor(sequence);
+    Optional<DecryptedDescriptor> descriptor = descriptor(sequence);
     List<OpenedPart> parts = descriptor
         .map(d -> List.of(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content()))).orElse(List.of());
     return new AuditBundle(AuditBundle.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), sequence, stored, store.log().tree().inclusion(sequence - 1, head.size()), parts,
-        record(header, descriptor));
+        head.checkpoint(), sequence, stored, store.log().tree().inclusionProof(sequence - 1, head.treeSize()), parts,
+        toAuditRecord(header, descriptor));
   }
 
-  private Optional<OpenedDescriptor> descriptor(long sequence) {
+  private Optional<DecryptedDescriptor> descriptor(long sequence) {
     try {
       return store.history().descriptor(sequence);
     } catch (SealedException _) {
@@ -104,13 +104,13 @@ public final class Prover {
    * @param size at least 1
    * @param to 0 for the checkpoint's size
    */
-  public Optional<ConsistencyProof> consistency(long size, long to) {
-    LogHead head = store.log().head();
+  public Optional<ConsistencyProof> proveConsistency(long size, long to) {
+    CheckpointState head = store.log().checkpointState();
     if (head.checkpoint().isEmpty()) {
       return Optional.empty();
     }
-    long newer = to == 0 ? head.size() : to;
-    List<byte[]> hashes = size < newer ? store.log().tree().consistency(size, newer) : List.of();
+    long newer = to == 0 ? head.treeSize() : to;
+    List<byte[]> hashes = size < newer ? store.log().tree().consistencyProof(size, newer) : List.of();
     return Optional.of(new ConsistencyProof(head.checkpoint(), hashes));
   }
 
@@ -121,52 +121,52 @@ public final class Prover {
    * @param support further entries to prove, also covered by the checkpoint
    * @throws SealedException if another tenant's keys have not arrived yet
    */
-  public AuditSpan span(long first, long last, SortedSet<Long> support) {
-    LogHead head = store.log().head();
-    Cluster cluster = store.state().initialized();
+  public AuditSpan proveSpan(long first, long last, SortedSet<Long> support) {
+    CheckpointState head = store.log().checkpointState();
+    Cluster cluster = store.state().requireCluster();
     List<AuditSpan.Entry> entries = new ArrayList<>();
     SortedSet<Long> leaves = new TreeSet<>();
     for (long at = first; at <= last; at++) {
-      entries.add(entry(EntryCodec.decode(stored(at)), false));
+      entries.add(discloseEntry(EntryCodec.decode(storedBytes(at)), false));
       leaves.add(at - 1);
     }
-    List<AuditSpan.Support> outside = support.stream().map(at -> new AuditSpan.Support(stored(at),
-        store.log().tree().inclusion(at - 1, head.size()), entry(store.log().requireEntry(at), false).parts()))
+    List<AuditSpan.Support> supportProofs = support.stream().map(at -> new AuditSpan.Support(storedBytes(at),
+        store.log().tree().inclusionProof(at - 1, head.treeSize()), discloseEntry(store.log().requireEntry(at), false).parts()))
         .toList();
-    return new AuditSpan(outside.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
+    return new AuditSpan(supportProofs.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
         LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), first, store.log().tree().multiProof(leaves, head.size()), entries, outside);
+        head.checkpoint(), first, store.log().tree().multiProof(leaves, head.treeSize()), entries, supportProofs);
   }
 
   /** The entries outside of a span that a verifier needs: those that name its tenants, and those that removed its records. */
-  public SortedSet<Long> support(long first, long last) {
+  public SortedSet<Long> findSupportingEntries(long first, long last) {
     Set<Integer> tenants = new HashSet<>();
-    Map<Integer, Set<Records>> removed = new HashMap<>();
+    Map<Integer, Set<RecordKind>> removed = new HashMap<>();
     for (long at = first; at <= last; at++) {
       Header header = store.log().requireEntry(at).header();
       tenants.add(header.tenant());
-      for (Records which : Records.values()) {
-        if (which.areIn(header.kind()) && store.log().retention(header.tenant()).removed(which) >= at) {
-          removed.computeIfAbsent(header.tenant(), _ -> EnumSet.noneOf(Records.class)).add(which);
+      for (RecordKind category : RecordKind.values()) {
+        if (category.isStoredIn(header.kind()) && store.log().retention(header.tenant()).removedUpTo(category) >= at) {
+          removed.computeIfAbsent(header.tenant(), _ -> EnumSet.noneOf(RecordKind.class)).add(category);
         }
       }
     }
     SortedSet<Long> support = new TreeSet<>();
     for (int number : tenants) {
       Tenant tenant = Objects.requireNonNull(store.state().tenants().get(number));
-      support.add(tenant.named());
-      support.add(tenant.lifecycle().erased());
-      removed.getOrDefault(number, Set.of()).forEach(which -> support.add(newestRemoval(number, which)));
+      support.add(tenant.firstSequence());
+      support.add(tenant.lifecycle().erasureSequence());
+      removed.getOrDefault(number, Set.of()).forEach(category -> support.add(newestRemoval(number, category)));
     }
     support.removeIf(at -> at == 0 || (at >= first && at <= last));
     return support;
   }
 
   /** Records expire oldest first, so the newest removal accounts for all earlier ones. */
-  private long newestRemoval(int tenant, Records which) {
-    Entry entry = store.log().requireEntry(store.log().retention(tenant).last());
-    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.records() == which)) {
-      entry = store.log().requireEntry(entry.header().previous());
+  private long newestRemoval(int tenant, RecordKind category) {
+    Entry entry = store.log().requireEntry(store.log().retention(tenant).lastSequence());
+    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.records() == category)) {
+      entry = store.log().requireEntry(entry.header().previousSequence());
     }
     return entry.header().sequence();
   }
@@ -179,16 +179,16 @@ public final class Prover {
    * @param size its size, at least {@code first}
    * @param max the maximum log entries to scan, so that a request for a quiet tenant stays short
    */
-  public AuditHistory history(int tenant, String checkpoint, long size, long first, int max) {
-    Cluster cluster = store.state().initialized();
+  public AuditHistory proveTenantHistory(int tenant, String checkpoint, long size, long first, int max) {
+    Cluster cluster = store.state().requireCluster();
     List<AuditSpan.Entry> entries = new ArrayList<>();
     SortedSet<Long> leaves = new TreeSet<>();
     long bytes = 0;
     long next = first;
     while (next <= size && next - first < max && bytes < MAX_PAGE_BYTES) {
-      Entry entry = EntryCodec.decode(stored(next));
-      if (OwnEntries.isOf(tenant, entry)) {
-        entries.add(entry(entry, true));
+      Entry entry = EntryCodec.decode(storedBytes(next));
+      if (VisibleEntries.belongsToTenant(tenant, entry)) {
+        entries.add(discloseEntry(entry, true));
         leaves.add(next - 1);
         bytes += size(entries.getLast());
       }
@@ -206,35 +206,35 @@ public final class Prover {
         + entry.answers().stream().mapToLong(record -> record.length + 4).sum();
   }
 
-  private byte[] stored(long sequence) {
-    return store.log().stored(sequence).orElseThrow();
+  private byte[] storedBytes(long sequence) {
+    return store.log().entryBytes(sequence).orElseThrow();
   }
 
-  private AuditSpan.Entry entry(Entry entry, boolean withText) {
+  private AuditSpan.Entry discloseEntry(Entry entry, boolean withPolicyText) {
     long at = entry.header().sequence();
     if (!hasKeys(entry.header())) {
-      return new AuditSpan.Entry(stored(at), List.of(), new byte[0], List.of());
+      return new AuditSpan.Entry(storedBytes(at), List.of(), new byte[0], List.of());
     }
     List<OpenedPart> parts = new ArrayList<>();
     store.history().descriptor(at)
         .ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
-    if (withText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
+    if (withPolicyText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
       store.history().policyText(at)
-          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
+          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.verifiedContent())));
     }
     Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE)
-        ? store.accesses().frame(entry)
+        ? store.accessRecords().decryptFrame(entry)
         : Optional.empty();
-    return new AuditSpan.Entry(stored(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),
+    return new AuditSpan.Entry(storedBytes(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),
         frame.map(AccessFrame::records).orElse(List.of()));
   }
 
   private boolean hasKeys(Header header) {
     Tenant tenant = store.state().tenants().get(header.tenant());
-    return tenant == null || !tenant.isWithoutKeys();
+    return tenant == null || !tenant.isSealedOrErased();
   }
 
-  private static AuditRecord record(Header header, Optional<OpenedDescriptor> descriptor) {
+  private static AuditRecord toAuditRecord(Header header, Optional<DecryptedDescriptor> descriptor) {
     String time = GoTime.format(Clocks.instant(header.logTime()));
     String kind = header.kind().label();
     return descriptor

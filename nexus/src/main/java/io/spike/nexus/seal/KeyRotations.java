@@ -5,7 +5,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.RootKeyReport;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogState;
@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
 public final class KeyRotations {
 
   private final EventStore store;
-  private final Reader reader;
-  private final RootRotations rotations;
+  private final LogReader reader;
+  private final RootRotations rootRotations;
   private final TenantRotations tenantRotations;
 
-  public KeyRotations(EventStore store, Reader reader, RootRotations rotations, TenantRotations tenantRotations) {
+  public KeyRotations(EventStore store, LogReader reader, RootRotations rootRotations, TenantRotations tenantRotations) {
     this.store = store;
     this.reader = reader;
-    this.rotations = rotations;
+    this.rootRotations = rootRotations;
     this.tenantRotations = tenantRotations;
   }
 
   /** Returns the new epoch; {@code tenant} is empty for the system tenant. */
   public Result<Long> rotateTenantKey(Call call, String tenant) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     long epoch = tenantRotations.start(call, tenant);
     call.audit().setRecordedByEntry();
     return new Result<>(epoch, store.state().position());
@@ -40,7 +40,7 @@ public final class KeyRotations {
 
   /** Returns the new epoch; {@code tenant} is empty for the system tenant. */
   public Result<Long> rotateCipherKey(Call call, String tenant) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     long epoch = tenantRotations.rotateCipher(call, tenant);
     call.audit().setRecordedByEntry();
     return new Result<>(epoch, store.state().position());
@@ -51,7 +51,7 @@ public final class KeyRotations {
    *
    * @param progress what the rotation is waiting for, as a clause; null if it is complete
    */
-  public record RootKey(long epoch, @Nullable String progress) {}
+  public record RootKeyState(long epoch, @Nullable String progress) {}
 
   /**
    * Rotates the root key, or completes the rotation in progress.
@@ -59,42 +59,42 @@ public final class KeyRotations {
    * @param dropsOldRecovery whether to discard the old key even though no recovery shards of the new one have been
    *     retrieved
    */
-  public Result<RootKey> rotateRootKey(Call call, boolean dropsOldRecovery) throws Exception {
-    reader.confirm(call.deadline());
+  public Result<RootKeyState> rotateRootKey(Call call, boolean dropsOldRecovery) throws Exception {
+    reader.catchUp(call.deadline());
     LogState before = store.state();
     Caller caller = call.permissions().authorize(before);
-    if (!isDone(call, caller, dropsOldRecovery)) {
+    if (!isAlreadyCommitted(call, caller, dropsOldRecovery)) {
       try {
-        rotateRoot(call, caller, dropsOldRecovery, before.initialized());
+        rotateRoot(call, caller, dropsOldRecovery, before.requireCluster());
       } catch (Failure | IllegalStateException e) {
         // A concurrent attempt of the same request may have won.
-        if (!isDone(call, caller, dropsOldRecovery)) {
+        if (!isAlreadyCommitted(call, caller, dropsOldRecovery)) {
           throw e;
         }
       }
     }
     call.audit().setRecordedByEntry();
     LogState after = store.state();
-    Cluster cluster = after.initialized();
-    return new Result<>(new RootKey(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.rotation(cluster)),
+    Cluster cluster = after.requireCluster();
+    return new Result<>(new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster)),
         after.position());
   }
 
-  private boolean isDone(Call call, Caller caller, boolean drops) throws Failure {
-    return switch (store.rootRotation().priorRequest(caller, call.requestId(), drops)) {
+  private boolean isAlreadyCommitted(Call call, Caller caller, boolean dropsOldRecovery) throws Failure {
+    return switch (store.rootRotation().priorRequest(caller, call.requestId(), dropsOldRecovery)) {
       case NONE -> false;
-      case THE_SAME -> true;
-      case ANOTHER ->
+      case SAME_REQUEST -> true;
+      case DIFFERENT_REQUEST ->
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the request ID was already used for a different request; use a new "
             + "ID");
     };
   }
 
-  private void rotateRoot(Call call, Caller caller, boolean drops, Cluster before) throws Exception {
-    if (drops && before.rotation() != null) {
-      rotations.closeWithoutRecovery(caller, call.requestId(), call.deadline());
+  private void rotateRoot(Call call, Caller caller, boolean dropsOldRecovery, Cluster before) throws Exception {
+    if (dropsOldRecovery && before.rotation() != null) {
+      rootRotations.closeWithoutRecovery(caller, call.requestId(), call.deadline());
     } else {
-      rotations.start(caller, drops, call.requestId(), call.deadline());
+      rootRotations.start(caller, dropsOldRecovery, call.requestId(), call.deadline());
     }
   }
 }

@@ -6,8 +6,8 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.BootstrapAdvice;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
@@ -30,16 +30,16 @@ public final class RecoveryShards {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryShards.class);
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
-  private final Restoration restoration;
+  private final LogReader reader;
+  private final LogWriter writer;
+  private final RootKeyRestorer restoration;
   private final int maxIndex;
 
   /**
    * @param restoration still owned by the caller
    * @param maxIndex the largest accepted shard index, at most 65535
    */
-  public RecoveryShards(EventStore store, Reader reader, Writer writer, Restoration restoration, int maxIndex) {
+  public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restoration, int maxIndex) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -61,22 +61,22 @@ public final class RecoveryShards {
   }
 
   /** Returns all recovery shards, and so the root key; the caller must close them. */
-  public Result<Shards> recover(Call call) throws Exception {
-    reader.confirm(call.deadline());
+  public Result<Shards> exportShards(Call call) throws Exception {
+    reader.catchUp(call.deadline());
     Caller caller = call.permissions().authorize(store.state());
     Cluster cluster = store.state().cluster();
-    if (cluster == null || !cluster.distributed()) {
+    if (cluster == null || !cluster.shardsDistributed()) {
       throw Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
     }
-    Outcome outcome = writer.control(() -> store.control().recoveryShardsGiven(caller), call.deadline());
+    Outcome outcome = writer.submitControlEntry(() -> store.controlProposals().recordRecoveryShardsIssued(caller), call.deadline());
     if (!(outcome instanceof Outcome.Accepted accepted)) {
       throw new IllegalStateException("cannot record the export of recovery shards: " + outcome);
     }
     call.audit().setRecordedByEntry();
-    RootEpoch recorded = recorded(accepted.sequence());
-    LOG.warn("issued all recovery shards of root epoch {} to {}", Integer.toUnsignedString(recorded.number()),
+    RootEpoch exportedEpoch = epochRecordedAt(accepted.sequence());
+    LOG.warn("issued all recovery shards of root epoch {} to {}", Integer.toUnsignedString(exportedEpoch.number()),
         caller.spiffeId());
-    List<Shard> shards = ShareSets.shards(store, recorded);
+    List<Shard> shards = ShareSets.shards(store, exportedEpoch);
     if (shards.isEmpty()) {
       throw new SealedException("the store was sealed during the request");
     }
@@ -84,10 +84,10 @@ public final class RecoveryShards {
   }
 
   /** Returns the epoch that was recorded, even if a root key rotation began after this call was authorized. */
-  private RootEpoch recorded(long sequence) throws Failure {
+  private RootEpoch epochRecordedAt(long sequence) throws Failure {
     Event event = store.log().entry(sequence).orElseThrow().event();
     Cluster cluster = store.state().cluster();
-    List<RootEpoch> open = cluster == null ? List.of() : cluster.openEpochs();
+    List<RootEpoch> open = cluster == null ? List.of() : cluster.validRootEpochs();
     return open.stream()
         .filter(epoch -> event instanceof ClusterEvent.RecoveryShardsGiven given && given.rootEpoch() == epoch.number())
         .findFirst()
@@ -98,14 +98,14 @@ public final class RecoveryShards {
    * Accepts a recovery shard.
    *
    * @param index from 1 to {@link #maxIndex}
-   * @param sent still owned by the caller
+   * @param shardBytes still owned by the caller
    * @throws Failure 400 if the shard is invalid or there is nothing to restore
    */
-  public Result<ShardReceipt> restore(Call call, int index, byte[] sent) throws Exception {
+  public Result<ShardReceipt> submitShard(Call call, int index, byte[] shardBytes) throws Exception {
     // This node records who submitted the shard, so it must first catch up with the log.
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     Caller caller = call.permissions().authorize(store.state());
-    try (SecretBytes shard = SecretBytes.copyOf(sent)) {
+    try (SecretBytes shard = SecretBytes.copyOf(shardBytes)) {
       ShardReceipt receipt = restoration.submit(0, caller, index, shard, call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());

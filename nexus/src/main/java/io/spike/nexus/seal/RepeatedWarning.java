@@ -6,16 +6,16 @@ import org.slf4j.Logger;
 final class RepeatedWarning {
 
   private final Logger log;
-  private volatile String last = "";
+  private volatile String lastMessage = "";
 
   RepeatedWarning(Logger log) {
     this.log = log;
   }
 
   void warn(String message) {
-    if (!message.equals(last)) {
+    if (!message.equals(lastMessage)) {
       log.warn(message);
-      last = message;
+      lastMessage = message;
     }
   }
 }

@@ -18,10 +18,10 @@ final class RestoreShardCount {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreShardCount.class);
   /** The timeout for each of two rounds; a caller is waiting for the response to its shard. */
   private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
-  private static final SealTask.ShardsHeld NONE = new SealTask.ShardsHeld(0, 0);
+  private static final KeyPeerRequest.ShardsHeld NONE = new KeyPeerRequest.ShardsHeld(0, 0);
 
   private final RaftNode raft;
-  private final AtomicReference<SealTask.ShardsHeld> lastCount = new AtomicReference<>(NONE);
+  private final AtomicReference<KeyPeerRequest.ShardsHeld> lastCount = new AtomicReference<>(NONE);
 
   RestoreShardCount(RaftNode raft) {
     this.raft = raft;
@@ -33,12 +33,12 @@ final class RestoreShardCount {
    * @return whether any of them, or this node, knew of shards held by the leader of another term
    */
   boolean publish(long term, int shards) throws InterruptedException {
-    SealTask.ShardsHeld now = new SealTask.ShardsHeld(term, shards);
-    boolean another = isFromOtherTerm(lastCount.getAndSet(now), term);
+    KeyPeerRequest.ShardsHeld currentCount = new KeyPeerRequest.ShardsHeld(term, shards);
+    boolean knownFromOtherTerm = isFromOtherTerm(lastCount.getAndSet(currentCount), term);
     try {
-      for (PeerReport peer : Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
+      for (PeerReport peer : Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
         if (peer.reachable() && !peer.id().equals(raft.status().self())) {
-          another |= isFromOtherTerm(publish(peer.id(), now), term);
+          knownFromOtherTerm |= isFromOtherTerm(publish(peer.id(), currentCount), term);
         }
       }
     } catch (InterruptedException e) {
@@ -46,14 +46,14 @@ final class RestoreShardCount {
     } catch (Exception e) {
       LOG.debug("cannot notify all nodes of the restore in progress: {}", e.getMessage());
     }
-    return another;
+    return knownFromOtherTerm;
   }
 
-  private SealTask.ShardsHeld publish(String peer, SealTask.ShardsHeld now) throws InterruptedException {
+  private KeyPeerRequest.ShardsHeld publish(String peer, KeyPeerRequest.ShardsHeld currentCount) throws InterruptedException {
     try {
-      byte[] before = Await.on(raft.runTask(peer, now.encode(), PEER_TIMEOUT),
+      byte[] before = Await.on(raft.runTask(peer, currentCount.encode(), PEER_TIMEOUT),
           Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
-      return SealTask.decode(before) instanceof SealTask.ShardsHeld known ? known : NONE;
+      return KeyPeerRequest.decode(before) instanceof KeyPeerRequest.ShardsHeld known ? known : NONE;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -62,17 +62,17 @@ final class RestoreShardCount {
     }
   }
 
-  private static boolean isFromOtherTerm(SealTask.ShardsHeld known, long term) {
+  private static boolean isFromOtherTerm(KeyPeerRequest.ShardsHeld known, long term) {
     return known.shards() > 0 && known.term() != term;
   }
 
   /** Records a leader's count and returns the previous one. */
-  byte[] receive(SealTask.ShardsHeld count) {
+  byte[] receive(KeyPeerRequest.ShardsHeld count) {
     return lastCount.getAndSet(count).encode();
   }
 
   /** Resets the count when no restore is in progress. */
-  void forget() {
+  void reset() {
     lastCount.set(NONE);
   }
 }

@@ -23,8 +23,8 @@ final class RootKeyTransfer {
   private static final Logger LOG = LoggerFactory.getLogger(RootKeyTransfer.class);
   private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
   /** Long enough to load a million secret names. */
-  private static final Duration TAKE = Duration.ofSeconds(20);
-  private static final Duration APPLY = Duration.ofSeconds(10);
+  private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -40,14 +40,14 @@ final class RootKeyTransfer {
    */
   boolean sendToAll() throws InterruptedException {
     try {
-      List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
-      boolean all = true;
+      List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+      boolean allHaveKey = true;
       for (PeerReport peer : peers) {
-        boolean holds = peer.id().equals(raft.status().self())
-            || peer.reachable() && NodeStatus.decode(peer.status()).holdsKey();
-        all &= holds || peer.reachable() && send(peer.id());
+        boolean hasKey = peer.id().equals(raft.status().self())
+            || peer.reachable() && NodeStatus.decode(peer.status()).hasRootKey();
+        allHaveKey &= hasKey || peer.reachable() && send(peer.id());
       }
-      return all;
+      return allHaveKey;
     } catch (InterruptedException e) {
       throw e;
     } catch (SealedException _) {
@@ -62,10 +62,10 @@ final class RootKeyTransfer {
   private boolean send(String peer) throws InterruptedException {
     byte[] task;
     try (SecretBytes key = store.keys().rootKey().duplicate()) {
-      task = new SealTask.InstallKey(store.state().sequence(), key).encode();
+      task = new KeyPeerRequest.InstallKey(store.state().sequence(), key).encode();
     }
     try {
-      byte[] response = Await.on(raft.runTask(peer, task, TAKE), Instant.now().plus(TAKE).plus(PEER_TIMEOUT));
+      byte[] response = Await.on(raft.runTask(peer, task, INSTALL_TIMEOUT), Instant.now().plus(INSTALL_TIMEOUT).plus(PEER_TIMEOUT));
       boolean accepted = response.length == 1 && response[0] == 1;
       LOG.info("node {} {} the root key", peer, accepted ? "has" : "did not accept");
       return accepted;
@@ -80,9 +80,9 @@ final class RootKeyTransfer {
   }
 
   /** Unseals this node with a key from a peer, and closes the key. */
-  byte[] receive(SealTask.InstallKey task) {
+  byte[] receive(KeyPeerRequest.InstallKey task) {
     try (SecretBytes key = task.key()) {
-      Await.on(store.log().await(task.sequence()), Instant.now().plus(APPLY));
+      Await.on(store.log().await(task.sequence()), Instant.now().plus(CATCH_UP_TIMEOUT));
       boolean accepted = store.state().cluster() != null && store.unsealing().unseal(key.duplicate());
       return new byte[]{(byte) (accepted ? 1 : 0)};
     } catch (InterruptedException _) {

@@ -8,7 +8,7 @@ import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
@@ -39,11 +39,11 @@ public final class RootRotations {
 
   private static final Logger LOG = LoggerFactory.getLogger(RootRotations.class);
   /** Rows whose keys are rewrapped per log entry. */
-  private static final int ROWS = 64;
+  private static final int ROWS_PER_STEP = 64;
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final KeeperClient keepers;
   private final int threshold;
   private final InstantSource clock;
@@ -58,7 +58,7 @@ public final class RootRotations {
    * @param interval the age at which the leader rotates the root key; zero disables automatic rotation
    * @param self this node's SPIFFE ID
    */
-  public RootRotations(EventStore store, Writer writer, KeeperClient keepers, int threshold, InstantSource clock,
+  public RootRotations(EventStore store, LogWriter writer, KeeperClient keepers, int threshold, InstantSource clock,
       Duration interval, String self) {
     this.store = store;
     this.writer = writer;
@@ -77,9 +77,9 @@ public final class RootRotations {
    * @throws Failure if a rotation is in progress, or the Keepers cannot hold shards of two root keys
    */
   void start(Caller caller, boolean dropsOldRecovery, String requestId, Instant deadline) throws Exception {
-    Cluster cluster = store.state().initialized();
+    Cluster cluster = store.state().requireCluster();
     if (cluster.rotation() != null) {
-      throw inProgress(cluster);
+      throw inProgressFailure(cluster);
     }
     Optional<String> error = ShardReconciler.findRotationRisk(keepers, cluster.threshold());
     if (error.isPresent()) {
@@ -94,10 +94,10 @@ public final class RootRotations {
    *
    * @return whether the share set does not fit the current Keepers
    */
-  boolean reshares(Cluster cluster) throws InterruptedException {
-    boolean fits = cluster.shares() == keepers.size() && cluster.threshold() == threshold;
-    if (fits || cluster.rotation() != null || cluster.kept().isEmpty()
-        || cluster.root().since() > cluster.kept().getLast()) {
+  boolean reshareIfKeepersChanged(Cluster cluster) throws InterruptedException {
+    boolean matchesKeepers = cluster.shares() == keepers.size() && cluster.threshold() == threshold;
+    if (matchesKeepers || cluster.rotation() != null || cluster.epochEndSequences().isEmpty()
+        || cluster.root().startSequence() > cluster.epochEndSequences().getLast()) {
       return false;
     }
     try {
@@ -113,31 +113,31 @@ public final class RootRotations {
 
   private void start(Cluster cluster, int threshold, int shares, Caller caller, boolean dropsOldRecovery,
       String requestId, Instant deadline) throws Exception {
-    int next = cluster.rootEpoch() + 1;
+    int nextEpoch = cluster.rootEpoch() + 1;
     Outcome outcome;
     try (SecretBytes key = Shamir.newKey(random);
-        ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {
+        ShareSet shareSet = Shamir.newShareSet(key, threshold, shares, random)) {
       List<Shard> shards = shareSet.shards(key);
       try {
-        List<byte[]> commitments = ShareCommitments.of(cluster.clusterId(), next, threshold,
+        List<byte[]> commitments = ShareCommitments.of(cluster.clusterId(), nextEpoch, threshold,
             shards.stream().map(Shard::value).toList()).stored();
-        outcome = writer.control(() -> store.rootRotation().proposeStart(next, key, threshold, commitments,
+        outcome = writer.submitControlEntry(() -> store.rootRotation().proposeStart(nextEpoch, key, threshold, commitments,
             shareSet.coefficients(), caller, dropsOldRecovery, requestId), deadline);
       } finally {
         shards.forEach(Shard::close);
       }
     }
     if (outcome instanceof Outcome.Refused(Refusal refusal, long _, long _)) {
-      Cluster now = store.state().initialized();
-      throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : inProgress(now);
+      Cluster now = store.state().requireCluster();
+      throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : inProgressFailure(now);
     }
     LOG.warn("{} started a root key rotation to epoch {}; recovery shards of epoch {} remain valid until "
         + "that epoch is closed",
-        caller.spiffeId(), name(next), name(cluster.rootEpoch()));
+        caller.spiffeId(), formatEpoch(nextEpoch), formatEpoch(cluster.rootEpoch()));
   }
 
-  private static Failure inProgress(Cluster cluster) {
-    return Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation to epoch " + name(cluster.rootEpoch())
+  private static Failure inProgressFailure(Cluster cluster) {
+    return Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation to epoch " + formatEpoch(cluster.rootEpoch())
         + " is already in progress; check its progress with 'spike status'");
   }
 
@@ -147,19 +147,19 @@ public final class RootRotations {
    * @throws Failure if its other steps are not finished
    */
   void closeWithoutRecovery(Caller caller, String requestId, Instant deadline) throws Exception {
-    Cluster cluster = store.state().initialized();
+    Cluster cluster = store.state().requireCluster();
     Rotation rotation = cluster.rotation();
-    if (rotation == null || !rotation.distributed() || rotation.remaining() > 0) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key rotation to epoch " + name(cluster.rootEpoch())
+    if (rotation == null || !rotation.shardsDistributed() || rotation.remainingKeyRows() > 0) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key rotation to epoch " + formatEpoch(cluster.rootEpoch())
           + " has not finished yet; check its progress with 'spike status'");
     }
-    Outcome outcome = writer.control(() -> store.rootRotation().proposeClose(caller, true, requestId), deadline);
+    Outcome outcome = writer.submitControlEntry(() -> store.rootRotation().proposeClose(caller, true, requestId), deadline);
     if (outcome instanceof Outcome.Refused(Refusal refusal, long _, long _)
         && !(refusal instanceof Refusal.NothingNew)) {
       throw new IllegalStateException("refused: " + refusal);
     }
     LOG.warn("{} closed root epoch {} without saving recovery shards of epoch {}", caller.spiffeId(),
-        name(rotation.from().number()), name(cluster.rootEpoch()));
+        formatEpoch(rotation.previousEpoch().number()), formatEpoch(cluster.rootEpoch()));
   }
 
   /**
@@ -170,16 +170,16 @@ public final class RootRotations {
       Rotation rotation = cluster.rotation();
       if (rotation == null) {
         startWhenDue();
-      } else if (rotation.remaining() > 0) {
-        writer.control(() -> store.rootRotation().proposeRewrap(self, ROWS).orElseThrow(),
+      } else if (rotation.remainingKeyRows() > 0) {
+        writer.submitControlEntry(() -> store.rootRotation().proposeRewrap(self, ROWS_PER_STEP).orElseThrow(),
             Instant.now().plus(STEP_TIMEOUT));
-      } else if (rotation.dropsOldRecovery() || cluster.recoverable() == cluster.rootEpoch()) {
-        Outcome outcome = writer.control(
+      } else if (rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()) {
+        Outcome outcome = writer.submitControlEntry(
             () -> store.rootRotation().proposeClose(self, false, UUID.randomUUID().toString()),
             Instant.now().plus(STEP_TIMEOUT));
         if (outcome instanceof Outcome.Accepted) {
           LOG.warn("root epoch {} is closed: its recovery shards are no longer valid",
-              name(rotation.from().number()));
+              formatEpoch(rotation.previousEpoch().number()));
         }
       }
     } catch (InterruptedException e) {
@@ -190,12 +190,12 @@ public final class RootRotations {
   }
 
   private void startWhenDue() throws Exception {
-    if (!interval.isZero() && Clocks.nanos(clock) - store.rootRotation().since() >= interval.toNanos()) {
+    if (!interval.isZero() && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()) {
       start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     }
   }
 
-  private static String name(int rootEpoch) {
+  private static String formatEpoch(int rootEpoch) {
     return Integer.toUnsignedString(rootEpoch);
   }
 }

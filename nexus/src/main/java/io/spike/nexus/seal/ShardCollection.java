@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class ShardCollection implements AutoCloseable {
 
   private final ShareCommitments shareSet;
-  private final Map<Integer, Held> held = new TreeMap<>();
+  private final Map<Integer, SubmittedShard> shardsByIndex = new TreeMap<>();
 
-  private record Held(SecretBytes value, String submitter) {}
+  private record SubmittedShard(SecretBytes value, String submitter) {}
 
   ShardCollection(ShareCommitments shareSet) {
     this.shareSet = shareSet;
@@ -38,43 +38,43 @@ final class ShardCollection implements AutoCloseable {
 
   /** Copies a shard that passed {@link #validationError}; returns false for a duplicate. {@code submitter} is a SPIFFE ID. */
   boolean add(int index, SecretBytes shard, String submitter) {
-    if (held.containsKey(index)) {
+    if (shardsByIndex.containsKey(index)) {
       return false;
     }
-    held.put(index, new Held(shard.duplicate(), submitter));
+    shardsByIndex.put(index, new SubmittedShard(shard.duplicate(), submitter));
     return true;
   }
 
-  int collected() {
-    return held.size();
+  int collectedCount() {
+    return shardsByIndex.size();
   }
 
-  int remaining() {
-    return Math.max(0, shareSet.threshold() - held.size());
+  int remainingCount() {
+    return Math.max(0, shareSet.threshold() - shardsByIndex.size());
   }
 
   /** Who submitted which shard, for the audit record. */
   String submitters() {
-    return held.entrySet().stream().map(each -> "shard " + each.getKey() + " by " + each.getValue().submitter)
+    return shardsByIndex.entrySet().stream().map(each -> "shard " + each.getKey() + " by " + each.getValue().submitter)
         .collect(Collectors.joining(", "));
   }
 
   /** The root key, for the caller to check and close. Requires that no more shards are needed. */
-  SecretBytes key() {
+  SecretBytes reconstructKey() {
     List<Shard> shards = new ArrayList<>();
-    held.forEach((index, each) -> shards.add(new Shard(index, each.value)));
+    shardsByIndex.forEach((index, each) -> shards.add(new Shard(index, each.value)));
     return Shamir.combine(shards.subList(0, shareSet.threshold()));
   }
 
   @Override
   public void close() {
-    held.values().forEach(each -> each.value.close());
-    held.clear();
+    shardsByIndex.values().forEach(each -> each.value.close());
+    shardsByIndex.clear();
   }
 
   /** Numbers only. */
   @Override
   public String toString() {
-    return "ShardCollection[" + held.size() + " of " + shareSet.threshold() + "]";
+    return "ShardCollection[" + shardsByIndex.size() + " of " + shareSet.threshold() + "]";
   }
 }

@@ -22,14 +22,14 @@ final class ShareSets {
    * The commitments for verifying shards, current share set first. Empty until all Keepers have held a shard of the
    * first share set: until then they may hold Bootstrap's shards, and only the key-check value identifies the key.
    */
-  static List<ShareCommitments> distributed(EventStore store) {
+  static List<ShareCommitments> distributedCommitments(EventStore store) {
     Cluster cluster = store.state().cluster();
-    return cluster == null || !cluster.distributed() ? List.of() : open(cluster);
+    return cluster == null || !cluster.shardsDistributed() ? List.of() : validCommitments(cluster);
   }
 
   /** The commitments of the share sets that can unseal the cluster, current one first. */
-  static List<ShareCommitments> open(Cluster cluster) {
-    return cluster.openEpochs().stream().map(epoch -> commitments(cluster, epoch)).toList();
+  static List<ShareCommitments> validCommitments(Cluster cluster) {
+    return cluster.validRootEpochs().stream().map(epoch -> commitments(cluster, epoch)).toList();
   }
 
   static ShareCommitments commitments(Cluster cluster, RootEpoch epoch) {
@@ -42,7 +42,7 @@ final class ShareSets {
    * @throws IllegalStateException when the epoch is not open any more
    */
   static List<Shard> shards(EventStore store, RootEpoch epoch) {
-    try (SecretBytes key = store.rootRotation().key(epoch.number());
+    try (SecretBytes key = store.rootRotation().rootKey(epoch.number());
         ShareSet shareSet = new ShareSet(epoch.threshold(), epoch.shares(),
             store.rootRotation().coefficients(epoch.number()))) {
       return shareSet.shards(key);

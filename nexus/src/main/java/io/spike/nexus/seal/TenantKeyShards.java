@@ -1,8 +1,8 @@
 package io.spike.nexus.seal;
 
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
@@ -45,29 +45,29 @@ public final class TenantKeyShards implements AutoCloseable {
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
   /** How long to assume that an unresponsive member may be partitioned and still have the key. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration UNRESPONSIVE_PEER_TIMEOUT = Duration.ofSeconds(30);
   private static final int SYSTEM = 0;
 
   private final EventStore store;
   private final RaftNode raft;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final Caller self;
   private final RunningTask running;
   /** By tenant; valid for this leader's current term. */
-  private final Map<Integer, Collected> collections = new HashMap<>();
+  private final Map<Integer, TermCollection> collections = new HashMap<>();
   /**
    * The {@link System#nanoTime} since which this node has lacked each tenant-held key. Confined to the periodic task.
    */
-  private final Map<Integer, Long> lacking = new HashMap<>();
+  private final Map<Integer, Long> keyMissingSince = new HashMap<>();
 
   /**
-   * @param last the tenant's latest entry when the first shard arrived; shards from before a seal do not count after it
+   * @param lastTenantEntry the tenant's latest entry when the first shard arrived; shards from before a seal do not count after it
    */
-  private record Collected(long term, long last, ShardCollection shards) {}
+  private record TermCollection(long term, long lastTenantEntry, ShardCollection shards) {}
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public TenantKeyShards(EventStore store, RaftNode raft, Reader reader, Writer writer, String self) {
+  public TenantKeyShards(EventStore store, RaftNode raft, LogReader reader, LogWriter writer, String self) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
@@ -77,8 +77,8 @@ public final class TenantKeyShards implements AutoCloseable {
   }
 
   /** The key for a peer; empty if this node lacks it. The caller must wipe it. */
-  byte[] key(int tenant) {
-    Optional<SecretBytes> key = store.tenantHolders().key(tenant);
+  byte[] keyForPeer(int tenant) {
+    Optional<SecretBytes> key = store.tenantHeldKeys().copyKey(tenant);
     if (key.isEmpty()) {
       return new byte[0];
     }
@@ -91,16 +91,16 @@ public final class TenantKeyShards implements AutoCloseable {
   synchronized ShardReceipt collect(int number, Caller caller, int index, SecretBytes shard, Instant deadline)
       throws Exception {
     RaftStatus status = raft.status();
-    if (status.role() != Role.LEADER || !status.ready()) {
+    if (status.role() != Role.LEADER || !status.readyLeader()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
-    reader.confirmNow(deadline);
+    reader.catchUpNow(deadline);
     if (!store.unsealing().isUnsealed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
           "the leader is sealed; unseal the cluster before the tenant");
     }
     Tenant tenant = store.state().tenants().get(number);
-    Optional<ShareCommitments> shareSet = tenant == null ? Optional.empty() : store.tenantHolders().shareSet(tenant);
+    Optional<ShareCommitments> shareSet = tenant == null ? Optional.empty() : store.tenantHeldKeys().shareSet(tenant);
     if (tenant == null || shareSet.isEmpty()) {
       return ShardReceipt.of(ShardReceipt.Status.REFUSED,
           "this tenant does not use a tenant-held key, so it accepts no shards");
@@ -110,19 +110,19 @@ public final class TenantKeyShards implements AutoCloseable {
       LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, error);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
-    if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().hasKey(number)) {
+    if (tenant.state() != Tenant.State.SEALED && store.tenantHeldKeys().hasKey(number)) {
       return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.get().threshold(), 0, true, "");
     }
-    ShardCollection current = collection(tenant, shareSet.get(), status.term());
+    ShardCollection current = collectionFor(tenant, shareSet.get(), status.term());
     boolean added = current.add(index, shard, caller.spiffeId());
     LOG.info("{} submitted shard {} for tenant {}: {} more needed", caller.spiffeId(), index, number,
-        current.remaining());
-    if (current.remaining() > 0) {
-      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collected(), current.remaining(), false,
+        current.remainingCount());
+    if (current.remainingCount() > 0) {
+      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collectedCount(), current.remainingCount(), false,
           added ? "" : "shard " + index + " was already submitted");
     }
-    open(tenant, current, caller, deadline);
-    forget(number);
+    unsealTenant(tenant, current, caller, deadline);
+    discardShards(number);
     return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.get().threshold(), 0, true, "");
   }
 
@@ -137,18 +137,18 @@ public final class TenantKeyShards implements AutoCloseable {
         : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
-  private ShardCollection collection(Tenant tenant, ShareCommitments shareSet, long term) {
-    Collected known = collections.get(tenant.number());
-    if (known == null || known.term != term || known.last != tenant.last()) {
-      forget(tenant.number());
-      known = new Collected(term, tenant.last(), new ShardCollection(shareSet));
+  private ShardCollection collectionFor(Tenant tenant, ShareCommitments shareSet, long term) {
+    TermCollection known = collections.get(tenant.number());
+    if (known == null || known.term != term || known.lastTenantEntry != tenant.lastSequence()) {
+      discardShards(tenant.number());
+      known = new TermCollection(term, tenant.lastSequence(), new ShardCollection(shareSet));
       collections.put(tenant.number(), known);
     }
     return known.shards;
   }
 
-  private void forget(int tenant) {
-    Collected old = collections.remove(tenant);
+  private void discardShards(int tenant) {
+    TermCollection old = collections.remove(tenant);
     if (old != null) {
       old.shards.close();
     }
@@ -158,9 +158,9 @@ public final class TenantKeyShards implements AutoCloseable {
    * Installs the key before writing the entry, as for the root key, so that no entry unseals a tenant whose key no node
    * has.
    */
-  private void open(Tenant tenant, ShardCollection complete, Caller caller, Instant deadline) throws Exception {
-    try (SecretBytes key = complete.key()) {
-      if (!store.tenantHolders().supplyKey(tenant.number(), key)) {
+  private void unsealTenant(Tenant tenant, ShardCollection complete, Caller caller, Instant deadline) throws Exception {
+    try (SecretBytes key = complete.reconstructKey()) {
+      if (!store.tenantHeldKeys().supplyKey(tenant.number(), key)) {
         throw new IllegalStateException(
             "the shards match their commitments but do not reconstruct the tenant-held key");
       }
@@ -168,29 +168,29 @@ public final class TenantKeyShards implements AutoCloseable {
       LOG.warn("tenant {} was unsealed by its key holders: {}", tenant.number(), complete.submitters());
     } finally {
       // If that failed, no node may keep the key.
-      store.tenantHolders().forget(tenant.number());
+      store.tenantHeldKeys().wipeKeyIfSealed(tenant.number());
     }
   }
 
   private void setSealed(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline)
       throws Exception {
-    Mutation mutation = Mutation.because(reason, store.tenants().name(tenant.number()).orElseThrow(),
+    Mutation mutation = Mutation.withReason(reason, store.tenants().name(tenant.number()).orElseThrow(),
         new TenantEvent.TenantChanged(tenant.number(), TenantSettings.of(TenantSetting.SEALED, sealed ? 1 : 0)));
     Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
-        _ -> new Writer.Authorized(SYSTEM, caller));
+        _ -> new LogWriter.Authorized(SYSTEM, caller));
     Await.on(store.log().await(accepted.sequence()), deadline);
   }
 
   private void tick() throws Exception {
-    List<Tenant> now = store.tenantHolders().missingKeys();
-    lacking.keySet().retainAll(now.stream().map(Tenant::number).toList());
-    if (!now.isEmpty()) {
-      List<PeerReport> others = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+    List<Tenant> tenantsMissingKey = store.tenantHeldKeys().tenantsMissingKeys();
+    keyMissingSince.keySet().retainAll(tenantsMissingKey.stream().map(Tenant::number).toList());
+    if (!tenantsMissingKey.isEmpty()) {
+      List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
           .stream()
           .filter(peer -> !peer.id().equals(raft.status().self())).toList();
-      for (Tenant tenant : now) {
-        long since = lacking.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
-        if (!find(tenant.number(), others) || System.nanoTime() - since > TIMEOUT.toNanos()) {
+      for (Tenant tenant : tenantsMissingKey) {
+        long since = keyMissingSince.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
+        if (!tryFetchFromPeers(tenant.number(), peers) || System.nanoTime() - since > UNRESPONSIVE_PEER_TIMEOUT.toNanos()) {
           sealIfKeyIsLost(tenant.number());
         }
       }
@@ -199,18 +199,18 @@ public final class TenantKeyShards implements AutoCloseable {
   }
 
   /** Whether the key was found, or an unresponsive member may have it. */
-  private boolean find(int tenant, List<PeerReport> others) throws InterruptedException {
+  private boolean tryFetchFromPeers(int tenant, List<PeerReport> peers) throws InterruptedException {
     boolean unresponsive = false;
-    for (PeerReport peer : others) {
+    for (PeerReport peer : peers) {
       try {
         byte[] key = peer.reachable()
-            ? Await.on(raft.runTask(peer.id(), new SealTask.GetTenantKey(tenant).encode(), PEER_TIMEOUT),
+            ? Await.on(raft.runTask(peer.id(), new KeyPeerRequest.GetTenantKey(tenant).encode(), PEER_TIMEOUT),
                 Instant.now().plus(PEER_TIMEOUT))
             : new byte[0];
         unresponsive |= !peer.reachable();
-        if (key.length == SealTask.KEY_BYTES) {
-          try (SecretBytes found = SecretBytes.take(key)) {
-            if (store.tenantHolders().supplyKey(tenant, found)) {
+        if (key.length == KeyPeerRequest.KEY_BYTES) {
+          try (SecretBytes found = SecretBytes.copyAndWipe(key)) {
+            if (store.tenantHeldKeys().supplyKey(tenant, found)) {
               return true;
             }
             unresponsive = true;
@@ -231,18 +231,18 @@ public final class TenantKeyShards implements AutoCloseable {
   private synchronized void sealIfKeyIsLost(int number) throws Exception {
     RaftStatus status = raft.status();
     Instant deadline = Instant.now().plus(WRITE_TIMEOUT);
-    if (status.role() != Role.LEADER || !status.ready()) {
+    if (status.role() != Role.LEADER || !status.readyLeader()) {
       return;
     }
-    reader.confirm(deadline);
+    reader.catchUp(deadline);
     // The key holders may have supplied it meanwhile.
-    for (Tenant tenant : store.tenantHolders().missingKeys()) {
+    for (Tenant tenant : store.tenantHeldKeys().tenantsMissingKeys()) {
       if (tenant.number() == number) {
         setSealed(tenant, true, "no node has the key of its holders any more", self, deadline);
         LOG.warn("tenant {} is sealed until {} of its key holders submit their shards: no node has the "
             + "tenant-held key any more",
             number,
-            tenant.lifecycle().holders().threshold());
+            tenant.lifecycle().heldKeyShares().threshold());
       }
     }
   }
@@ -254,7 +254,7 @@ public final class TenantKeyShards implements AutoCloseable {
         .forEach(each -> {
           LOG.warn("this node lost leadership; the shards submitted for tenant {} must be submitted again",
               each.getKey());
-          forget(each.getKey());
+          discardShards(each.getKey());
         });
   }
 
@@ -263,7 +263,7 @@ public final class TenantKeyShards implements AutoCloseable {
   public void close() {
     running.stop();
     synchronized (this) {
-      List.copyOf(collections.keySet()).forEach(this::forget);
+      List.copyOf(collections.keySet()).forEach(this::discardShards);
     }
   }
 }

@@ -5,7 +5,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
@@ -43,12 +43,12 @@ public final class TenantRotations {
   private static final Logger LOG = LoggerFactory.getLogger(TenantRotations.class);
   private static final int SYSTEM = 0;
   /** Bytes per step, kept small so as not to delay other writes. */
-  private static final int BYTES = 256 * 1024;
+  private static final int BYTES_PER_STEP = 256 * 1024;
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration ROTATION_IN_REQUEST = Duration.ofSeconds(2);
+  private static final Duration INLINE_ROTATION_TIMEOUT = Duration.ofSeconds(2);
 
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final InstantSource clock;
   private final Duration interval;
   private final long maxEntries;
@@ -63,7 +63,7 @@ public final class TenantRotations {
    *     encryptions per cipher key
    * @param self this node's SPIFFE ID
    */
-  public TenantRotations(EventStore store, Writer writer, InstantSource clock, Duration interval, long maxEntries,
+  public TenantRotations(EventStore store, LogWriter writer, InstantSource clock, Duration interval, long maxEntries,
       String self) {
     this.store = store;
     this.writer = writer;
@@ -97,7 +97,7 @@ public final class TenantRotations {
       return rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, epoch), call.requestId(), call.deadline(),
           call.permissions()::authorize);
     } catch (RefusedException e) {
-      throw e.refusal() instanceof Refusal.NothingNew ? overtaken(epoch) : e;
+      throw e.refusal() instanceof Refusal.NothingNew ? concurrentRotationFailure(epoch) : e;
     }
   }
 
@@ -105,7 +105,7 @@ public final class TenantRotations {
    * Tries before the deadline to give a tenant's cipher a key that has only ever had its current wrapping. {@link
    * #step} repeats this when it rotates the tenant key.
    */
-  void renewCipher(Call call, String name) throws InterruptedException {
+  void tryRotateCipher(Call call, String name) throws InterruptedException {
     attempt("cipher key rotation", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
         tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.permissions()::authorize));
   }
@@ -122,7 +122,7 @@ public final class TenantRotations {
     try {
       Tenant tenant = tenant(name);
       rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, tenant.cipherEpoch() + 1),
-          UUID.randomUUID().toString(), Instant.now().plus(ROTATION_IN_REQUEST), _ -> self);
+          UUID.randomUUID().toString(), Instant.now().plus(INLINE_ROTATION_TIMEOUT), _ -> self);
       LOG.info("rotated the cipher key of tenant {} to limit its number of encryptions", tenant.number());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -131,18 +131,18 @@ public final class TenantRotations {
     }
   }
 
-  private static Failure overtaken(int epoch) {
+  private static Failure concurrentRotationFailure(int epoch) {
     return Failure.of(ErrorCode.ENTITY_EXISTS,
         "a concurrent request already rotated this cipher key to epoch " + Integer.toUnsignedString(epoch));
   }
 
-  private long start(String name, String requestId, Instant deadline, Permissions permissions) throws Exception {
+  private long start(String name, String requestId, Instant deadline, ViewAuthorizer permissions) throws Exception {
     Tenant tenant = tenant(name);
     int epoch = tenant.keyEpoch() + 1;
     try {
       return rotate(new TenantMutation.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, permissions);
     } catch (RefusedException e) {
-      throw e.refusal() instanceof Refusal.NothingNew ? inProgress(tenant) : e;
+      throw e.refusal() instanceof Refusal.NothingNew ? inProgressFailure(tenant) : e;
     }
   }
 
@@ -153,9 +153,9 @@ public final class TenantRotations {
   }
 
   /** The epoch that this mutation made current, in this node's view; a retried request gets the original epoch. */
-  private long rotate(Mutation mutation, String requestId, Instant deadline, Permissions permissions) throws Exception {
+  private long rotate(Mutation mutation, String requestId, Instant deadline, ViewAuthorizer permissions) throws Exception {
     long sequence = writer.write(requestId, List.of(mutation), deadline,
-        view -> new Writer.Authorized(SYSTEM, permissions.on(view))).sequence();
+        view -> new LogWriter.Authorized(SYSTEM, permissions.authorize(view))).sequence();
     store.log().await(sequence).get();
     return Integer.toUnsignedLong(switch (store.log().requireEntry(sequence).event()) {
       case TenantEvent.TenantKeyRotated e -> e.epoch();
@@ -164,7 +164,7 @@ public final class TenantRotations {
     });
   }
 
-  private static Failure inProgress(Tenant tenant) {
+  private static Failure inProgressFailure(Tenant tenant) {
     return Failure.of(ErrorCode.ENTITY_EXISTS,
         "the previous rotation has not finished: the tenant's data is still being re-encrypted with key epoch "
             + Integer.toUnsignedString(tenant.keyEpoch()));
@@ -176,15 +176,15 @@ public final class TenantRotations {
    */
   public void step() throws InterruptedException {
     boolean advanced = false;
-    for (Tenant tenant : store.tenantRotation().reencrypting()) {
+    for (Tenant tenant : store.tenantRotation().reencryptingTenants()) {
       advanced |= attempt("re-encrypting the data of tenant " + tenant.number(),
-          () -> writer.control(
-              () -> store.tenantRotation().proposeReencrypt(tenant.number(), self, BYTES).orElseThrow(),
+          () -> writer.submitControlEntry(
+              () -> store.tenantRotation().proposeReencrypt(tenant.number(), self, BYTES_PER_STEP).orElseThrow(),
               Instant.now().plus(STEP_TIMEOUT)));
     }
-    for (Tenant tenant : store.tenantRotation().retirable()) {
+    for (Tenant tenant : store.tenantRotation().tenantsWithUnusedKeys()) {
       attempt("removing the old key of tenant " + tenant.number(),
-          () -> writer.control(() -> store.tenantRotation().proposeRetirement(tenant.number(), self).orElseThrow(),
+          () -> writer.submitControlEntry(() -> store.tenantRotation().proposeRetirement(tenant.number(), self).orElseThrow(),
               Instant.now().plus(STEP_TIMEOUT)));
     }
     if (!advanced) {
@@ -193,58 +193,58 @@ public final class TenantRotations {
   }
 
   private @Nullable Object startWhenDue() throws Exception {
-    Tenant tenant = store.tenantRotation().after(lastChecked);
+    Tenant tenant = store.tenantRotation().nextTenant(lastChecked);
     lastChecked = tenant.number();
-    if (tenant.isReencrypting() || tenant.isWithoutKeys()
-        || tenant.isHeld() && !store.tenantHolders().hasKey(tenant.number())) {
+    if (tenant.isReencrypting() || tenant.isSealedOrErased()
+        || tenant.hasTenantHeldKey() && !store.tenantHeldKeys().hasKey(tenant.number())) {
       return null;
     }
     Optional<String> name = store.tenants().name(tenant.number());
-    Optional<String> why = due(tenant);
-    if (name.isPresent() && why.isPresent()) {
-      if (isOlderThanHolders(tenant)) {
+    Optional<String> reason = rotationReason(tenant);
+    if (name.isPresent() && reason.isPresent()) {
+      if (predatesTenantHeldKey(tenant)) {
         // The request that moved the keys may have ended before rotating the cipher key; an extra rotation is harmless.
         rotate(new TenantMutation.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
             UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
       }
       start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
-      LOG.warn("rotating the key of tenant {} because it {}", tenant.number(), why.get());
+      LOG.warn("rotating the key of tenant {} because it {}", tenant.number(), reason.get());
     }
     return null;
   }
 
-  private Optional<String> due(Tenant tenant) {
-    if (isOlderThanHolders(tenant)) {
+  private Optional<String> rotationReason(Tenant tenant) {
+    if (predatesTenantHeldKey(tenant)) {
       return Optional.of("predates the tenant-held key and was protected only by the root key");
     }
-    if (store.state().sequence() - Math.max(tenant.rotated(), tenant.named()) >= maxEntries) {
+    if (store.state().sequence() - Math.max(tenant.rotationSequence(), tenant.firstSequence()) >= maxEntries) {
       return Optional.of("has been in use for " + maxEntries + " log entries");
     }
-    return !interval.isZero() && Clocks.nanos(clock) - store.tenantRotation().since(tenant) >= interval.toNanos()
+    return !interval.isZero() && Clocks.nanos(clock) - store.tenantRotation().currentKeyCreationTime(tenant) >= interval.toNanos()
         ? Optional.of("is older than " + interval)
         : Optional.empty();
   }
 
-  private static boolean isOlderThanHolders(Tenant tenant) {
-    return tenant.isHeld() && tenant.rotated() < tenant.lifecycle().holders().since();
+  private static boolean predatesTenantHeldKey(Tenant tenant) {
+    return tenant.hasTenantHeldKey() && tenant.rotationSequence() < tenant.lifecycle().heldKeyShares().switchSequence();
   }
 
   /** Returns whether the step succeeded. */
-  private boolean attempt(String what, Callable<@Nullable Object> step) throws InterruptedException {
+  private boolean attempt(String stepName, Callable<@Nullable Object> step) throws InterruptedException {
     try {
       step.call();
       return true;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.warn(what + " failed and will be retried: " + e.getMessage());
+      warning.warn(stepName + " failed and will be retried: " + e.getMessage());
       return false;
     }
   }
 
   /** Authorizes again on each view. */
   @FunctionalInterface
-  private interface Permissions {
-    Caller on(LogState view) throws Exception;
+  private interface ViewAuthorizer {
+    Caller authorize(LogState view) throws Exception;
   }
 }

@@ -6,7 +6,7 @@ import io.spike.keeper.KeeperReport;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * that each hold one Shamir shard. It first catches up with the leader, because the state identifies the valid key and
  * shards, and shows whether an operator sealed the cluster, in which case it fetches nothing.
  *
- * <p>Runs from construction to {@link #close()}. Backs off from 0.2 to 5 s on failure; {@link #reason()} gives the
+ * <p>Runs from construction to {@link #close()}. Backs off from 0.2 to 5 s on failure; {@link #sealedReason()} gives the
  * cause.
  */
 public final class UnsealLoop implements AutoCloseable {
@@ -32,20 +32,20 @@ public final class UnsealLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UnsealLoop.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(0.5, 1);
-  private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
   private final ShardCollector collector;
   private final RunningTask running;
-  private volatile String obstacle = "";
+  private volatile String sealedReason = "";
   private volatile boolean retryRequested;
   /** Whether the latest attempt queried the Keepers in vain, so that the next one is due within seconds. */
   private volatile boolean polling;
   private long retries;
 
   /** Starts immediately; {@code collector} is still owned by the caller. */
-  public UnsealLoop(EventStore store, Reader reader, ShardCollector collector) {
+  public UnsealLoop(EventStore store, LogReader reader, ShardCollector collector) {
     this.store = store;
     this.reader = reader;
     this.collector = collector;
@@ -53,8 +53,8 @@ public final class UnsealLoop implements AutoCloseable {
   }
 
   /** Why the node is still sealed, one clause; empty when it is not, or nothing was tried yet. */
-  public Optional<String> reason() {
-    return obstacle.isEmpty() || store.unsealing().isUnsealed() ? Optional.empty() : Optional.of(obstacle);
+  public Optional<String> sealedReason() {
+    return sealedReason.isEmpty() || store.unsealing().isUnsealed() ? Optional.empty() : Optional.of(sealedReason);
   }
 
   /** The Keepers' states while this loop keeps querying them; otherwise empty, since its last view may be long outdated. */
@@ -73,7 +73,7 @@ public final class UnsealLoop implements AutoCloseable {
       retryRequested = false;
       retries = 0;
     }
-    if (!shouldUnseal() || attempt()) {
+    if (!shouldUnseal() || tryUnseal()) {
       retries = 0;
       polling = false;
       return POLL_INTERVAL;
@@ -87,49 +87,49 @@ public final class UnsealLoop implements AutoCloseable {
     return cluster != null && !cluster.sealed() && !store.unsealing().isUnsealed();
   }
 
-  private boolean attempt() throws InterruptedException {
+  private boolean tryUnseal() throws InterruptedException {
     try {
-      reader.confirm(Instant.now().plus(CONFIRM_WITHIN));
+      reader.catchUp(Instant.now().plus(CATCH_UP_TIMEOUT));
       if (!shouldUnseal()) {
         return true;
       }
-      Optional<SecretBytes> key = collector.attempt(store.keys()::isRootKey);
+      Optional<SecretBytes> key = collector.collectOnce(store.keys()::isRootKey);
       if (key.isEmpty()) {
         polling = true;
-        blocked(shardsFound());
+        setSealedReason(describeMissingShards());
         return false;
       }
       long start = System.nanoTime();
       if (store.unsealing().unseal(key.get())) {
-        obstacle = "";
+        sealedReason = "";
         LOG.info("unsealed at position {} in {} ms", store.state().position(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         return true;
       }
-      blocked("the root key has just changed");
+      setSealedReason("the root key has just changed");
     } catch (InterruptedException e) {
       throw e;
     } catch (RuntimeException e) {
       LOG.error("unsealing failed", e);
-      blocked("unsealing failed: " + e.getMessage());
+      setSealedReason("unsealing failed: " + e.getMessage());
     } catch (Exception e) {
       polling = false;
-      blocked("cannot confirm the cluster state: " + e.getMessage());
+      setSealedReason("cannot confirm the cluster state: " + e.getMessage());
     }
     return false;
   }
 
-  private String shardsFound() {
+  private String describeMissingShards() {
     List<KeeperReport> keepers = collector.status().keepers();
-    long held = count(keepers, KeeperState.HOLDS_SHARD);
-    long lost = count(keepers, KeeperState.EMPTY) + count(keepers, KeeperState.WRONG_SHARD);
-    int needed = store.state().initialized().threshold();
-    String wrong = keepers.stream().filter(report -> report.state() == KeeperState.WRONG_SHARD)
+    long keepersWithShard = count(keepers, KeeperState.HOLDS_SHARD);
+    long keepersWithoutShard = count(keepers, KeeperState.EMPTY) + count(keepers, KeeperState.WRONG_SHARD);
+    int needed = store.state().requireCluster().threshold();
+    String wrongShardDetails = keepers.stream().filter(report -> report.state() == KeeperState.WRONG_SHARD)
         .map(report -> "; " + report.detail()).collect(Collectors.joining());
-    String remedy = keepers.size() - lost >= needed
+    String remedy = keepers.size() - keepersWithoutShard >= needed
         ? "start the unreachable Keepers, or run 'spike operator restore' with the recovery shards"
         : "unless another node is still unsealed, run 'spike operator restore' with the recovery shards";
-    return held + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed" + wrong + "; "
+    return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed" + wrongShardDetails + "; "
         + remedy;
   }
 
@@ -137,11 +137,11 @@ public final class UnsealLoop implements AutoCloseable {
     return keepers.stream().filter(report -> report.state() == state).count();
   }
 
-  private void blocked(String now) {
-    if (!now.equals(obstacle)) {
-      LOG.warn("still sealed: {}", now);
+  private void setSealedReason(String reason) {
+    if (!reason.equals(sealedReason)) {
+      LOG.warn("still sealed: {}", reason);
     }
-    obstacle = now;
+    sealedReason = reason;
   }
 
   @Override

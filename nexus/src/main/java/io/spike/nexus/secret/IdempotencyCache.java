@@ -19,17 +19,17 @@ import java.util.concurrent.TimeoutException;
 final class IdempotencyCache {
 
   /** Clients try for some seconds. */
-  private static final Duration KEPT = Duration.ofMinutes(1);
-  private static final int MAX = 10_000;
+  private static final Duration RETENTION = Duration.ofMinutes(1);
+  private static final int MAX_ENTRIES = 10_000;
 
   private final InstantSource clock;
-  private final Map<String, Pending> writes = new LinkedHashMap<>();
+  private final Map<String, Pending> pendingByDigest = new LinkedHashMap<>();
 
   IdempotencyCache(InstantSource clock) {
     this.clock = clock;
   }
 
-  private record Pending(String requestId, Instant until) {}
+  private record Pending(String requestId, Instant expiresAt) {}
 
   /** A write that can be sent under any request ID. */
   @FunctionalInterface
@@ -51,12 +51,12 @@ final class IdempotencyCache {
    * @param isValid whether the earlier attempt's result is valid for this request. If not, or if the log cannot match
    *     that attempt, the write is sent under {@code requestId}
    */
-  <T> T once(byte[] digest, String requestId, Write<T> write, Check<T> isValid) throws Exception {
+  <T> T executeOnce(byte[] digest, String requestId, Write<T> write, Check<T> isValid) throws Exception {
     String key = HexFormat.of().formatHex(digest);
-    Optional<String> earlier = pending(key).filter(id -> !id.equals(requestId));
-    if (earlier.isPresent()) {
+    Optional<String> earlierRequestId = pendingRequestId(key).filter(id -> !id.equals(requestId));
+    if (earlierRequestId.isPresent()) {
       try {
-        T result = send(key, earlier.get(), write);
+        T result = send(key, earlierRequestId.get(), write);
         if (isValid.test(result)) {
           return result;
         }
@@ -89,21 +89,21 @@ final class IdempotencyCache {
     }
   }
 
-  private synchronized Optional<String> pending(String key) {
-    return Optional.ofNullable(writes.get(key)).filter(write -> !write.until.isBefore(clock.instant()))
+  private synchronized Optional<String> pendingRequestId(String key) {
+    return Optional.ofNullable(pendingByDigest.get(key)).filter(write -> !write.expiresAt.isBefore(clock.instant()))
         .map(Pending::requestId);
   }
 
   private synchronized void forget(String key, String requestId) {
-    writes.computeIfPresent(key, (_, write) -> write.requestId.equals(requestId) ? null : write);
+    pendingByDigest.computeIfPresent(key, (_, write) -> write.requestId.equals(requestId) ? null : write);
   }
 
   private synchronized void remember(String key, String requestId) {
     // Reinsert, so that the most recent entry is evicted last.
-    writes.remove(key);
-    if (writes.size() >= MAX) {
-      writes.remove(writes.keySet().iterator().next());
+    pendingByDigest.remove(key);
+    if (pendingByDigest.size() >= MAX_ENTRIES) {
+      pendingByDigest.remove(pendingByDigest.keySet().iterator().next());
     }
-    writes.put(key, new Pending(requestId, clock.instant().plus(KEPT)));
+    pendingByDigest.put(key, new Pending(requestId, clock.instant().plus(RETENTION)));
   }
 }

@@ -17,26 +17,26 @@ import java.util.List;
  * @param created when the version was written there
  * @param secretCreated when the secret was created there
  * @param maxVersions how many versions the secret keeps; 0 for this cluster's default
- * @param origin its source, for the log; empty for none
+ * @param sourceDescription its source, for the log; empty for none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ImportedVersion(TenantPath tenantPath, long number, byte[] json, Instant created, Instant secretCreated,
-    int maxVersions, MovedSecret.State state, String origin) {
+    int maxVersions, MovedSecret.State state, String sourceDescription) {
 
   /**
    * The mutations that write the version and, if it is unreadable at the source, remove it atomically so that no reader
    * sees it.
    */
-  List<Mutation> mutations(int maxVersionsOfNew) {
-    Mutation write = Mutation.because(origin, tenantPath.path(),
+  List<Mutation> mutations(int defaultMaxVersions) {
+    Mutation write = Mutation.withReason(sourceDescription, tenantPath.path(),
         new SecretCommand.ImportSecret(number, Clocks.nanos(created),
-            Clocks.nanos(secretCreated), maxVersions == 0 ? maxVersionsOfNew : maxVersions),
+            Clocks.nanos(secretCreated), maxVersions == 0 ? defaultMaxVersions : maxVersions),
         json);
     return switch (state) {
       case LIVE -> List.of(write);
-      case HIDDEN -> List.of(write, Mutation.because(origin, tenantPath.path(),
+      case HIDDEN -> List.of(write, Mutation.withReason(sourceDescription, tenantPath.path(),
           new SecretCommand.DeleteVersions(List.of(number))));
-      case GONE -> List.of(write, Mutation.because(origin, tenantPath.path(),
+      case GONE -> List.of(write, Mutation.withReason(sourceDescription, tenantPath.path(),
           new SecretCommand.DestroyVersions(List.of(number))));
     };
   }

@@ -9,13 +9,13 @@ import java.util.Set;
 @FunctionalInterface
 public interface KeyNames {
 
-  Set<String> of(byte[] json);
+  Set<String> extract(byte[] json);
 
   /** Throws if a secret of this type cannot have these keys. */
   default void requireValid(SecretType type, byte[] json) throws Failure {
-    String fault = type == SecretType.KUBERNETES ? AttributeRules.keys(type, of(json)) : null;
-    if (fault != null) {
-      throw Failure.badRequest(fault);
+    String error = type == SecretType.KUBERNETES ? AttributeRules.keys(type, extract(json)) : null;
+    if (error != null) {
+      throw Failure.badRequest(error);
     }
   }
 }

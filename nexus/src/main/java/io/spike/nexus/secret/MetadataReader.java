@@ -5,7 +5,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
-import io.spike.store.Past;
+import io.spike.store.PointInTimeView;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.metadata.MetadataFields;
@@ -49,7 +49,7 @@ public final class MetadataReader {
   }
 
   /** The state at the position that the read requests. */
-  Snapshot of(Call call, ReadView view) {
+  Snapshot snapshotFor(Call call, ReadView view) {
     return view.isPast() ? asOf(store.history().asOf(view.position().sequence()), call.mode().asOf()) : latest();
   }
 
@@ -58,7 +58,7 @@ public final class MetadataReader {
    *
    * @param moment if it is a time, expiry is evaluated at that time and not at that of the last entry before it
    */
-  public Snapshot asOf(Past past, @Nullable AsOf moment) {
+  public Snapshot asOf(PointInTimeView past, @Nullable AsOf moment) {
     return new Snapshot(past,
         moment instanceof AsOf.When(Instant time) ? Clocks.nanos(time) : logTime(past.sequence()));
   }
@@ -69,12 +69,12 @@ public final class MetadataReader {
   }
 
   /** Whether a metadata entry only served as the precondition of an earlier command; see {@link MixedVersionWrites}. */
-  public boolean isGuard(Header header) {
-    return header.ordinal() > 0 && fields(header.sequence()).equals(fields(header.previous()));
+  public boolean isPreconditionOnly(Header header) {
+    return header.ordinal() > 0 && metadataAt(header.sequence()).equals(metadataAt(header.previousSequence()));
   }
 
   /** The record in the entry at {@code sequence}; 0 stands for none. */
-  MetadataFields fields(long sequence) {
+  MetadataFields metadataAt(long sequence) {
     if (sequence == 0) {
       return MetadataFields.NONE;
     }
@@ -85,7 +85,7 @@ public final class MetadataReader {
     if (fields == null) {
       // Decrypt outside the lock: a listing may need many records.
       try {
-        fields = MetadataFields.decode(store.metadata().text(sequence));
+        fields = MetadataFields.decode(store.metadata().readContent(sequence));
       } catch (DecryptionException e) {
         throw new IllegalStateException("cannot read the metadata in entry " + sequence + ": " + e.getMessage(), e);
       }
@@ -99,42 +99,42 @@ public final class MetadataReader {
   /** Lookups for one request, on one thread. Each tenant's defaults are read once. Paths are inside the tenant. */
   public final class Snapshot {
 
-    private final @Nullable Past past;
+    private final @Nullable PointInTimeView past;
     private final long pastTime;
     private final Map<Integer, Long> defaultsSequences = new HashMap<>();
 
-    private Snapshot(@Nullable Past past, long pastTime) {
+    private Snapshot(@Nullable PointInTimeView past, long pastTime) {
       this.past = past;
       this.pastTime = pastTime;
     }
 
     public SecretState secret(int tenant, String path) {
       // Metadata first: an update derived from metadata older than the versions is then refused by the log.
-      long sequence = sequence(tenant, MetadataFields.name(path));
+      long sequence = metadataSequence(tenant, MetadataFields.recordName(path));
       return state(tenant, sequence,
           (past == null ? store.secrets().find(tenant, path) : past.secret(tenant, path)).orElse(null));
     }
 
     /** The same without versions, which saves reading them. */
-    public SecretState settings(int tenant, String path) {
-      return state(tenant, sequence(tenant, MetadataFields.name(path)), null);
+    public SecretState secretWithoutVersions(int tenant, String path) {
+      return state(tenant, metadataSequence(tenant, MetadataFields.recordName(path)), null);
     }
 
     /** The tenant's settings for all its secrets. */
     public MetadataFields defaults(int tenant) {
-      return fields(defaultsSequence(tenant));
+      return metadataAt(defaultsSequence(tenant));
     }
 
     private long defaultsSequence(int tenant) {
-      return defaultsSequences.computeIfAbsent(tenant, _ -> sequence(tenant, MetadataFields.ALL));
+      return defaultsSequences.computeIfAbsent(tenant, _ -> metadataSequence(tenant, MetadataFields.TENANT_DEFAULTS));
     }
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {
-      return new SecretState(stored, sequence, fields(sequence), defaultsSequence(tenant), defaults(tenant),
+      return new SecretState(stored, sequence, metadataAt(sequence), defaultsSequence(tenant), defaults(tenant),
           past == null ? now() : pastTime);
     }
 
-    private long sequence(int tenant, String name) {
+    private long metadataSequence(int tenant, String name) {
       return past == null
           ? store.metadata().sequence(tenant, name)
           : store.metadata().sequence(tenant, name, past.sequence());

@@ -17,15 +17,15 @@ public final class MetadataRules {
   private static final int MAX_KEYS = 64;
   private static final int MAX_KEY_BYTES = 128;
   private static final int MAX_VALUE_BYTES = 512;
-  private static final String PREFIX = "custom_metadata validation failed: ";
-  private static final Pattern CREDENTIAL = Pattern
+  private static final String ERROR_PREFIX = "custom_metadata validation failed: ";
+  private static final Pattern CREDENTIAL_NAME = Pattern
       .compile("(?i).*(passw(or)?d|passphrase|secret|token|(api|private|secret|access)[-_.]?key)");
 
   private MetadataRules() {}
 
   /** A warning if any of these custom metadata keys is named like a credential. */
   public static Optional<String> credentialWarning(Collection<String> keys) {
-    return keys.stream().filter(key -> key.length() <= MAX_KEY_BYTES && CREDENTIAL.matcher(key).matches()).sorted()
+    return keys.stream().filter(key -> key.length() <= MAX_KEY_BYTES && CREDENTIAL_NAME.matcher(key).matches()).sorted()
         .findFirst().map(key -> "the custom metadata '" + key + "' is named like a credential, but auditors can read "
             + "metadata, and it stays in the history; if it is one, rotate it and store it as a value");
   }
@@ -42,17 +42,17 @@ public final class MetadataRules {
 
   private static List<String> violations(Map<String, String> custom) {
     if (custom.size() > MAX_KEYS) {
-      return List.of(PREFIX + "payload must contain at most " + MAX_KEYS + " keys, provided " + custom.size());
+      return List.of(ERROR_PREFIX + "payload must contain at most " + MAX_KEYS + " keys, provided " + custom.size());
     }
     List<String> violations = new ArrayList<>();
     custom.forEach((key, value) -> {
       checkLength(violations, "length of key \"" + key + "\"", "key", key, MAX_KEY_BYTES);
       checkLength(violations, "length of value for key \"" + key + "\"", "value", value, MAX_VALUE_BYTES);
       if (!isPrintable(key)) {
-        violations.add(PREFIX + "a key contains unprintable characters");
+        violations.add(ERROR_PREFIX + "a key contains unprintable characters");
       }
       if (!isPrintable(value)) {
-        violations.add(PREFIX + "value for key \"" + key + "\" contains unprintable characters");
+        violations.add(ERROR_PREFIX + "value for key \"" + key + "\" contains unprintable characters");
       }
     });
     return violations;
@@ -61,7 +61,7 @@ public final class MetadataRules {
   private static void checkLength(List<String> violations, String subject, String kind, String text, int max) {
     int length = text.getBytes(UTF_8).length;
     if (length == 0 || length > max) {
-      violations.add(PREFIX + subject + " is " + length + " but must be 0 < len(" + kind + ") <= " + max);
+      violations.add(ERROR_PREFIX + subject + " is " + length + " but must be 0 < len(" + kind + ") <= " + max);
     }
   }
 

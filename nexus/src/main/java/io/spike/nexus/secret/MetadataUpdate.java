@@ -7,5 +7,5 @@ import io.spike.store.metadata.MetadataFields;
 @FunctionalInterface
 public interface MetadataUpdate {
 
-  MetadataFields of(MetadataFields old) throws Failure;
+  MetadataFields apply(MetadataFields old) throws Failure;
 }

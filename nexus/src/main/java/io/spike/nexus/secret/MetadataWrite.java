@@ -9,26 +9,26 @@ import java.util.List;
 /**
  * Updates a secret's metadata, or its tenant's defaults.
  *
- * @param arguments the {@link RequestDigest} of what {@code update} was built from
+ * @param argumentsDigest the {@link RequestDigest} of what {@code update} was built from
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record MetadataWrite(MetadataUpdate update, byte[] arguments, boolean isDefaults) implements SecretWrite {
+record MetadataWrite(MetadataUpdate update, byte[] argumentsDigest, boolean isDefaults) implements SecretWrite {
 
   @Override
-  public void addTo(RequestDigest digest) {
-    digest.addText(isDefaults ? "defaults" : "metadata").add(arguments);
+  public void addToDigest(RequestDigest digest) {
+    digest.addText(isDefaults ? "defaults" : "metadata").add(argumentsDigest);
   }
 
   @Override
-  public Plan plan(WriteContext context) throws Failure {
+  public WritePlan plan(WriteContext context) throws Failure {
     SecretState secret = context.secret();
     MetadataFields old = isDefaults ? secret.defaults() : secret.metadata();
-    MetadataFields next = update.of(old);
+    MetadataFields next = update.apply(old);
     MetadataRules.validate(old, next);
-    return new Plan(List.of(isDefaults
-        ? Mutation.of(MetadataFields.ALL, new MetadataCommand.WriteMetadata(secret.defaultsSequence()),
-            next.at(secret.time()).encode())
-        : context.newMetadata(next.at(secret.time()))), false);
+    return new WritePlan(List.of(isDefaults
+        ? Mutation.of(MetadataFields.TENANT_DEFAULTS, new MetadataCommand.WriteMetadata(secret.defaultsSequence()),
+            next.withUpdateTime(secret.time()).encode())
+        : context.newMetadata(next.withUpdateTime(secret.time()))), false);
   }
 
   @Override

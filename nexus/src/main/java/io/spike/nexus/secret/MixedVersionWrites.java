@@ -5,7 +5,7 @@ import static io.spike.nexus.secret.VersionSelection.CURRENT;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.WriteExecutor.Request;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
@@ -28,21 +28,21 @@ import java.util.OptionalLong;
 final class MixedVersionWrites {
 
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final MetadataReader metadata;
 
-  MixedVersionWrites(EventStore store, Writer writer, MetadataReader metadata) {
+  MixedVersionWrites(EventStore store, LogWriter writer, MetadataReader metadata) {
     this.store = store;
     this.writer = writer;
     this.metadata = metadata;
   }
 
   boolean isActive() {
-    return isBelow(FeatureLevel.PRECONDITIONS);
+    return isBelowFeatureLevel(FeatureLevel.PRECONDITIONS);
   }
 
-  private boolean isBelow(int level) {
-    return store.state().initialized().featureLevel() < level;
+  private boolean isBelowFeatureLevel(int level) {
+    return store.state().requireCluster().featureLevel() < level;
   }
 
   /** The log cannot check yet that a token was not revoked. */
@@ -50,7 +50,7 @@ final class MixedVersionWrites {
     return isActive() && call.principal().credential().validity().revision().isPresent();
   }
 
-  List<Mutation> mutations(Request request, SecretState secret, Plan plan) throws Exception {
+  List<Mutation> mutations(Request request, SecretState secret, WritePlan plan) throws Exception {
     WriteContext context = request.context().apply(secret);
     List<Mutation> mutations = new ArrayList<>(plan.mutations());
     mutations.set(0, firstMutation(request, context, plan));
@@ -58,15 +58,15 @@ final class MixedVersionWrites {
     // Rewriting unchanged metadata is the only way to require that it is still the same. A typed write's values must get its
     // attributes, and an undelete can renew an expired version by changing only the metadata.
     boolean replacesExpired = plan.dependsOnVersions() && context.selection() == CURRENT
-        && secret.current() != secret.head(CURRENT);
+        && secret.currentVersionNumber() != secret.selectedVersionNumber(CURRENT);
     if ((isTyped || replacesExpired) && !writesMetadata(mutations)) {
       mutations.add(context.newMetadata(secret.metadata()));
     }
     if (isTyped) {
       // Older nodes would keep the attributes, but not enforce them.
-      writer.awaitLevel(FeatureLevel.SECRET_ATTRIBUTES, request.call().deadline());
+      writer.awaitFeatureLevel(FeatureLevel.SECRET_ATTRIBUTES, request.call().deadline());
     }
-    if (isBelow(FeatureLevel.EXPECTATIONS)
+    if (isBelowFeatureLevel(FeatureLevel.EXPECTED_VERSIONS)
         && (writesMetadata(mutations) || (plan.dependsOnVersions() && context.selection() != CURRENT))) {
       throw Failure.notReady(Reason.LAGGING, "some nodes run a version that does not support secret metadata or write "
           + "preconditions; finish the upgrade");
@@ -78,12 +78,12 @@ final class MixedVersionWrites {
     return mutations.getLast().command() instanceof MetadataCommand;
   }
 
-  private Mutation firstMutation(Request request, WriteContext context, Plan plan) {
+  private Mutation firstMutation(Request request, WriteContext context, WritePlan plan) {
     Mutation first = plan.mutations().getFirst();
     if (!plan.dependsOnVersions() || !(first.command() instanceof SecretCommand command)) {
       return first;
     }
-    SecretCommand conditional = expectingVersions(command, context.selection(), context.secret());
+    SecretCommand conditional = withVersionCondition(command, context.selection(), context.secret());
     // A patch's fingerprint covers values that it did not send, so a recognized retry would confirm a guess at them.
     return request.write() instanceof PatchWrite
         && !ValueAccess.mayRead(request.call(), context.secret(), store.state())
@@ -91,9 +91,9 @@ final class MixedVersionWrites {
             : Mutation.of(first.path(), conditional, first.content());
   }
 
-  private static SecretCommand expectingVersions(SecretCommand command, VersionSelection selection,
+  private static SecretCommand withVersionCondition(SecretCommand command, VersionSelection selection,
       SecretState secret) {
-    long current = secret.head(CURRENT);
+    long current = secret.selectedVersionNumber(CURRENT);
     if (selection == CURRENT) {
       return command instanceof SecretCommand.WriteSecret write
           ? new SecretCommand.WriteSecret(OptionalLong.of(current), write.maxVersions())
@@ -110,16 +110,16 @@ final class MixedVersionWrites {
   boolean isRetry(Request request, RecordedRequest earlier) throws Exception {
     long first = earlier.outcome().sequence();
     SecretState before = metadata.asOf(store.history().asOf(first - 1), null).secret(request.tenant(), request.path())
-        .at(earlier.outcome().logTime());
+        .withTime(earlier.outcome().logTime());
     WriteContext context = request.context().apply(before);
-    try (Plan plan = request.write().plan(context)) {
+    try (WritePlan plan = request.write().plan(context)) {
       if (plan.mutations().isEmpty()) {
         return false;
       }
       Mutation mutation = firstMutation(request, context, plan);
-      return earlier.beganWith(mutation)
+      return earlier.matchesFirstMutation(mutation)
           || (store.metadata().sequence(request.tenant(), mutation.path(), first) == first
-              && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.fields(first)));
+              && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.metadataAt(first)));
     } catch (Failure _) {
       // The earlier request succeeded in this state, so it was a different one.
       return false;
@@ -129,7 +129,7 @@ final class MixedVersionWrites {
   /** A metadata record has a timestamp, so its fingerprint cannot be reproduced. */
   private static boolean isApplied(SecretWrite write, MetadataFields written) throws Failure {
     return switch (write) {
-      case MetadataWrite update -> update.update().of(written).equals(written);
+      case MetadataWrite update -> update.update().apply(written).equals(written);
       case TypedWrite typed -> written.attributes().equals(typed.attributes());
       default -> false;
     };

@@ -9,33 +9,33 @@ import java.util.OptionalLong;
 /**
  * Writes a new version derived from the selected one. Changes nothing if that version is not readable.
  *
- * @param arguments the {@link RequestDigest} of what {@code patch} was built from
- * @param cas as for {@link Put}
+ * @param argumentsDigest the {@link RequestDigest} of what {@code patch} was built from
+ * @param cas as for {@link PutWrite}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record PatchWrite(Patch patch, byte[] arguments, OptionalLong cas) implements SecretWrite {
+record PatchWrite(ValuesPatch patch, byte[] argumentsDigest, OptionalLong cas) implements SecretWrite {
 
   @Override
-  public void addTo(RequestDigest digest) {
-    digest.addText("patch").add(cas).add(arguments);
+  public void addToDigest(RequestDigest digest) {
+    digest.addText("patch").add(cas).add(argumentsDigest);
   }
 
   @Override
-  public Plan plan(WriteContext context) throws Exception {
+  public WritePlan plan(WriteContext context) throws Exception {
     SecretState secret = context.secret();
     if (!secret.hasVersions(context.selection())) {
-      throw context.noSecret().get();
+      throw context.notFoundFailure().get();
     }
     context.requireCasIfMandatory(cas.isPresent());
-    context.requireMatch(cas);
-    Optional<SecretValue> selected = secret.version(context.selection(), 0).filter(SecretState.Version::readable)
-        .flatMap(version -> context.values().apply(version.stored()));
+    context.requireCasMatch(cas);
+    Optional<SecretValue> selected = secret.version(context.selection(), 0).filter(SecretState.Version::isReadable)
+        .flatMap(version -> context.valueReader().apply(version.stored()));
     if (selected.isEmpty()) {
-      return Plan.NO_CHANGE;
+      return WritePlan.NO_CHANGE;
     }
     byte[] json;
     try (SecretValue base = selected.get()) {
-      json = patch.on(base.json());
+      json = patch.apply(base.json());
     }
     try {
       context.keys().requireValid(secret.attributes().type(), json);
@@ -43,6 +43,6 @@ record PatchWrite(Patch patch, byte[] arguments, OptionalLong cas) implements Se
       Crypto.wipe(json);
       throw e;
     }
-    return new Plan(List.of(context.newVersion(json)), true, json);
+    return new WritePlan(List.of(context.newVersion(json)), true, json);
   }
 }

@@ -5,9 +5,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
@@ -26,13 +26,13 @@ public final class SecretImport {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final MetadataReader metadata;
   private final int maxVersions;
 
   /** @param maxVersions how many versions a new secret keeps unless the import specifies it */
-  public SecretImport(EventStore store, Tenants tenants, Reader reader, Writer writer, MetadataReader metadata,
+  public SecretImport(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, MetadataReader metadata,
       int maxVersions) {
     this.store = store;
     this.tenants = tenants;
@@ -43,23 +43,23 @@ public final class SecretImport {
   }
 
   /** A dry run of {@link #importVersion}: returns whether it would write anything, and throws the same exceptions. */
-  public Result<Boolean> rehearse(Call call, ImportedVersion version) throws Exception {
+  public Result<Boolean> dryRun(Call call, ImportedVersion version) throws Exception {
     call.permissions().requireAuthorized(version.tenantPath());
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     LogPosition now = store.state().position();
-    Optional<Integer> tenant = tenants.possible(version.tenantPath().tenant());
+    Optional<Integer> tenant = tenants.findNumberForDryRun(version.tenantPath().tenant());
     return new Result<>(tenant.isEmpty() || !isImported(tenant.get(), version), now);
   }
 
   /** Imports the version and returns whether it was new. */
   public Result<Boolean> importVersion(Call call, ImportedVersion version) throws Exception {
     call.permissions().requireAuthorized(version.tenantPath());
-    reader.confirm(call.deadline());
-    return importVersion(call, call.requestId(), tenants.existingOrNew(call, version.tenantPath().tenant()), version);
+    reader.catchUp(call.deadline());
+    return importVersion(call, call.requestId(), tenants.getOrCreate(call, version.tenantPath().tenant()), version);
   }
 
   /**
-   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain Reader#confirm
+   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain Reader#catchUp
    * confirmed}.
    *
    * @param requestId the ID of this step
@@ -71,9 +71,9 @@ public final class SecretImport {
       return new Result<>(false, before);
     }
     // cas_required does not apply: an import names its version, and never goes on top of one that was written here.
-    int kept = metadata.latest().settings(tenant, version.tenantPath().path()).maxVersions(maxVersions);
+    int effectiveMaxVersions = metadata.latest().secretWithoutVersions(tenant, version.tenantPath().path()).maxVersions(maxVersions);
     try {
-      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(kept)).position());
+      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(effectiveMaxVersions)).position());
     } catch (RefusedException e) {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;

@@ -9,7 +9,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.ReadView;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ReservedPaths;
@@ -32,45 +32,45 @@ public final class SecretNames {
   /** Bounds the time that one page takes, however few of the secrets are listed. */
   private static final int MAX_SCANNED = 20_000;
   /** Vault's clients rarely paginate, so listing a folder may take longer. */
-  private static final int FOLDER_FACTOR = 5;
-  private static final String TENANTS = "tenants/";
+  private static final int FOLDER_SCAN_FACTOR = 5;
+  private static final String TENANT_PATH_PREFIX = "tenants/";
   /** The maximum consecutive slashes. */
   private static final int MAX_SLASHES = 3;
-  private static final int MAX_NEIGHBOURS = 5;
+  private static final int MAX_SIMILAR_PATHS = 5;
   private static final String SLASH = "/";
   /** No path starts with this character. */
-  private static final String CLOSED = "\u0001";
+  private static final String ENCRYPTED_CURSOR_PREFIX = "\u0001";
   /** Appended to a prefix, sorts after every path with that prefix. */
-  private static final String LAST = "\uffff";
+  private static final String MAX_CHAR = "\uffff";
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
   private final MetadataReader metadata;
-  private final int pageScan;
-  private final int folderScan;
+  private final int maxScannedPerPage;
+  private final int maxScannedPerFolder;
 
-  SecretNames(EventStore store, Reader reader, MetadataReader metadata) {
-    this(store, reader, metadata, MAX_SCANNED, FOLDER_FACTOR * MAX_SCANNED);
+  SecretNames(EventStore store, LogReader reader, MetadataReader metadata) {
+    this(store, reader, metadata, MAX_SCANNED, FOLDER_SCAN_FACTOR * MAX_SCANNED);
   }
 
   /** With limits on how many secrets {@link #find} and {@link #folder} examine. */
-  public SecretNames(EventStore store, Reader reader, MetadataReader metadata, int pageScan, int folderScan) {
+  public SecretNames(EventStore store, LogReader reader, MetadataReader metadata, int maxScannedPerPage, int maxScannedPerFolder) {
     this.store = store;
     this.reader = reader;
     this.metadata = metadata;
-    this.pageScan = pageScan;
-    this.folderScan = folderScan;
+    this.maxScannedPerPage = maxScannedPerPage;
+    this.maxScannedPerFolder = maxScannedPerFolder;
   }
 
   /**
    * A listing request.
    *
-   * @param deep whether to list recursively, instead of one level with its folders
+   * @param recursive whether to list recursively, instead of one level with its folders
    * @param contains text that paths must contain, ignoring case
    * @param withDeleted whether to include secrets without a live version
    * @param after the last name of the previous page; empty for the first page
    */
-  public record Query(String prefix, boolean deep, String contains, boolean withDeleted, String after, int limit) {}
+  public record Query(String prefix, boolean recursive, String contains, boolean withDeleted, String after, int limit) {}
 
   /** A secret, or a folder if the path ends with a slash. */
   public record Name(String path, boolean folder, boolean deleted) {}
@@ -87,7 +87,7 @@ public final class SecretNames {
     Selection ALL = (_, _) -> true;
 
     /** Called once for each candidate, in order. */
-    boolean take(String path, SecretState secret);
+    boolean accept(String path, SecretState secret);
 
     /** Whether the page must end although it is below its limit. */
     default boolean isFull() {
@@ -99,12 +99,12 @@ public final class SecretNames {
    * The contents of a folder.
    *
    * @param names relative to the folder, in order; folders end with a slash
-   * @param omitted whether the caller may see secrets there that are left out because Vault's clients cannot address them
+   * @param hasOmittedPaths whether the caller may see secrets there that are left out because Vault's clients cannot address them
    */
-  public record Folder(List<String> names, boolean omitted) {}
+  public record Folder(List<String> names, boolean hasOmittedPaths) {}
 
   /** SPIKE's list: the paths of all secrets in the caller's scope, deleted ones included, in order. */
-  public Result<List<String>> all(Call call) throws Exception {
+  public Result<List<String>> listAll(Call call) throws Exception {
     return reader.read(call, view -> view.paths(scopeRoot(call)));
   }
 
@@ -117,7 +117,7 @@ public final class SecretNames {
   public Result<Matches> search(Call call, String prefix, SecretFilter filter, String after, int limit)
       throws Exception {
     return reader.read(call, view -> {
-      Search search = new Search(call, view.state(), filter);
+      SearchResultCollector search = new SearchResultCollector(call, view.state(), filter);
       String next = page(call, view, new Query(prefix, true, "", false, after, limit), search).next;
       return new Matches(search.matches(), next, search.skippedTenants(store, prefix));
     });
@@ -129,9 +129,9 @@ public final class SecretNames {
       return new Page(List.of(), "");
     }
     Scan scan = new Scan(call, view, VersionSelection.CURRENT,
-        new Query(prefix, query.deep, query.contains, query.withDeleted, opened(query.after), query.limit));
-    boolean complete = scan.run(pageScan, selection);
-    return new Page(scan.names, complete ? "" : scan.isLastVisible ? scan.last : closed(scan.last));
+        new Query(prefix, query.recursive, query.contains, query.withDeleted, decryptCursor(query.after), query.limit));
+    boolean complete = scan.run(maxScannedPerPage, selection);
+    return new Page(scan.names, complete ? "" : scan.isLastVisible ? scan.last : encryptCursor(scan.last));
   }
 
   /**
@@ -142,29 +142,29 @@ public final class SecretNames {
    * @param limit 0 for none
    * @throws io.spike.nexus.access.DeniedException if the caller sees nothing there and may not know that the folder is empty
    */
-  public Result<Folder> folder(Call call, String tenant, String folder, boolean deep, String after, int limit)
+  public Result<Folder> folder(Call call, String tenant, String folder, boolean recursive, String after, int limit)
       throws Exception {
-    String root = (tenant.isEmpty() ? "" : TENANTS + tenant + SLASH) + folder;
-    int slash = deep ? -1 : after.indexOf('/');
-    String last = root + (slash < 0 ? after : after.substring(0, slash + 1) + LAST);
+    String root = (tenant.isEmpty() ? "" : TENANT_PATH_PREFIX + tenant + SLASH) + folder;
+    int slash = recursive ? -1 : after.indexOf('/');
+    String last = root + (slash < 0 ? after : after.substring(0, slash + 1) + MAX_CHAR);
     return reader.read(call, view -> {
-      Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Query(root, deep, "", true, last, limit));
-      if (!scan.run(folderScan, Selection.ALL) && !scan.isFull()) {
+      Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Query(root, recursive, "", true, last, limit));
+      if (!scan.run(maxScannedPerFolder, Selection.ALL) && !scan.isFull()) {
         throw Failure.badRequest("too many names for one response: paginate with limit and after");
       }
-      boolean isOwn = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.root()))
+      boolean isInCallerScope = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.pathPrefix()))
           .isPresent();
-      if (scan.names.isEmpty() && !scan.omitted && !scan.seesAll && !isOwn
+      if (scan.names.isEmpty() && !scan.hasOmittedPaths && !scan.seesAll && !isInCallerScope
           && !call.permissions().allows(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
         // Some clients delete their copy of whatever is reported as missing.
         call.permissions().deny("nothing below is visible");
       }
-      return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(), scan.omitted);
+      return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(), scan.hasOmittedPaths);
     });
   }
 
   private static String scopeRoot(Call call) {
-    return call.principal().scope().map(Scope::root).orElse("");
+    return call.principal().scope().map(Scope::pathPrefix).orElse("");
   }
 
   /** One walk over the paths after {@code query.after}. */
@@ -172,23 +172,23 @@ public final class SecretNames {
 
     private final Call call;
     private final ReadView view;
-    private final boolean isKv;
+    private final boolean isVaultListing;
     private final Query query;
     private final boolean seesAll;
     private final List<Name> names = new ArrayList<>();
     private String last;
     private boolean isLastVisible = true;
-    private boolean omitted;
+    private boolean hasOmittedPaths;
 
     Scan(Call call, ReadView view, VersionSelection selection, Query query) {
       this.call = call;
       this.view = view;
-      this.isKv = selection == VersionSelection.NEWEST;
+      this.isVaultListing = selection == VersionSelection.NEWEST;
       this.query = query;
       this.last = query.after;
       // A KV folder is not narrowed to the caller's scope beforehand.
       this.seesAll = call.permissions().allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
-          && (!isKv || call.principal().scope().isEmpty());
+          && (!isVaultListing || call.principal().scope().isEmpty());
     }
 
     boolean isFull() {
@@ -197,8 +197,8 @@ public final class SecretNames {
 
     /** Returns whether it reached the last path. */
     boolean run(int maxScanned, Selection selection) throws Exception {
-      VisibleNames visible = VisibleNames.below(query.prefix, call, store, view.state());
-      MetadataReader.Snapshot snapshot = metadata.of(call, view);
+      VisibleNames visible = VisibleNames.forPrefix(query.prefix, call, store, view.state());
+      MetadataReader.Snapshot snapshot = metadata.snapshotFor(call, view);
       String text = query.contains.toLowerCase(Locale.ROOT);
       for (int scanned = 0; scanned < maxScanned && !isFull() && !selection.isFull(); scanned++) {
         Optional<String> next = view.firstPath(query.prefix, last.isEmpty() ? query.prefix : last + "\0");
@@ -206,20 +206,20 @@ public final class SecretNames {
           return true;
         }
         String path = next.get();
-        if (isKv && query.prefix.isEmpty() && path.startsWith(TENANTS)) {
+        if (isVaultListing && query.prefix.isEmpty() && path.startsWith(TENANT_PATH_PREFIX)) {
           // The root namespace does not contain the other tenants.
-          last = TENANTS + LAST;
+          last = TENANT_PATH_PREFIX + MAX_CHAR;
           continue;
         }
         last = path;
         boolean matches = text.isEmpty() || path.toLowerCase(Locale.ROOT).contains(text);
-        isLastVisible = seesAll || (matches && visible.has(path));
+        isLastVisible = seesAll || (matches && visible.authorizeName(path));
         TenantPath tenantPath = TenantPath.parse(path);
         Optional<SecretState> secret = matches && isLastVisible
-            ? view.tenant(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path()))
+            ? view.tenantNumber(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path()))
                 .filter(this::isListed)
             : Optional.empty();
-        if (secret.isPresent() && selection.take(path, secret.get())) {
+        if (secret.isPresent() && selection.accept(path, secret.get())) {
           visible.recordDisclosure(path);
           add(path, secret.get());
         }
@@ -228,21 +228,21 @@ public final class SecretNames {
     }
 
     private boolean isListed(SecretState secret) {
-      return isKv
-          ? secret.head(VersionSelection.NEWEST) != 0
-          : secret.current() != 0 || (query.withDeleted
-              && secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::restorable));
+      return isVaultListing
+          ? secret.selectedVersionNumber(VersionSelection.NEWEST) != 0
+          : secret.currentVersionNumber() != 0 || (query.withDeleted
+              && secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::isRestorable));
     }
 
     private void add(String path, SecretState secret) {
-      int slash = query.deep ? -1 : path.indexOf('/', query.prefix.length());
-      if (isKv && !isAddressable(path.substring(query.prefix.length()))) {
-        omitted = true;
+      int slash = query.recursive ? -1 : path.indexOf('/', query.prefix.length());
+      if (isVaultListing && !isAddressable(path.substring(query.prefix.length()))) {
+        hasOmittedPaths = true;
       } else if (slash < 0) {
-        names.add(new Name(path, false, secret.current() == 0));
+        names.add(new Name(path, false, secret.currentVersionNumber() == 0));
       } else {
         names.add(new Name(path.substring(0, slash + 1), true, false));
-        last = names.getLast().path + LAST;
+        last = names.getLast().path + MAX_CHAR;
       }
     }
   }
@@ -257,18 +257,18 @@ public final class SecretNames {
   }
 
   /** Hides the cursor, which may name a secret that the caller must not see. */
-  private String closed(String path) {
-    return CLOSED
+  private String encryptCursor(String path) {
+    return ENCRYPTED_CURSOR_PREFIX
         + Base64.getUrlEncoder().withoutPadding()
             .encodeToString(store.keys().cipherKeys(0).encrypt(path.getBytes(UTF_8)));
   }
 
-  private String opened(String after) throws Failure {
-    if (!after.startsWith(CLOSED)) {
+  private String decryptCursor(String after) throws Failure {
+    if (!after.startsWith(ENCRYPTED_CURSOR_PREFIX)) {
       return after;
     }
     try {
-      return store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(CLOSED.length())), 0)
+      return store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(ENCRYPTED_CURSOR_PREFIX.length())), 0)
           .map(path -> new String(path, UTF_8)).orElseThrow(IllegalArgumentException::new);
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' value from a previous response");
@@ -276,45 +276,45 @@ public final class SecretNames {
   }
 
   /** The failure for a missing secret; names an existing one that the caller probably meant. */
-  public Failure noSecret(Call call, TenantPath tenantPath) {
-    return Failure.noSecretBut(neighbours(call, tenantPath).stream().findFirst());
+  public Failure secretNotFound(Call call, TenantPath tenantPath) {
+    return Failure.secretNotFound(findSimilarPaths(call, tenantPath).stream().findFirst());
   }
 
   /** Up to a few SPIKE paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */
-  public List<String> neighbours(Call call, TenantPath tenantPath) {
+  public List<String> findSimilarPaths(Call call, TenantPath tenantPath) {
     List<String> segments = Arrays.stream(tenantPath.path().split(SLASH)).filter(segment -> !segment.isEmpty())
         .toList();
     LogState state = store.state();
-    String root = tenantPath.full().substring(0, tenantPath.full().length() - tenantPath.path().length());
+    String root = tenantPath.fullPath().substring(0, tenantPath.fullPath().length() - tenantPath.path().length());
     return segments.isEmpty()
         ? List.of()
-        : spellings(state, root, segments, true)
+        : slashVariants(state, root, segments, true)
             .filter(
-                path -> !path.equals(tenantPath.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
-            .limit(MAX_NEIGHBOURS).toList();
+                path -> !path.equals(tenantPath.fullPath()) && VisibleNames.isVisible(call, path, state) && isLive(path))
+            .limit(MAX_SIMILAR_PATHS).toList();
   }
 
   /**
    * The secret paths that continue {@code pathSoFar} with {@code segments}, with any slashes between them. Each step
    * checks that some path has the prefix, so only existing branches are searched.
    */
-  private Stream<String> spellings(LogState state, String begun, List<String> segments, boolean first) {
-    return slashes(first ? 0 : 1).map(slashes -> begun + slashes + segments.getFirst())
+  private Stream<String> slashVariants(LogState state, String pathSoFar, List<String> segments, boolean first) {
+    return slashes(first ? 0 : 1).map(slashes -> pathSoFar + slashes + segments.getFirst())
         .filter(path -> store.secrets().firstPath(path, path, state).isPresent())
         .flatMap(path -> segments.size() > 1
-            ? spellings(state, path, segments.subList(1, segments.size()), false)
+            ? slashVariants(state, path, segments.subList(1, segments.size()), false)
             : slashes(0).map(path::concat)
                 .filter(end -> store.secrets().firstPath(end, end, state).filter(end::equals).isPresent()));
   }
 
-  private static Stream<String> slashes(int least) {
-    return IntStream.rangeClosed(least, MAX_SLASHES).mapToObj(SLASH::repeat);
+  private static Stream<String> slashes(int minCount) {
+    return IntStream.rangeClosed(minCount, MAX_SLASHES).mapToObj(SLASH::repeat);
   }
 
   private boolean isLive(String path) {
     TenantPath tenantPath = TenantPath.parse(path);
     return store.tenants().number(tenantPath.tenant())
-        .filter(tenant -> metadata.latest().secret(tenant, tenantPath.path()).current() != 0)
+        .filter(tenant -> metadata.latest().secret(tenant, tenantPath.path()).currentVersionNumber() != 0)
         .isPresent();
   }
 }

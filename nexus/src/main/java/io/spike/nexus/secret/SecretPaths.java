@@ -10,10 +10,10 @@ public final class SecretPaths {
   private SecretPaths() {}
 
   /** Null if valid; otherwise a message that does not quote the path. */
-  public static @Nullable String fault(String path) {
-    String fault = Validation.secretPath(path);
-    if (fault != null) {
-      return fault;
+  public static @Nullable String validationError(String path) {
+    String error = Validation.secretPath(path);
+    if (error != null) {
+      return error;
     }
     try {
       TenantPath.parse(path);

@@ -11,9 +11,9 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.ReadView;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
-import io.spike.nexus.secret.WriteExecutor.Committed;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.secret.WriteExecutor.CommittedWrite;
 import io.spike.nexus.secret.WriteExecutor.Request;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -43,15 +43,15 @@ public final class SecretService {
   public static final Failure CAS_REQUIRED = Failure.badRequest("this secret requires check-and-set (cas_required):"
       + " write it with 'spike secret put --cas N', or with 'cas' in POST /v1/secrets/write, where N is the current"
       + " version from 'spike secret metadata get', or 0 if there is none");
-  public static final Failure NO_VERSION = Failure.notFound("version not found");
+  public static final Failure VERSION_NOT_FOUND = Failure.notFound("version not found");
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
+  private final LogReader reader;
   private final WriteExecutor executor;
   private final MetadataReader metadata;
   private final SecretNames names;
-  private final IdempotencyCache retries;
+  private final IdempotencyCache idempotencyCache;
   private final KeyNames keys;
   private final int maxVersions;
   private final Function<String, Optional<Instant>> lastRead;
@@ -62,7 +62,7 @@ public final class SecretService {
    * @param maxVersions how many versions a new secret keeps unless its metadata says otherwise
    * @param lastRead when the values at a path were last read, as far as this node knows
    */
-  public SecretService(EventStore store, Tenants tenants, Reader reader, Writer writer, MetadataReader metadata,
+  public SecretService(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, MetadataReader metadata,
       InstantSource clock, KeyNames keys, int maxVersions, Function<String, Optional<Instant>> lastRead) {
     this.store = store;
     this.tenants = tenants;
@@ -70,7 +70,7 @@ public final class SecretService {
     this.executor = new WriteExecutor(store, reader, writer, metadata);
     this.metadata = metadata;
     this.names = new SecretNames(store, reader, metadata);
-    this.retries = new IdempotencyCache(clock);
+    this.idempotencyCache = new IdempotencyCache(clock);
     this.keys = keys;
     this.maxVersions = maxVersions;
     this.lastRead = lastRead;
@@ -81,7 +81,7 @@ public final class SecretService {
    *
    * @param value null if the version is not readable, and in the result of a write
    */
-  public record Found(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value)
+  public record VersionWithMetadata(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value)
       implements
         AutoCloseable {
 
@@ -94,7 +94,7 @@ public final class SecretService {
   }
 
   /** The values of a secret's current version, with the secret at the same moment. The caller closes it. */
-  public record Typed(SecretState secret, SecretValue value) implements AutoCloseable {
+  public record ValueWithAttributes(SecretState secret, SecretValue value) implements AutoCloseable {
 
     @Override
     public void close() {
@@ -110,18 +110,18 @@ public final class SecretService {
 
   /** The values of a readable version, 0 meaning the current one. The caller closes them. */
   public Result<SecretValue> get(Call call, TenantPath path, long version) throws Exception {
-    Result<Found> found = read(call, path, CURRENT, version);
+    Result<VersionWithMetadata> found = read(call, path, CURRENT, version);
     SecretValue value = found.value().value();
     if (value == null) {
-      throw NO_VERSION;
+      throw VERSION_NOT_FOUND;
     }
     return new Result<>(value, found.position());
   }
 
   /** A version, 0 meaning the selected one, with its values if it is readable. */
-  public Result<Found> read(Call call, TenantPath path, VersionSelection selection, long version) throws Exception {
+  public Result<VersionWithMetadata> read(Call call, TenantPath path, VersionSelection selection, long version) throws Exception {
     call.permissions().requireAuthorized(path);
-    Result<Found> found = reader.read(call, view -> read(call, view, path, selection, version, false));
+    Result<VersionWithMetadata> found = reader.read(call, view -> read(call, view, path, selection, version, false));
     if (found.value().value() != null) {
       call.audit().setVersionRead(found.value().version().number());
     }
@@ -133,55 +133,55 @@ public final class SecretService {
    *
    * @param ignoreValidity whether to read it even outside its validity period, which needs the permission to change that period
    */
-  public Result<Typed> readTyped(Call call, TenantPath path, boolean ignoreValidity) throws Exception {
+  public Result<ValueWithAttributes> readTyped(Call call, TenantPath path, boolean ignoreValidity) throws Exception {
     call.permissions().requireAuthorized(path);
-    Result<Typed> typed = reader.read(call, view -> {
-      int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
-      boolean anyTime = ignoreValidity
-          && call.permissions().allows(Operation.SECRET_METADATA_UPDATE, path.full(), view.state());
+    Result<ValueWithAttributes> typed = reader.read(call, view -> {
+      int tenant = view.tenantNumber(path.tenant()).orElseThrow(Tenants::notFound);
+      boolean skipsValidityCheck = ignoreValidity
+          && call.permissions().allows(Operation.SECRET_METADATA_UPDATE, path.fullPath(), view.state());
       while (true) {
-        SecretState secret = metadata.of(call, view).secret(tenant, path.path());
-        Found found = read(call, view, path, CURRENT, 0, anyTime);
+        SecretState secret = metadata.snapshotFor(call, view).secret(tenant, path.path());
+        VersionWithMetadata found = read(call, view, path, CURRENT, 0, skipsValidityCheck);
         if (found.value() == null) {
-          throw NO_VERSION;
+          throw VERSION_NOT_FOUND;
         }
         if (view.isPast()
-            || (found.version().number() == secret.current() && found.metadata().equals(secret.metadata()))) {
-          return new Typed(secret, found.value());
+            || (found.version().number() == secret.currentVersionNumber() && found.metadata().equals(secret.metadata()))) {
+          return new ValueWithAttributes(secret, found.value());
         }
         found.close();
       }
     });
-    call.audit().setVersionRead(typed.value().secret().current());
+    call.audit().setVersionRead(typed.value().secret().currentVersionNumber());
     return typed;
   }
 
-  private Found read(Call call, ReadView view, TenantPath path, VersionSelection selection, long number,
+  private VersionWithMetadata read(Call call, ReadView view, TenantPath path, VersionSelection selection, long number,
       boolean ignoreValidity) throws Exception {
-    int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
-    MetadataReader.Snapshot snapshot = metadata.of(call, view);
+    int tenant = view.tenantNumber(path.tenant()).orElseThrow(Tenants::notFound);
+    MetadataReader.Snapshot snapshot = metadata.snapshotFor(call, view);
     // Finding one live version in the past is much cheaper than rebuilding all of them.
     Secret.Version stored = (selection == CURRENT
         ? view.version(tenant, path.path(), number)
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
         .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast()
             || store.secrets().find(tenant, path.path()).isPresent()
-                ? NO_VERSION
-                : names.noSecret(call, path));
+                ? VERSION_NOT_FOUND
+                : names.secretNotFound(call, path));
     // Read after the version, so that the attributes are at least as new as those that were written with it.
-    SecretState secret = snapshot.settings(tenant, path.path());
+    SecretState secret = snapshot.secretWithoutVersions(tenant, path.path());
     SecretState.Version version = secret.describe(stored);
-    if (!version.readable()) {
-      return new Found(secret.metadata(), version, null);
+    if (!version.isReadable()) {
+      return new VersionWithMetadata(secret.metadata(), version, null);
     }
-    SecretState today = view.isPast() ? metadata.latest().secret(tenant, path.path()) : secret;
+    SecretState latestState = view.isPast() ? metadata.latest().secret(tenant, path.path()) : secret;
     // Like a policy, the current binding also applies to the past.
-    ValueAccess.requireBinding(call, today);
+    ValueAccess.requireBoundWorkload(call, latestState);
     if (!ignoreValidity) {
-      ValueAccess.requireValid(secret);
+      ValueAccess.requireWithinValidityPeriod(secret);
     }
-    if (view.isPast() && (!(ignoreValidity || today.attributes().isValid(today.instant()))
-        || today.version(CURRENT, version.number()).filter(SecretState.Version::readable).isEmpty())) {
+    if (view.isPast() && (!(ignoreValidity || latestState.attributes().isValid(latestState.instant()))
+        || latestState.version(CURRENT, version.number()).filter(SecretState.Version::isReadable).isEmpty())) {
       // Reading as of an earlier moment must not get around a later delete or expiry.
       call.permissions().requireSuper();
     }
@@ -190,52 +190,52 @@ public final class SecretService {
       throw Failure.of(ErrorCode.VALUE_ERASED,
           "version " + version.number() + " existed at that time, but its value has since been erased");
     }
-    return new Found(secret.metadata(), version, value.orElse(null));
+    return new VersionWithMetadata(secret.metadata(), version, value.orElse(null));
   }
 
   /**
    * A secret's versions and metadata.
    *
-   * @param detailed for how many of the newest versions to look up the writer and the value
+   * @param detailedVersionCount for how many of the newest versions to look up the writer and the value
    */
-  public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection, int detailed)
+  public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection, int detailedVersionCount)
       throws Exception {
     call.permissions().requireAuthorized(path);
     return reader.read(call, view -> {
-      int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
-      SecretState secret = metadata.of(call, view).secret(tenant, path.path());
+      int tenant = view.tenantNumber(path.tenant()).orElseThrow(Tenants::notFound);
+      SecretState secret = metadata.snapshotFor(call, view).secret(tenant, path.path());
       if (!secret.exists(selection)) {
-        throw names.noSecret(call, path);
+        throw names.secretNotFound(call, path);
       }
-      SecretState today = metadata.latest().settings(tenant, path.path());
-      boolean mayRead = mayReadNow(call, today);
+      SecretState latestState = metadata.latest().secretWithoutVersions(tenant, path.path());
+      boolean mayRead = mayReadNow(call, latestState);
       List<SecretDescription.Version> versions = new ArrayList<>();
-      secret.versions(selection).reversed().stream().limit(detailed).forEach(version -> {
+      secret.versions(selection).reversed().stream().limit(detailedVersionCount).forEach(version -> {
         Optional<SecretValue> value = SecretValue.read(store, version.stored());
-        long expiry = today.describe(version.stored()).expiry();
-        boolean shown = mayRead && (expiry == 0 || expiry > today.time());
-        if (!shown) {
+        long expiry = latestState.describe(version.stored()).expiry();
+        boolean includesValue = mayRead && (expiry == 0 || expiry > latestState.time());
+        if (!includesValue) {
           value.ifPresent(SecretValue::close);
         }
         versions.add(new SecretDescription.Version(version,
             store.history().descriptor(version.stored().sequence()).map(descriptor -> descriptor.actor()).orElse(""),
-            version.restorable() && value.isPresent(), shown ? value.orElse(null) : null));
+            version.isRestorable() && value.isPresent(), includesValue ? value.orElse(null) : null));
       });
       return new SecretDescription(secret, secret.maxVersions(maxVersions),
-          detailed == 0 ? null : lastRead.apply(path.full()).orElse(null), versions);
+          detailedVersionCount == 0 ? null : lastRead.apply(path.fullPath()).orElse(null), versions);
     });
   }
 
   public Result<MetadataFields> defaults(Call call, String tenant) throws Exception {
     return reader.read(call,
-        view -> view.tenant(tenant).map(metadata.of(call, view)::defaults).orElse(MetadataFields.NONE));
+        view -> view.tenantNumber(tenant).map(metadata.snapshotFor(call, view)::defaults).orElse(MetadataFields.NONE));
   }
 
   // ---- writes
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
   public Result<Long> put(Call call, TenantPath path, byte[] json) throws Exception {
-    Committed committed = execute(creating(call, path, CURRENT, new Put(json, OptionalLong.empty())));
+    CommittedWrite committed = execute(creatingRequest(call, path, CURRENT, new PutWrite(json, OptionalLong.empty())));
     return new Result<>(writtenVersion(committed).number(), committed.position());
   }
 
@@ -245,51 +245,51 @@ public final class SecretService {
    * @param json the values in their stored form; the caller wipes them
    * @param cas the version that {@code selection} must select, 0 for none; empty for any
    */
-  public Result<Found> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
+  public Result<VersionWithMetadata> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
       throws Exception {
-    Request request = creating(call, path, selection, new Put(json, cas));
-    return written(request, writeVersion(request, selection, cas));
+    Request request = creatingRequest(call, path, selection, new PutWrite(json, cas));
+    return writeResult(request, writeVersion(request, selection, cas));
   }
 
   /**
    * Writes a new version derived from the selected one.
    *
-   * @param arguments what {@code patch} was built from, by which a retry is recognized
+   * @param argumentsDigest what {@code patch} was built from, by which a retry is recognized
    * @param cas as for {@link #write}
    * @return the new version; or the newest one if it is not readable, in which case nothing is written
    */
-  public Result<Found> patch(Call call, TenantPath path, VersionSelection selection, Patch patch,
-      RequestDigest arguments, OptionalLong cas) throws Exception {
-    int tenant = existingTenant(call, path).orElseThrow(Tenants::unknown);
-    Request request = request(call, tenant, path, selection, new PatchWrite(patch, arguments.finish(), cas));
-    Committed committed = writeVersion(request, selection, cas);
+  public Result<VersionWithMetadata> patch(Call call, TenantPath path, VersionSelection selection, ValuesPatch patch,
+      RequestDigest argumentsDigest, OptionalLong cas) throws Exception {
+    int tenant = existingTenant(call, path).orElseThrow(Tenants::notFound);
+    Request request = request(call, tenant, path, selection, new PatchWrite(patch, argumentsDigest.finish(), cas));
+    CommittedWrite committed = writeVersion(request, selection, cas);
     if (committed.accepted() != null) {
-      return written(request, committed);
+      return writeResult(request, committed);
     }
-    SecretState.Version unreadable = committed.before().version(selection, 0)
-        .filter(version -> selection.describesUnreadableVersions() && !version.readable())
+    SecretState.Version unreadable = committed.stateBefore().version(selection, 0)
+        .filter(version -> selection.describesUnreadableVersions() && !version.isReadable())
         .orElseThrow(() -> Failure.notFound("the secret has no version to patch; write the secret first"));
-    return new Result<>(new Found(committed.before().metadata(), unreadable, null), committed.position());
+    return new Result<>(new VersionWithMetadata(committed.stateBefore().metadata(), unreadable, null), committed.position());
   }
 
   /** Replaces the attributes, and writes a version if the request has one. Returns the secret as the request left it. */
   public Result<SecretState> writeTyped(Call call, TenantPath path, TypedWrite write) throws Exception {
-    Request request = creating(call, path, CURRENT, write);
-    Committed committed = execute(request);
+    Request request = creatingRequest(call, path, CURRENT, write);
+    CommittedWrite committed = execute(request);
     LogPosition position = awaitApplied(request, committed);
     return new Result<>(committed.accepted() == null
-        ? committed.before()
+        ? committed.stateBefore()
         : metadata.asOf(store.history().asOf(position.sequence()), null).secret(request.tenant(), path.path()),
         position);
   }
 
-  private Committed writeVersion(Request request, VersionSelection selection, OptionalLong cas) throws Exception {
+  private CommittedWrite writeVersion(Request request, VersionSelection selection, OptionalLong cas) throws Exception {
     if (selection.clientsSendRequestIds()) {
       return execute(request);
     }
     byte[] digest = new RequestDigest().addText(request.call().principal()).add(request.tenant()).add(request.digest())
         .finish();
-    return retries.once(digest, request.call().requestId(), id -> executor.execute(request, id),
+    return idempotencyCache.executeOnce(digest, request.call().requestId(), id -> executor.execute(request, id),
         earlier -> earlier.accepted() == null || isStillValid(request, earlier, cas));
   }
 
@@ -297,52 +297,52 @@ public final class SecretService {
    * After another write or a delete, an identical request may be a new one that wants the old values back. One with check-and-set cannot
    * be, even if newer versions have displaced the one that it wrote.
    */
-  private boolean isStillValid(Request request, Committed earlier, OptionalLong cas) throws Exception {
+  private boolean isStillValid(Request request, CommittedWrite earlier, OptionalLong cas) throws Exception {
     awaitApplied(request, earlier);
     long written = writtenVersion(earlier).number();
     SecretState secret = metadata.latest().secret(request.tenant(), request.path());
     return written > secret.metadata().removed()
-        && secret.version(NEWEST, written).map(SecretState.Version::readable).orElse(true)
-        && (cas.isPresent() || written == secret.head(NEWEST));
+        && secret.version(NEWEST, written).map(SecretState.Version::isReadable).orElse(true)
+        && (cas.isPresent() || written == secret.selectedVersionNumber(NEWEST));
   }
 
-  private static Secret.Version writtenVersion(Committed committed) {
+  private static Secret.Version writtenVersion(CommittedWrite committed) {
     Outcome.Accepted accepted = Objects.requireNonNull(committed.accepted());
     return new Secret.Version(accepted.versions().getFirst(), accepted.sequence(), accepted.logTime(), 0, 0);
   }
 
   /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
-  private Result<Found> written(Request request, Committed committed) throws Exception {
+  private Result<VersionWithMetadata> writeResult(Request request, CommittedWrite committed) throws Exception {
     LogPosition position = awaitApplied(request, committed);
     Secret.Version version = writtenVersion(committed);
-    SecretState secret = metadata.latest().settings(request.tenant(), request.path());
+    SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
     return new Result<>(
-        new Found(secret.metadata(), new SecretState.Version(version, secret.describe(version).expiry(), false), null),
+        new VersionWithMetadata(secret.metadata(), new SecretState.Version(version, secret.describe(version).expiry(), false), null),
         position);
   }
 
   /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */
-  public @Nullable SecretValue replacedBy(Call call, TenantPath path, SecretState.Version written) throws Failure {
-    int tenant = tenants.known(path.tenant());
-    SecretState secret = metadata.latest().settings(tenant, path.path());
+  public @Nullable SecretValue valuesReplacedBy(Call call, TenantPath path, SecretState.Version written) throws Failure {
+    int tenant = tenants.requireNumber(path.tenant());
+    SecretState secret = metadata.latest().secretWithoutVersions(tenant, path.path());
     // Read as of the entry before, because a secret that keeps one version has already dropped it.
     return !mayReadNow(call, secret)
         ? null
         : store.history().asOf(written.stored().sequence() - 1).version(tenant, path.path(), 0)
-            .filter(version -> secret.describe(version).readable())
+            .filter(version -> secret.describe(version).isReadable())
             .flatMap(version -> SecretValue.read(store, version)).orElse(null);
   }
 
   /** Deletes, undeletes or destroys versions, and returns the version that is current afterwards, 0 for none. */
-  public Result<Long> change(Call call, TenantPath path, VersionSelection selection, VersionChange change)
+  public Result<Long> changeVersions(Call call, TenantPath path, VersionSelection selection, VersionChange change)
       throws Exception {
     Optional<Integer> tenant = existingTenant(call, path);
     if (tenant.isEmpty() && !selection.requiresSecretToChange()) {
       return new Result<>(0L, store.state().position());
     }
-    Request request = request(call, tenant.orElseThrow(Tenants::unknown), path, selection, change);
+    Request request = request(call, tenant.orElseThrow(Tenants::notFound), path, selection, change);
     LogPosition position = commit(request);
-    return new Result<>(metadata.latest().secret(request.tenant(), path.path()).current(), position);
+    return new Result<>(metadata.latest().secret(request.tenant(), path.path()).currentVersionNumber(), position);
   }
 
   /** Destroys all versions and deletes the metadata. Version numbers are not reused. */
@@ -350,59 +350,59 @@ public final class SecretService {
     Optional<Integer> tenant = existingTenant(call, path);
     return tenant.isEmpty()
         ? store.state().position()
-        : commit(request(call, tenant.get(), path, NEWEST, new Removal()));
+        : commit(request(call, tenant.get(), path, NEWEST, new SecretRemoval()));
   }
 
   /**
    * Updates a secret's metadata. The secret need not have a version yet.
    *
-   * @param arguments what {@code update} was built from, by which a retry is recognized
+   * @param argumentsDigest what {@code update} was built from, by which a retry is recognized
    */
   public LogPosition updateMetadata(Call call, TenantPath path, VersionSelection selection, MetadataUpdate update,
-      RequestDigest arguments) throws Exception {
-    return commit(creating(call, path, selection, new MetadataWrite(update, arguments.finish(), false)));
+      RequestDigest argumentsDigest) throws Exception {
+    return commit(creatingRequest(call, path, selection, new MetadataWrite(update, argumentsDigest.finish(), false)));
   }
 
   /** The secret as this node has it, for the response to a write that the caller has just made. */
   public SecretState latest(TenantPath path) throws Failure {
-    return metadata.latest().secret(tenants.known(path.tenant()), path.path());
+    return metadata.latest().secret(tenants.requireNumber(path.tenant()), path.path());
   }
 
-  /** @param arguments as for {@link #updateMetadata} */
-  public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update, RequestDigest arguments)
+  /** @param argumentsDigest as for {@link #updateMetadata} */
+  public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update, RequestDigest argumentsDigest)
       throws Exception {
-    return commit(request(call, tenants.existingOrNew(call, tenant), new TenantPath(tenant, ""), NEWEST,
-        new MetadataWrite(update, arguments.finish(), true)));
+    return commit(request(call, tenants.getOrCreate(call, tenant), new TenantPath(tenant, ""), NEWEST,
+        new MetadataWrite(update, argumentsDigest.finish(), true)));
   }
 
   /** For a write that may create the secret and its tenant. */
-  private Request creating(Call call, TenantPath path, VersionSelection selection, SecretWrite write) throws Exception {
+  private Request creatingRequest(Call call, TenantPath path, VersionSelection selection, SecretWrite write) throws Exception {
     call.permissions().requireAuthorized(path);
-    String fault = Validation.newSecretPath(selection.asSent(path.full()));
-    if (fault != null && existingTenant(call, path)
+    String pathError = Validation.newSecretPath(selection.pathAsSent(path.fullPath()));
+    if (pathError != null && existingTenant(call, path)
         .filter(tenant -> metadata.latest().secret(tenant, path.path()).exists(NEWEST)).isEmpty()) {
-      throw Failure.badRequest(fault);
+      throw Failure.badRequest(pathError);
     }
-    return request(call, tenants.existingOrNew(call, path.tenant()), path, selection, write);
+    return request(call, tenants.getOrCreate(call, path.tenant()), path, selection, write);
   }
 
   /** The number of the path's tenant, after this node has caught up. */
   private Optional<Integer> existingTenant(Call call, TenantPath path) throws Exception {
     call.permissions().requireAuthorized(path);
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
     return store.tenants().number(path.tenant());
   }
 
   private Request request(Call call, int tenant, TenantPath path, VersionSelection selection, SecretWrite write) {
     RequestDigest digest = new RequestDigest().addText(path.path());
-    write.addTo(digest);
+    write.addToDigest(digest);
     return new Request(call, tenant, path.path(), write, digest.finish(),
         secret -> new WriteContext(path.path(), selection, secret, maxVersions, keys,
-            version -> SecretValue.read(store, version), () -> names.noSecret(call, path)));
+            version -> SecretValue.read(store, version), () -> names.secretNotFound(call, path)));
   }
 
-  private Committed execute(Request request) throws Exception {
+  private CommittedWrite execute(Request request) throws Exception {
     return executor.execute(request, request.call().requestId());
   }
 
@@ -410,7 +410,7 @@ public final class SecretService {
     return awaitApplied(request, execute(request));
   }
 
-  private LogPosition awaitApplied(Request request, Committed committed) throws Exception {
+  private LogPosition awaitApplied(Request request, CommittedWrite committed) throws Exception {
     Await.on(store.log().await(committed.position().sequence()), request.call().deadline());
     return committed.position();
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A secret at one moment, without its values: the stored versions combined with the metadata, which the log cannot read. All APIs take
  * settings and expiry from here. Immutable. Times and durations are in nanoseconds, times since 1970.
  *
- * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#settings the settings} were read
+ * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#secretWithoutVersions the settings} were read
  * @param metadataSequence the sequence of the entry that holds {@code metadata}; 0 if there is none
  * @param defaultsSequence likewise for {@code defaults}
  * @param defaults the tenant's settings for all its secrets
@@ -37,22 +37,22 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
       return stored.number();
     }
 
-    public boolean readable() {
+    public boolean isReadable() {
       return stored.live() && !expired;
     }
 
-    public boolean destroyed() {
+    public boolean isDestroyed() {
       return !stored.hasValue();
     }
 
     /** Whether undelete would make it readable again. */
-    public boolean restorable() {
-      return stored.hidden() || expired;
+    public boolean isRestorable() {
+      return stored.isSoftDeleted() || expired;
     }
 
     /** When it was deleted or expired; 0 if neither happened. */
-    public long deleted() {
-      return expired ? expiry : stored.deleted();
+    public long deletedTime() {
+      return expired ? expiry : stored.withSoftDeleted();
     }
   }
 
@@ -61,7 +61,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   /** The same state with expiry evaluated at another time. */
-  SecretState at(long moment) {
+  SecretState withTime(long moment) {
     return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment);
   }
 
@@ -74,7 +74,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   public String revision() {
     return !exists(VersionSelection.CURRENT)
         ? SecretInfo.ABSENT
-        : current() + "-" + currentVersion().map(version -> version.stored.created()).orElse(0L) + "-"
+        : currentVersionNumber() + "-" + currentVersion().map(version -> version.stored.created()).orElse(0L) + "-"
             + metadataSequence;
   }
 
@@ -87,25 +87,25 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** Describes the secret, whose full path is {@code path}. */
   public SecretInfo info(String path) {
-    MetadataFields.Origin origin = metadata.origin();
-    boolean untouched = stored != null && stored.highest() == origin.version() && stored.current() == origin.version()
+    MetadataFields.SourceTimestamps origin = metadata.sourceTimestamps();
+    boolean unchangedSinceImport = stored != null && stored.highest() == origin.version() && stored.current() == origin.version()
         && metadata.updated() == metadata.created();
-    return new SecretInfo(path, current(), revision(), attributes(),
-        origin.created() != null ? origin.created() : Clocks.instant(created()),
-        origin.updated() != null && untouched
+    return new SecretInfo(path, currentVersionNumber(), revision(), attributes(),
+        origin.created() != null ? origin.created() : Clocks.instant(createdTime()),
+        origin.updated() != null && unchangedSinceImport
             ? origin.updated()
-            : Clocks.instant(Math.max(updated(), metadata.updated())),
+            : Clocks.instant(Math.max(updatedTime(), metadata.updated())),
         expiryTime());
   }
 
   public boolean casRequired() {
-    return metadata.casRequired() || defaults.casRequired();
+    return metadata.isCasRequired() || defaults.isCasRequired();
   }
 
   /** How many versions the next write keeps; {@code defaultMaxVersions} applies to a new secret without a setting. */
-  public int maxVersions(int standard) {
+  public int maxVersions(int defaultMaxVersions) {
     int configured = Math.max(metadata.maxVersions(), defaults.maxVersions());
-    return configured != 0 ? configured : stored != null ? stored.maxVersions() : standard;
+    return configured != 0 ? configured : stored != null ? stored.maxVersions() : defaultMaxVersions;
   }
 
   /**
@@ -117,7 +117,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     if (metadata.maxVersions() == 0 && defaults.maxVersions() == 0) {
       return new SecretCommand.WriteSecret(current, standardMaxVersions);
     }
-    SecretCommand write = new SecretCommand.WriteKeeping(maxVersions(standardMaxVersions));
+    SecretCommand write = new SecretCommand.WriteWithMaxVersions(maxVersions(standardMaxVersions));
     return current.isPresent() ? new SecretCommand.IfCurrent(current.getAsLong(), write) : write;
   }
 
@@ -128,13 +128,13 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   private long lifetime(long created) {
     long ofTenant = defaults.lifetime(created);
-    long own = metadata.lifetime(created);
-    return ofTenant < 0 ? 0 : ofTenant == 0 || own == 0 ? ofTenant + own : Math.min(ofTenant, own);
+    long ofSecret = metadata.lifetime(created);
+    return ofTenant < 0 ? 0 : ofTenant == 0 || ofSecret == 0 ? ofTenant + ofSecret : Math.min(ofTenant, ofSecret);
   }
 
   /** False if no version has ever had an expiry time. */
   public boolean mayExpire() {
-    return metadata.mayExpire() || defaults.mayExpire();
+    return metadata.canExpire() || defaults.canExpire();
   }
 
   /** Applies the metadata to a stored version of this secret. */
@@ -151,9 +151,9 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
         : stored.versions().stream().filter(version -> isKnown(selection, version)).map(this::describe).toList();
   }
 
-  /** A version by its number, readable or not; 0 means the {@link #head}. */
+  /** A version by its number, readable or not; 0 means the {@link #selectedVersionNumber}. */
   public Optional<Version> version(VersionSelection selection, long number) {
-    return Optional.ofNullable(stored).flatMap(secret -> secret.version(number == 0 ? head(selection) : number))
+    return Optional.ofNullable(stored).flatMap(secret -> secret.version(number == 0 ? selectedVersionNumber(selection) : number))
         .filter(version -> isKnown(selection, version)).map(this::describe);
   }
 
@@ -162,25 +162,25 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   /** The number of the version that {@code selection} selects, even if it has expired; 0 if there is none. */
-  public long head(VersionSelection selection) {
-    return stored == null ? 0 : selection.head(stored, metadata.removed());
+  public long selectedVersionNumber(VersionSelection selection) {
+    return stored == null ? 0 : selection.selectedVersionNumber(stored, metadata.removed());
   }
 
   /** The version that a read without a number returns; 0 if there is none. Expiry does not fall back to an older version. */
-  public long current() {
+  public long currentVersionNumber() {
     return currentVersion().map(Version::number).orElse(0L);
   }
 
   Optional<Version> currentVersion() {
-    return version(VersionSelection.CURRENT, 0).filter(Version::readable);
+    return version(VersionSelection.CURRENT, 0).filter(Version::isReadable);
   }
 
   /** SPIKE's oldest version; 0 if there is none. */
-  public long oldest() {
+  public long oldestVersionNumber() {
     List<Version> versions = versions(VersionSelection.CURRENT);
     return stored != null && versions.stream().noneMatch(Version::expired)
         ? stored.oldest()
-        : versions.stream().filter(Version::readable).mapToLong(Version::number).findFirst().orElse(0);
+        : versions.stream().filter(Version::isReadable).mapToLong(Version::number).findFirst().orElse(0);
   }
 
   /** Whether the secret has versions or metadata. */
@@ -194,12 +194,12 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   /** When the first version was written or, if there is none, the metadata. */
-  public long created() {
+  public long createdTime() {
     return stored == null ? metadata.created() : stored.created();
   }
 
   /** When the current version last changed or, if there never was one, the metadata. */
-  public long updated() {
+  public long updatedTime() {
     return stored == null ? metadata.updated() : stored.updated();
   }
 }

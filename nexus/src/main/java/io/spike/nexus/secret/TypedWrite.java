@@ -31,7 +31,7 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
     @Nullable Instant created, @Nullable Instant updated) implements SecretWrite {
 
   @Override
-  public void addTo(RequestDigest digest) {
+  public void addToDigest(RequestDigest digest) {
     digest.addText("typed").add(MetadataFields.NONE.withAttributes(attributes).encode()).add(json).addText(revision)
         .addText(created).addText(updated);
   }
@@ -42,7 +42,7 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
   }
 
   @Override
-  public Plan plan(WriteContext context) throws Failure {
+  public WritePlan plan(WriteContext context) throws Failure {
     validate(context);
     SecretState secret = context.secret();
     List<Mutation> mutations = new ArrayList<>();
@@ -50,14 +50,14 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
     if (json != null) {
       mutations.add(context.newVersion(json));
       if (!secret.exists(NEWEST) && (created != null || updated != null)) {
-        next = next.withOrigin(
-            new MetadataFields.Origin(created, updated, secret.stored() == null ? 1 : secret.stored().highest() + 1));
+        next = next.withSourceTimestamps(
+            new MetadataFields.SourceTimestamps(created, updated, secret.stored() == null ? 1 : secret.stored().highest() + 1));
       }
     }
     if (!next.equals(secret.metadata())) {
-      mutations.add(context.newMetadata(next.at(secret.time())));
+      mutations.add(context.newMetadata(next.withUpdateTime(secret.time())));
     }
-    return new Plan(mutations, true);
+    return new WritePlan(mutations, true);
   }
 
   private void validate(WriteContext context) throws Failure {
@@ -69,7 +69,7 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
       context.requireCasIfMandatory(!revision.isEmpty());
       context.keys().requireValid(attributes.type(), json);
     } else if (attributes.type() == SecretType.KUBERNETES && secret.attributes().type() != SecretType.KUBERNETES) {
-      try (SecretValue current = secret.version(CURRENT, 0).flatMap(version -> context.values().apply(version.stored()))
+      try (SecretValue current = secret.version(CURRENT, 0).flatMap(version -> context.valueReader().apply(version.stored()))
           .orElse(null)) {
         if (current != null) {
           context.keys().requireValid(attributes.type(), current.json());

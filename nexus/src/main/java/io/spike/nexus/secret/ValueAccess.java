@@ -19,17 +19,17 @@ final class ValueAccess {
 
   /** Whether the caller may read the values of the secret that it addresses, whatever operation it has requested. */
   static boolean mayRead(Call call, SecretState secret, LogState state) {
-    return WorkloadBinding.admits(call.principal(), secret.attributes())
+    return WorkloadBinding.allows(call.principal(), secret.attributes())
         && call.permissions().allows(Operation.SECRET_GET, call.permissions().access().resource(), state);
   }
 
-  static void requireBinding(Call call, SecretState secret) throws DeniedException {
-    if (!WorkloadBinding.admits(call.principal(), secret.attributes())) {
-      throw call.permissions().explainedDenial(WorkloadBinding.DENIAL);
+  static void requireBoundWorkload(Call call, SecretState secret) throws DeniedException {
+    if (!WorkloadBinding.allows(call.principal(), secret.attributes())) {
+      throw call.permissions().explainedDenial(WorkloadBinding.DENIAL_REASON);
     }
   }
 
-  static void requireValid(SecretState secret) throws Failure {
+  static void requireWithinValidityPeriod(SecretState secret) throws Failure {
     SecretAttributes attributes = secret.attributes();
     if (attributes.isNotYetValid(secret.instant())) {
       throw Failure.of(ErrorCode.SECRET_NOT_YET_VALID, "the secret is not valid until " + attributes.notBefore());
@@ -45,8 +45,8 @@ final class ValueAccess {
     if (secret.attributes().hasConsumerOf(next)) {
       return;
     }
-    requireBinding(call, secret);
-    if (secret.head(VersionSelection.NEWEST) != 0 && !mayRead(call, secret, state)) {
+    requireBoundWorkload(call, secret);
+    if (secret.selectedVersionNumber(VersionSelection.NEWEST) != 0 && !mayRead(call, secret, state)) {
       throw call.permissions().explainedDenial("changing the type of an existing secret requires the read permission");
     }
   }

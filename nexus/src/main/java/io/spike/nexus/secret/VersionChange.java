@@ -34,26 +34,26 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
   }
 
   @Override
-  public void addTo(RequestDigest digest) {
+  public void addToDigest(RequestDigest digest) {
     digest.addText(action).add(cas).addText(all).add(versions.size());
     versions.forEach(digest::add);
   }
 
   @Override
-  public Plan plan(WriteContext context) throws Failure {
+  public WritePlan plan(WriteContext context) throws Failure {
     SecretState secret = context.secret();
     VersionSelection selection = context.selection();
     if (selection.requiresSecretToChange() && !secret.hasVersions(selection)) {
-      throw context.noSecret().get();
+      throw context.notFoundFailure().get();
     }
-    context.requireMatch(cas);
+    context.requireCasMatch(cas);
     List<Long> numbers = all ? context.versionsAbove(0) : versions;
-    return new Plan(switch (action) {
-      case DELETE -> selection.toDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
+    return new WritePlan(switch (action) {
+      case DELETE -> selection.versionsToDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
           .stream().toList();
-      case DESTROY -> selection.toDestroy(secret, numbers).map(SecretCommand.DestroyVersions::new)
+      case DESTROY -> selection.versionsToDestroy(secret, numbers).map(SecretCommand.DestroyVersions::new)
           .map(context::command).stream().toList();
-      case UNDELETE -> selection.toRenew(secret, numbers).map(renewed -> renew(context, renewed))
+      case UNDELETE -> selection.versionsToRenew(secret, numbers).map(renewed -> renew(context, renewed))
           .orElseGet(() -> List.of(context.command(new SecretCommand.UndeleteVersions(numbers))));
     }, cas.isPresent());
   }
@@ -61,7 +61,7 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
   /** Makes the versions readable, with the lifetime of a new one. */
   private static List<Mutation> renew(WriteContext context, List<Version> renewed) {
     List<Mutation> mutations = new ArrayList<>();
-    List<Long> deleted = renewed.stream().filter(version -> version.stored().hidden()).map(Version::number).toList();
+    List<Long> deleted = renewed.stream().filter(version -> version.stored().isSoftDeleted()).map(Version::number).toList();
     List<Long> expired = renewed.stream().filter(Version::expired).map(Version::number).toList();
     if (!deleted.isEmpty()) {
       mutations.add(context.command(new SecretCommand.UndeleteVersions(deleted)));

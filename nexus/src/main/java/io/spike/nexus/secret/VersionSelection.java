@@ -17,19 +17,19 @@ public enum VersionSelection {
    */
   CURRENT {
     @Override
-    long head(Secret stored, long removed) {
+    long selectedVersionNumber(Secret stored, long removedUpTo) {
       return stored.current();
     }
 
     @Override
-    boolean includes(long version, long removed) {
+    boolean includes(long version, long removedUpTo) {
       return true;
     }
 
     /** Callers see no current version once it has expired, and so expect 0. */
     @Override
-    boolean matches(SecretState secret, long cas) {
-      return cas == secret.head(this) || cas == secret.current();
+    boolean casMatches(SecretState secret, long cas) {
+      return cas == secret.selectedVersionNumber(this) || cas == secret.currentVersionNumber();
     }
 
     /** 0 is the current version or, without one, the highest restorable one. */
@@ -37,26 +37,26 @@ public enum VersionSelection {
     List<Version> select(SecretState secret, List<Long> numbers) {
       Set<Long> selected = new HashSet<>(numbers);
       if (numbers.isEmpty() || selected.contains(0L)) {
-        selected.add(secret.current() != 0
-            ? secret.current()
-            : secret.versions(this).stream().filter(Version::restorable).mapToLong(Version::number).max().orElse(0));
+        selected.add(secret.currentVersionNumber() != 0
+            ? secret.currentVersionNumber()
+            : secret.versions(this).stream().filter(Version::isRestorable).mapToLong(Version::number).max().orElse(0));
       }
       return secret.versions(this).stream().filter(version -> selected.contains(version.number())).toList();
     }
 
     @Override
-    Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers) {
+    Optional<List<Long>> versionsToDelete(SecretState secret, List<Long> numbers) {
       return Optional.of(numbers);
     }
 
     @Override
-    Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers) {
+    Optional<List<Long>> versionsToDestroy(SecretState secret, List<Long> numbers) {
       return Optional.of(numbers);
     }
 
     @Override
-    Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers) {
-      return Optional.of(select(secret, numbers).stream().filter(Version::restorable).toList())
+    Optional<List<Version>> versionsToRenew(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(Version::isRestorable).toList())
           .filter(versions -> secret.mayExpire() && !versions.isEmpty());
     }
 
@@ -76,7 +76,7 @@ public enum VersionSelection {
     }
 
     @Override
-    String asSent(String path) {
+    String pathAsSent(String path) {
       return path;
     }
   },
@@ -87,46 +87,46 @@ public enum VersionSelection {
    */
   NEWEST {
     @Override
-    long head(Secret stored, long removed) {
-      return stored.highest() > removed ? stored.highest() : 0;
+    long selectedVersionNumber(Secret stored, long removedUpTo) {
+      return stored.highest() > removedUpTo ? stored.highest() : 0;
     }
 
     @Override
-    boolean includes(long version, long removed) {
-      return version > removed;
+    boolean includes(long version, long removedUpTo) {
+      return version > removedUpTo;
     }
 
     @Override
-    boolean matches(SecretState secret, long cas) {
-      return cas == secret.head(this);
+    boolean casMatches(SecretState secret, long cas) {
+      return cas == secret.selectedVersionNumber(this);
     }
 
     @Override
     List<Version> select(SecretState secret, List<Long> numbers) {
-      Set<Long> selected = numbers.isEmpty() ? Set.of(secret.head(this)) : Set.copyOf(numbers);
+      Set<Long> selected = numbers.isEmpty() ? Set.of(secret.selectedVersionNumber(this)) : Set.copyOf(numbers);
       return secret.versions(this).stream().filter(version -> selected.contains(version.number())).toList();
     }
 
     @Override
-    Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers) {
-      return Optional.of(select(secret, numbers).stream().filter(Version::readable).map(Version::number).toList())
+    Optional<List<Long>> versionsToDelete(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(Version::isReadable).map(Version::number).toList())
           .filter(versions -> !versions.isEmpty());
     }
 
     /** Includes versions that the secret no longer keeps, because their values may still be stored. */
     @Override
-    Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers) {
-      Set<Long> destroyed = secret.versions(this).stream().filter(Version::destroyed).map(Version::number)
+    Optional<List<Long>> versionsToDestroy(SecretState secret, List<Long> numbers) {
+      Set<Long> destroyed = secret.versions(this).stream().filter(Version::isDestroyed).map(Version::number)
           .collect(Collectors.toSet());
       return Optional.of(numbers.stream().filter(number -> number > secret.metadata().removed()
-          && number <= secret.head(this) && !destroyed.contains(number)).toList())
+          && number <= secret.selectedVersionNumber(this) && !destroyed.contains(number)).toList())
           .filter(versions -> !versions.isEmpty());
     }
 
     /** Also restarts the lifetime of a version that is still readable. */
     @Override
-    Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers) {
-      return Optional.of(select(secret, numbers).stream().filter(version -> !version.destroyed()).toList());
+    Optional<List<Version>> versionsToRenew(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(version -> !version.isDestroyed()).toList());
     }
 
     @Override
@@ -146,7 +146,7 @@ public enum VersionSelection {
 
     /** In a Vault URL, the path follows a slash. */
     @Override
-    String asSent(String path) {
+    String pathAsSent(String path) {
       return "/" + path;
     }
   };
@@ -154,27 +154,27 @@ public enum VersionSelection {
   /**
    * The version that a request without a number means, even if it has expired; 0 if there is none.
    *
-   * @param removed the highest version that was deleted together with the metadata
+   * @param removedUpTo the highest version that was deleted together with the metadata
    */
-  abstract long head(Secret stored, long removed);
+  abstract long selectedVersionNumber(Secret stored, long removedUpTo);
 
-  /** Whether the protocol shows this version at all; {@code removedUpTo} as in {@link #head}. */
-  abstract boolean includes(long version, long removed);
+  /** Whether the protocol shows this version at all; {@code removedUpTo} as in {@link #selectedVersionNumber}. */
+  abstract boolean includes(long version, long removedUpTo);
 
   /** Whether a check-and-set value allows a write. */
-  abstract boolean matches(SecretState secret, long cas);
+  abstract boolean casMatches(SecretState secret, long cas);
 
   /** The kept versions that a request names, ascending. */
   abstract List<Version> select(SecretState secret, List<Long> numbers);
 
   /** The numbers for a delete command; empty if no entry is needed. */
-  abstract Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers);
+  abstract Optional<List<Long>> versionsToDelete(SecretState secret, List<Long> numbers);
 
   /** The numbers for a destroy command; empty if no entry is needed. */
-  abstract Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers);
+  abstract Optional<List<Long>> versionsToDestroy(SecretState secret, List<Long> numbers);
 
   /** The versions that an undelete makes readable with a new lifetime; empty to leave the numbers to the log. */
-  abstract Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers);
+  abstract Optional<List<Version>> versionsToRenew(SecretState secret, List<Long> numbers);
 
   /** Whether deleting, undeleting or destroying versions of a missing secret is an error. */
   abstract boolean requiresSecretToChange();
@@ -186,5 +186,5 @@ public enum VersionSelection {
   abstract boolean clientsSendRequestIds();
 
   /** A full path with the characters that precede it in a request. */
-  abstract String asSent(String path);
+  abstract String pathAsSent(String path);
 }

@@ -33,13 +33,13 @@ final class VisibleNames {
    * @throws io.spike.nexus.access.TenantClosedException if their tenant is not serving and the caller may know that
    * @throws io.spike.nexus.call.Failure if that tenant's rate limit is reached
    */
-  static VisibleNames below(String prefix, Call call, EventStore store, LogState state) throws Exception {
+  static VisibleNames forPrefix(String prefix, Call call, EventStore store, LogState state) throws Exception {
     // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
     @Nullable
     Tenant tenant = TenantPath.find(prefix + "-").map(TenantPath::tenant).filter(name -> !name.isEmpty())
         .flatMap(store.tenants()::number).map(state.tenants()::get).orElse(null);
     VisibleNames names = new VisibleNames(call, state, tenant);
-    if (tenant != null && names.isOpen(prefix)) {
+    if (tenant != null && names.wouldSeeAnyBelow(prefix)) {
       call.requireTenantAccess(tenant);
     }
     return names;
@@ -49,20 +49,20 @@ final class VisibleNames {
    * Whether the caller could see names under {@code prefix} if the tenant were serving. A sealed tenant has no names to
    * check.
    */
-  private boolean isOpen(String prefix) {
-    return call.principal().scope().map(scope -> prefix.startsWith(scope.root()))
-        .orElseGet(() -> call.permissions().wouldAllow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+  private boolean wouldSeeAnyBelow(String prefix) {
+    return call.principal().scope().map(scope -> prefix.startsWith(scope.pathPrefix()))
+        .orElseGet(() -> call.permissions().allowsIgnoringTenantState(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
             || wouldSee(prefix));
   }
 
   private boolean wouldSee(String path) {
     Permissions permissions = call.permissions();
-    return permissions.wouldAllow(Operation.SECRET_LIST, path, state)
-        || permissions.wouldAllow(Operation.SECRET_METADATA, path, state);
+    return permissions.allowsIgnoringTenantState(Operation.SECRET_LIST, path, state)
+        || permissions.allowsIgnoringTenantState(Operation.SECRET_METADATA, path, state);
   }
 
-  /** Whether the caller may know of a secret at {@code path}; throws as {@link #below} does. */
-  boolean has(String path) throws Exception {
+  /** Whether the caller may know of a secret at {@code path}; throws as {@link #forPrefix} does. */
+  boolean authorizeName(String path) throws Exception {
     if (tenant == null) {
       return isVisible(call, path, state);
     }

@@ -18,16 +18,16 @@ import java.util.stream.LongStream;
  *
  * @param path the secret's path inside its tenant
  * @param standardMaxVersions how many versions a new secret keeps unless its metadata says otherwise
- * @param values decrypts a version; empty if its value was removed
- * @param noSecret the error for a secret that does not exist
+ * @param valueReader decrypts a version; empty if its value was removed
+ * @param notFoundFailure the error for a secret that does not exist
  */
 record WriteContext(String path, VersionSelection selection, SecretState secret, int standardMaxVersions,
-    KeyNames keys, Function<Secret.Version, Optional<SecretValue>> values, Supplier<Failure> noSecret) {
+    KeyNames keys, Function<Secret.Version, Optional<SecretValue>> valueReader, Supplier<Failure> notFoundFailure) {
 
   /** Throws unless {@code cas} is absent or matches. */
-  void requireMatch(OptionalLong cas) throws Failure {
-    if (cas.isPresent() && !selection.matches(secret, cas.getAsLong())) {
-      throw Failure.conflict(secret.head(selection));
+  void requireCasMatch(OptionalLong cas) throws Failure {
+    if (cas.isPresent() && !selection.casMatches(secret, cas.getAsLong())) {
+      throw Failure.conflict(secret.selectedVersionNumber(selection));
     }
   }
 
@@ -47,7 +47,7 @@ record WriteContext(String path, VersionSelection selection, SecretState secret,
   }
 
   Mutation newMetadata(MetadataFields next) {
-    return Mutation.of(MetadataFields.name(path), new MetadataCommand.WriteMetadata(secret.metadataSequence()),
+    return Mutation.of(MetadataFields.recordName(path), new MetadataCommand.WriteMetadata(secret.metadataSequence()),
         next.encode());
   }
 

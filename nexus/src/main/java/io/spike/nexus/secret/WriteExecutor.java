@@ -3,9 +3,9 @@ package io.spike.nexus.secret;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogPosition;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class WriteExecutor {
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final MetadataReader metadata;
   private final MixedVersionWrites mixedVersions;
 
@@ -47,18 +47,18 @@ final class WriteExecutor {
   /**
    * The result of a request, which this node may not have applied yet.
    *
-   * @param before the state on which it was last examined
+   * @param stateBefore the state on which it was last examined
    * @param accepted null if it changed nothing
    */
-  record Committed(SecretState before, Outcome.@Nullable Accepted accepted, LogPosition position) {
+  record CommittedWrite(SecretState stateBefore, Outcome.@Nullable Accepted accepted, LogPosition position) {
 
-    Committed(SecretState before, Outcome.Accepted accepted) {
-      this(before, accepted,
+    CommittedWrite(SecretState stateBefore, Outcome.Accepted accepted) {
+      this(stateBefore, accepted,
           new LogPosition(accepted.clusterEpoch(), accepted.sequence() + accepted.versions().size() - 1));
     }
   }
 
-  WriteExecutor(EventStore store, Reader reader, Writer writer, MetadataReader metadata) {
+  WriteExecutor(EventStore store, LogReader reader, LogWriter writer, MetadataReader metadata) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -66,7 +66,7 @@ final class WriteExecutor {
     this.mixedVersions = new MixedVersionWrites(store, writer, metadata);
   }
 
-  Committed execute(Request request, String requestId) throws Exception {
+  CommittedWrite execute(Request request, String requestId) throws Exception {
     Call call = request.call();
     boolean caughtUp = !request.write().isOptimistic() || mixedVersions.requiresCatchUp(call);
     if (caughtUp) {
@@ -75,16 +75,16 @@ final class WriteExecutor {
     while (true) {
       SecretState secret = request.write().readsVersions()
           ? metadata.latest().secret(request.tenant(), request.path())
-          : metadata.latest().settings(request.tenant(), request.path());
+          : metadata.latest().secretWithoutVersions(request.tenant(), request.path());
       // After the state was read, so that an earlier attempt cannot be mistaken for another caller's change. An optimistic
       // attempt skips the lookup, which the log repeats anyway.
-      Optional<Outcome.Accepted> earlier = caughtUp ? recordedOutcome(request, requestId) : Optional.empty();
-      if (earlier.isPresent()) {
+      Optional<Outcome.Accepted> earlierAttempt = caughtUp ? recordedOutcome(request, requestId) : Optional.empty();
+      if (earlierAttempt.isPresent()) {
         call.audit().setRecordedByEntry();
-        return new Committed(secret, earlier.get());
+        return new CommittedWrite(secret, earlierAttempt.get());
       }
       request.write().authorize(call, secret, store.state());
-      Plan plan;
+      WritePlan plan;
       try {
         plan = request.write().plan(request.context().apply(secret));
       } catch (Failure e) {
@@ -97,8 +97,8 @@ final class WriteExecutor {
       }
       try (plan) {
         return plan.mutations().isEmpty()
-            ? new Committed(secret, null, store.state().position())
-            : new Committed(secret, submit(request, requestId, secret, plan));
+            ? new CommittedWrite(secret, null, store.state().position())
+            : new CommittedWrite(secret, submit(request, requestId, secret, plan));
       } catch (RefusedException e) {
         if (!isConflict(e.refusal())) {
           throw e;
@@ -122,42 +122,42 @@ final class WriteExecutor {
 
   /** Authorizes again, so that a caller whose access has ended learns nothing from the newer state. */
   private void catchUp(Call call) throws Exception {
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
   }
 
   /** Throws if the ID belongs to a different request. */
   private Optional<Outcome.Accepted> recordedOutcome(Request request, String requestId) throws Exception {
-    Optional<RecordedRequest> earlier = store.requests().find(request.tenant(), request.call().principal().toString(),
+    Optional<RecordedRequest> earlierAttempt = store.requestProposals().find(request.tenant(), request.call().principal().toString(),
         requestId);
-    if (earlier.isEmpty()) {
+    if (earlierAttempt.isEmpty()) {
       return Optional.empty();
     }
-    Await.on(store.log().await(earlier.get().outcome().sequence()), request.call().deadline());
-    if (!earlier.get().hasDigest(request.digest()) && !mixedVersions.isRetry(request, earlier.get())) {
+    Await.on(store.log().await(earlierAttempt.get().outcome().sequence()), request.call().deadline());
+    if (!earlierAttempt.get().matchesRequestHash(request.digest()) && !mixedVersions.isRetry(request, earlierAttempt.get())) {
       throw Failure.REQUEST_REUSED;
     }
-    return Optional.of(earlier.get().outcome());
+    return Optional.of(earlierAttempt.get().outcome());
   }
 
-  private Outcome.Accepted submit(Request request, String requestId, SecretState secret, Plan plan) throws Exception {
+  private Outcome.Accepted submit(Request request, String requestId, SecretState secret, WritePlan plan) throws Exception {
     Call call = request.call();
     List<Mutation> mutations = mixedVersions.isActive()
         ? mixedVersions.mutations(request, secret, plan)
         : withPrecondition(request, secret, plan);
     return writer.write(call, requestId, mutations,
-        view -> new Writer.Authorized(request.tenant(), call.permissions().authorize(view)));
+        view -> new LogWriter.Authorized(request.tenant(), call.permissions().authorize(view)));
   }
 
-  private List<Mutation> withPrecondition(Request request, SecretState secret, Plan plan) {
+  private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan) {
     int tenant = request.tenant();
     List<Revision> revisions = new ArrayList<>();
-    revisions.add(store.requests().revision(tenant, Subject.NOTE, MetadataFields.ALL, secret.defaultsSequence()));
-    revisions.add(store.requests().revision(tenant, Subject.NOTE, MetadataFields.name(request.path()),
+    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.TENANT_DEFAULTS, secret.defaultsSequence()));
+    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.recordName(request.path()),
         secret.metadataSequence()));
     if (plan.dependsOnVersions()) {
-      revisions.add(store.requests().revision(tenant, Subject.SECRET, request.path(),
-          secret.stored() == null ? 0 : secret.stored().last()));
+      revisions.add(store.requestProposals().revision(tenant, Subject.SECRET, request.path(),
+          secret.stored() == null ? 0 : secret.stored().lastSequence()));
     }
     // Read before the writer validates the token, so that a revocation that this node has not seen refuses the proposal.
     request.call().principal().credential().validity().revision().ifPresent(revisions::add);

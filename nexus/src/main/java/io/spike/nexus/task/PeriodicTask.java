@@ -10,11 +10,11 @@ import java.time.Duration;
  * @param condition the condition under which this node runs it
  * @param initialDelay the pause before the first run
  * @param afterFailure the pause after a failed run
- * @param heavy whether a run keeps a processor or the disk busy for long, and so needs a platform thread
+ * @param needsPlatformThread whether a run keeps a processor or the disk busy for long, and so needs a platform thread
  */
 public record PeriodicTask(String name, Duration interval, Step run, RunCondition condition, Duration initialDelay,
     Duration afterFailure,
-    boolean heavy) {
+    boolean needsPlatformThread) {
 
   /** A pause that only {@link RunningTask#wake()} ends. */
   public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
@@ -35,13 +35,13 @@ public record PeriodicTask(String name, Duration interval, Step run, RunConditio
     void run() throws Exception;
   }
 
-  /** A task that runs immediately and then schedules itself. Runs on every node unless restricted by {@link #when}. */
+  /** A task that runs immediately and then schedules itself. Runs on every node unless restricted by {@link #onlyWhen}. */
   public static PeriodicTask of(String name, Duration interval, Step step) {
     return new PeriodicTask(name, interval, step, RunCondition.ALWAYS, Duration.ZERO, interval, false);
   }
 
   /**
-   * A task that runs after each interval, including the first. Runs on every node unless restricted by {@link #when}.
+   * A task that runs after each interval, including the first. Runs on every node unless restricted by {@link #onlyWhen}.
    */
   public static PeriodicTask every(String name, Duration interval, Work work) {
     return new PeriodicTask(name, interval, () -> {
@@ -50,15 +50,15 @@ public record PeriodicTask(String name, Duration interval, Step run, RunConditio
     }, RunCondition.ALWAYS, interval, interval, false);
   }
 
-  public PeriodicTask when(RunCondition runCondition) {
-    return new PeriodicTask(name, interval, run, runCondition, initialDelay, afterFailure, heavy);
+  public PeriodicTask onlyWhen(RunCondition runCondition) {
+    return new PeriodicTask(name, interval, run, runCondition, initialDelay, afterFailure, needsPlatformThread);
   }
 
   public PeriodicTask afterFailure(Duration pause) {
-    return new PeriodicTask(name, interval, run, condition, initialDelay, pause, heavy);
+    return new PeriodicTask(name, interval, run, condition, initialDelay, pause, needsPlatformThread);
   }
 
-  public PeriodicTask asHeavy() {
+  public PeriodicTask onPlatformThread() {
     return new PeriodicTask(name, interval, run, condition, initialDelay, afterFailure, true);
   }
 

@@ -17,7 +17,7 @@ public interface RunCondition {
 
   boolean isMet();
 
-  static RunCondition withKeys(EventStore store) {
+  static RunCondition unsealed(EventStore store) {
     return store.unsealing()::isUnsealed;
   }
 
@@ -25,17 +25,17 @@ public interface RunCondition {
    * The leader, sealed or not, once it has applied its predecessors' entries and the Keepers hold the cluster's root
    * key.
    */
-  static RunCondition ofLeader(EventStore store, RaftNode raft) {
+  static RunCondition leader(EventStore store, RaftNode raft) {
     return () -> {
       RaftStatus status = raft.status();
       Cluster cluster = store.state().cluster();
-      return status.role() == Role.LEADER && status.ready() && cluster != null && cluster.distributed();
+      return status.role() == Role.LEADER && status.readyLeader() && cluster != null && cluster.shardsDistributed();
     };
   }
 
-  /** Like {@link #ofLeader}, but only while unsealed. */
-  static RunCondition ofLeaderWithKeys(EventStore store, RaftNode raft) {
-    RunCondition leads = ofLeader(store, raft);
-    return () -> leads.isMet() && store.unsealing().isUnsealed();
+  /** Like {@link #leader}, but only while unsealed. */
+  static RunCondition unsealedLeader(EventStore store, RaftNode raft) {
+    RunCondition isLeader = leader(store, raft);
+    return () -> isLeader.isMet() && store.unsealing().isUnsealed();
   }
 }

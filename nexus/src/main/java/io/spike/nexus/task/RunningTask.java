@@ -16,11 +16,11 @@ public final class RunningTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningTask.class);
   /** A run that ignores interruption must not keep the node from closing. */
-  private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final PeriodicTask task;
-  private final Pauses pauses;
-  private final Semaphore woken = new Semaphore(0);
+  private final PauseStrategy pauseStrategy;
+  private final Semaphore wakeSignal = new Semaphore(0);
   private final Thread thread;
   private volatile boolean stopped;
   /** The last logged failure; null if the last run succeeded. */
@@ -28,36 +28,36 @@ public final class RunningTask {
 
   /** Waits between runs. */
   @FunctionalInterface
-  interface Pauses {
+  interface PauseStrategy {
 
     /** Returns when the time is over, or there is a permit. */
-    void pause(Duration time, Semaphore woken) throws InterruptedException;
+    void pause(Duration time, Semaphore wakeSignal) throws InterruptedException;
   }
 
-  private RunningTask(PeriodicTask task, Pauses pauses) {
+  private RunningTask(PeriodicTask task, PauseStrategy pauseStrategy) {
     this.task = task;
-    this.pauses = pauses;
-    this.thread = (task.heavy() ? Thread.ofPlatform().daemon() : Thread.ofVirtual()).name(task.name())
+    this.pauseStrategy = pauseStrategy;
+    this.thread = (task.needsPlatformThread() ? Thread.ofPlatform().daemon() : Thread.ofVirtual()).name(task.name())
         .unstarted(this::run);
   }
 
   static RunningTask start(PeriodicTask task) {
-    return start(task, (time, woken) -> {
-      if (woken.tryAcquire(TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS)) {
-        woken.drainPermits();
+    return start(task, (time, wakeSignal) -> {
+      if (wakeSignal.tryAcquire(TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS)) {
+        wakeSignal.drainPermits();
       }
     });
   }
 
-  static RunningTask start(PeriodicTask task, Pauses pauses) {
-    RunningTask running = new RunningTask(task, pauses);
+  static RunningTask start(PeriodicTask task, PauseStrategy pauseStrategy) {
+    RunningTask running = new RunningTask(task, pauseStrategy);
     running.thread.start();
     return running;
   }
 
   /** Ends the current pause, or skips the next one if a run is in progress. */
   public void wake() {
-    woken.release();
+    wakeSignal.release();
   }
 
   /** Interrupts the run and waits up to ten seconds; returns whether the task has fully stopped. Idempotent. */
@@ -65,10 +65,10 @@ public final class RunningTask {
     stopped = true;
     thread.interrupt();
     try {
-      if (thread.join(STOP_WITHIN)) {
+      if (thread.join(STOP_TIMEOUT)) {
         return true;
       }
-      LOG.warn("{} did not stop within {} s", task.name(), STOP_WITHIN.toSeconds());
+      LOG.warn("{} did not stop within {} s", task.name(), STOP_TIMEOUT.toSeconds());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -79,8 +79,8 @@ public final class RunningTask {
     try {
       Duration pause = task.initialDelay();
       while (!stopped) {
-        pauses.pause(pause, woken);
-        pause = next();
+        pauseStrategy.pause(pause, wakeSignal);
+        pause = runOnce();
       }
     } catch (InterruptedException _) {
       LOG.debug("{}: the node is shutting down", task.name());
@@ -88,7 +88,7 @@ public final class RunningTask {
   }
 
   /** Runs once if the condition holds; returns the pause until the next run. */
-  private Duration next() throws InterruptedException {
+  private Duration runOnce() throws InterruptedException {
     try {
       if (!task.condition().isMet()) {
         return task.interval();

@@ -3,11 +3,11 @@ package io.spike.nexus.tenant;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.proposal.Mutation;
 
 /** Reads and changes how long a tenant's audit records of allowed and denied requests are retained. Thread-safe. */
@@ -15,18 +15,18 @@ public final class RecordRetention {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
 
-  public RecordRetention(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+  public RecordRetention(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
   }
 
-  public Result<RetentionHead> get(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> store.log().retention(tenants.known(tenant)));
+  public Result<RetentionState> get(Call call, String tenant) throws Exception {
+    return reader.read(call, _ -> store.log().retention(tenants.requireNumber(tenant)));
   }
 
   /**
@@ -36,8 +36,8 @@ public final class RecordRetention {
    * @param accessDays days to retain access records; 0 for no limit
    * @param denialDays days to retain denials, likewise
    */
-  public Result<RetentionHead> change(Call call, String tenant, int accessDays, int denialDays) throws Exception {
-    int number = tenants.existing(call, tenant);
+  public Result<RetentionState> change(Call call, String tenant, int accessDays, int denialDays) throws Exception {
+    int number = tenants.requireNumberAfterCatchUp(call, tenant);
     Result<Long> written = writer.write(call, number,
         Mutation.of(tenant, new AuditEvent.RetentionChanged(accessDays, denialDays)));
     Await.on(store.log().await(written.position().sequence()), call.deadline());

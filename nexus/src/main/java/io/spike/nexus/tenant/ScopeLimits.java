@@ -6,8 +6,8 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.StoredScopes;
 import io.spike.store.log.LogState;
@@ -28,17 +28,17 @@ import org.jspecify.annotations.Nullable;
 public final class ScopeLimits {
 
   /** The maximum scopes with limits per tenant; one response lists them all. */
-  static final int MAX = 10_000;
+  static final int MAX_SCOPES = 10_000;
   /** The maximum that a scope's pilot may give limits to, leaving some for the rest of the tenant. */
-  static final int MAX_PER_PILOT = 1000;
+  static final int MAX_SCOPES_PER_PILOT = 1000;
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final ScopeUsageTask usageTask;
 
-  public ScopeLimits(EventStore store, Tenants tenants, Reader reader, Writer writer, ScopeUsageTask usageTask) {
+  public ScopeLimits(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, ScopeUsageTask usageTask) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -53,11 +53,11 @@ public final class ScopeLimits {
    */
   public Result<StoredScopes.Scope> change(Call call, String tenant, String folder, TenantSettings limits)
       throws Exception {
-    call.permissions().requireWithin("tenants/" + tenant + "/" + folder);
-    int number = tenants.existing(call, tenant);
+    call.permissions().requireWithinScope("tenants/" + tenant + "/" + folder);
+    int number = tenants.requireNumberAfterCatchUp(call, tenant);
     call.permissions().authorize(store.state());
     requireKeys(store.state(), number);
-    Set<String> limited = limited(store.scopes().of(number)).keySet();
+    Set<String> limited = limitsByFolder(store.scopes().list(number)).keySet();
     String error = limited.contains(folder)
         ? null
         : capacityError(limited, call.principal().scope().map(Scope::prefixInTenant).orElse(""));
@@ -72,7 +72,7 @@ public final class ScopeLimits {
   }
 
   /** The limits of the scopes that have any, by folder. */
-  public static SortedMap<String, TenantSettings> limited(List<StoredScopes.Scope> scopes) {
+  public static SortedMap<String, TenantSettings> limitsByFolder(List<StoredScopes.Scope> scopes) {
     SortedMap<String, TenantSettings> limited = new TreeMap<>();
     scopes.stream().filter(scope -> !scope.limits().values().isEmpty())
         .forEach(scope -> limited.put(scope.folder(), scope.limits()));
@@ -86,30 +86,30 @@ public final class ScopeLimits {
    * @param own the prefix of the caller's folders; empty for the whole tenant
    */
   public static @Nullable String capacityError(Set<String> limited, String own) {
-    if (limited.size() >= MAX) {
-      return "a tenant can have at most " + MAX + " scopes with limits";
+    if (limited.size() >= MAX_SCOPES) {
+      return "a tenant can have at most " + MAX_SCOPES + " scopes with limits";
     }
-    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_PER_PILOT
-        ? "a scope's pilot can set limits on at most " + MAX_PER_PILOT + " nested scopes"
+    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_SCOPES_PER_PILOT
+        ? "a scope's pilot can set limits on at most " + MAX_SCOPES_PER_PILOT + " nested scopes"
         : null;
   }
 
   private static void requireKeys(LogState state, int tenant) throws Failure, TenantClosedException {
     TenantClosedException
-        .requireKeys(Optional.ofNullable(state.tenants().get(tenant)).orElseThrow(Tenants::unknown).state());
+        .requireKeys(Optional.ofNullable(state.tenants().get(tenant)).orElseThrow(Tenants::notFound).state());
   }
 
   /** The scopes with limits that the caller may see, by folder: all of the tenant's, or those within its own scope. */
-  public Result<List<StoredScopes.Scope>> all(Call call, String tenant) throws Exception {
-    Optional<Scope> confined = call.principal().scope();
-    if (confined.isPresent() && !confined.get().tenant().equals(tenant)) {
-      call.permissions().deny("outside " + confined.get());
+  public Result<List<StoredScopes.Scope>> list(Call call, String tenant) throws Exception {
+    Optional<Scope> callerScope = call.principal().scope();
+    if (callerScope.isPresent() && !callerScope.get().tenant().equals(tenant)) {
+      call.permissions().deny("outside " + callerScope.get());
     }
     return reader.read(call, view -> {
-      int number = tenants.known(tenant);
+      int number = tenants.requireNumber(tenant);
       requireKeys(view.state(), number);
-      return store.scopes().of(number).stream().filter(scope -> !scope.limits().values().isEmpty()
-          && confined.stream().allMatch(own -> own.covers("tenants/" + tenant + "/" + scope.folder() + "/-"))).toList();
+      return store.scopes().list(number).stream().filter(scope -> !scope.limits().values().isEmpty()
+          && callerScope.stream().allMatch(own -> own.covers("tenants/" + tenant + "/" + scope.folder() + "/-"))).toList();
     });
   }
 }

@@ -5,7 +5,7 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.projection.TenantScopes;
@@ -32,19 +32,19 @@ public final class ScopeUsageTask implements AutoCloseable {
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final Caller self;
   private final RunningTask running;
-  private final RunningCounts counts;
+  private final ScopeUsageCounter counts;
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public ScopeUsageTask(EventStore store, RaftNode raft, Writer writer, String self) {
+  public ScopeUsageTask(EventStore store, RaftNode raft, LogWriter writer, String self) {
     this.store = store;
     this.writer = writer;
-    this.counts = new RunningCounts(store.scopes()::count);
+    this.counts = new ScopeUsageCounter(store.scopes()::countExistingUsage);
     this.self = new Caller(self, "a part of the tenant has limits", "");
     this.running = PeriodicTask.every("part-counting", POLL_INTERVAL, this::countAll)
-        .when(RunCondition.ofLeaderWithKeys(store, raft)).asHeavy().start();
+        .onlyWhen(RunCondition.unsealedLeader(store, raft)).onPlatformThread().start();
   }
 
   /**
@@ -54,20 +54,20 @@ public final class ScopeUsageTask implements AutoCloseable {
    */
   void count(int tenant, String folder, Instant deadline) throws Exception {
     Optional<TenantScopes.ScopeId> scope = store.scopes().id(tenant, folder)
-        .filter(store.scopes().uncounted()::contains);
+        .filter(store.scopes().uncountedScopes()::contains);
     if (scope.isPresent()) {
-      write(scope.get(), Await.on(counts.of(scope.get()), deadline));
+      write(scope.get(), Await.on(counts.startOrJoin(scope.get()), deadline));
     }
   }
 
   /** A failure on one scope does not stop the others from being counted. */
   private void countAll() throws Exception {
     List<Exception> failures = new ArrayList<>();
-    for (TenantScopes.ScopeId scope : store.scopes().uncounted()) {
+    for (TenantScopes.ScopeId scope : store.scopes().uncountedScopes()) {
       Tenant tenant = store.state().tenants().get(scope.tenant());
       if (tenant != null && tenant.state() == Tenant.State.ACTIVE) {
         try {
-          write(scope, store.scopes().count(scope));
+          write(scope, store.scopes().countExistingUsage(scope));
         } catch (RuntimeException | RefusedException e) {
           failures.add(e);
         }
@@ -90,7 +90,7 @@ public final class ScopeUsageTask implements AutoCloseable {
   private long write(TenantScopes.ScopeId scope, Mutation mutation, Instant deadline) throws Exception {
     try {
       return writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
-          _ -> new Writer.Authorized(scope.tenant(), self)).sequence();
+          _ -> new LogWriter.Authorized(scope.tenant(), self)).sequence();
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.NothingNew) {
         // Another node finished first.

@@ -18,7 +18,7 @@ public record TenantChange(TenantSettings settings, @Nullable String tenantClass
     return new TenantChange(settings, null, null);
   }
 
-  boolean describes() {
+  boolean changesDescription() {
     return tenantClass != null || labels != null;
   }
 }

@@ -3,7 +3,7 @@ package io.spike.nexus.tenant;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.task.RunCondition;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.proposal.Caller;
@@ -27,29 +27,29 @@ public final class TenantErasureTask implements AutoCloseable {
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
-  private final Writer writer;
+  private final LogWriter writer;
   private final Supplier<Collection<String>> members;
   private final Caller self;
   private final RunningTask running;
 
   /** Starts immediately; {@code members} names all nodes, and {@code self} is this node's SPIFFE ID. */
-  public TenantErasureTask(EventStore store, RaftNode raft, Writer writer, Supplier<Collection<String>> members,
+  public TenantErasureTask(EventStore store, RaftNode raft, LogWriter writer, Supplier<Collection<String>> members,
       String self) {
     this.store = store;
     this.writer = writer;
     this.members = members;
     this.self = new Caller(self, "the tenant was erased", "");
     this.running = PeriodicTask.every("tenant-erasure", POLL_INTERVAL, this::tick)
-        .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
+        .onlyWhen(RunCondition.unsealedLeader(store, raft)).start();
   }
 
   private void tick() throws Exception {
-    for (Tenant tenant : store.tenantErasure().unfinished()) {
-      while (commit(store.tenantErasure().next(current(tenant), self))) {
+    for (Tenant tenant : store.tenantErasure().uncertifiedTenants()) {
+      while (commit(store.tenantErasure().proposeNextRemoval(current(tenant), self))) {
         // The next step depends on this one's result.
         Thread.onSpinWait();
       }
-      commit(store.tenantErasure().certificate(current(tenant), self, members.get()));
+      commit(store.tenantErasure().proposeCertificate(current(tenant), self, members.get()));
     }
   }
 
@@ -62,7 +62,7 @@ public final class TenantErasureTask implements AutoCloseable {
     if (step.isEmpty()) {
       return false;
     }
-    Outcome outcome = writer.control(step::get, Instant.now().plus(STEP_TIMEOUT));
+    Outcome outcome = writer.submitControlEntry(step::get, Instant.now().plus(STEP_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused) {
       throw new IOException("a tenant erasure step was rejected: " + refused.refusal());
     }

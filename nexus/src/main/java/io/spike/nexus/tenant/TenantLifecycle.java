@@ -5,9 +5,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
@@ -35,21 +35,21 @@ public final class TenantLifecycle {
 
   private final EventStore store;
   private final Tenants tenants;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
 
-  public TenantLifecycle(EventStore store, Tenants tenants, Reader reader, Writer writer) {
+  public TenantLifecycle(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
   }
 
-  public Result<TenantView> create(Call call, String name, TenantChange first) throws Exception {
+  public Result<TenantView> create(Call call, String name, TenantChange initialChange) throws Exception {
     List<Mutation> mutations = new ArrayList<>();
     mutations.add(new TenantMutation.CreateTenant(name));
-    if (!first.settings().values().isEmpty() || first.describes()) {
-      mutations.add(mutation(TenantEvent.TenantChanged.NEW, name, TenantDescription.NONE, first));
+    if (!initialChange.settings().values().isEmpty() || initialChange.changesDescription()) {
+      mutations.add(mutation(TenantEvent.TenantChanged.NEW, name, TenantDescription.NONE, initialChange));
     }
     try {
       return write(call, name, mutations);
@@ -64,7 +64,7 @@ public final class TenantLifecycle {
   /** Returns a tenant; 404 if it does not exist. Tenants outside the caller's scope are not revealed. */
   public Result<TenantView> get(Call call, String name) throws Exception {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
-    call.permissions().requireWithin("tenants/" + name + "/-");
+    call.permissions().requireWithinScope("tenants/" + name + "/-");
     return reader.read(call, view -> view(view.state(), name));
   }
 
@@ -84,67 +84,67 @@ public final class TenantLifecycle {
   }
 
   public Result<TenantView> change(Call call, String name, TenantChange change) throws Exception {
-    reader.confirm(call.deadline());
-    int number = tenants.known(name);
+    reader.catchUp(call.deadline());
+    int number = tenants.requireNumber(name);
     LogState state = store.state();
-    TenantChange allowed = new TenantChange(OperatorClosure.allowed(call, store, state, number, change.settings()),
+    TenantChange allowed = new TenantChange(OperatorLockout.checkSettingChanges(call, store, state, number, change.settings()),
         change.tenantClass(), change.labels());
-    if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.describes()) {
+    if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.changesDescription()) {
       return new Result<>(view(state, name), state.position());
     }
-    return write(call, name, List.of(mutation(number, name, store.tenants().describe(record(state, number)), allowed)));
+    return write(call, name, List.of(mutation(number, name, store.tenants().describe(tenantRecord(state, number)), allowed)));
   }
 
   /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */
-  public Result<TenantView> close(Call call, String name, boolean closed) throws Exception {
+  public Result<TenantView> setClosedToOperators(Call call, String name, boolean closed) throws Exception {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
-    call.permissions().requireWithin("tenants/" + name + "/-");
+    call.permissions().requireWithinScope("tenants/" + name + "/-");
     if (!closed) {
-      OperatorGrants.requireOwn(call);
+      OperatorGrants.requireTenantPilot(call);
     }
-    return set(call, name, TenantSetting.CLOSED_TO_OPERATOR, closed);
+    return setFlag(call, name, TenantSetting.CLOSED_TO_OPERATOR, closed);
   }
 
   /** Makes all nodes wipe the tenant's keys. Its own pilot may do this only if it has a tenant-held key. */
   public Result<TenantView> seal(Call call, String name) throws Exception {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
-    call.permissions().requireWithin("tenants/" + name + "/-");
-    if (call.principal().scope().isPresent() && !isHeld(call, name)) {
+    call.permissions().requireWithinScope("tenants/" + name + "/-");
+    if (call.principal().scope().isPresent() && !hasTenantHeldKey(call, name)) {
       throw Failure
           .badRequest("only an operator can seal a tenant that has no tenant-held key, because its pilot could not "
               + "unseal it again");
     }
-    return set(call, name, TenantSetting.SEALED, true);
+    return setFlag(call, name, TenantSetting.SEALED, true);
   }
 
   /** Unseals a tenant that needs no shards. */
   public Result<TenantView> unseal(Call call, String name) throws Exception {
-    if (isHeld(call, name)) {
-      Tenant tenant = record(store.state(), tenants.known(name));
+    if (hasTenantHeldKey(call, name)) {
+      Tenant tenant = tenantRecord(store.state(), tenants.requireNumber(name));
       if (tenant.state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED,
-            "unsealing this tenant requires " + tenant.lifecycle().holders().threshold()
+            "unsealing this tenant requires " + tenant.lifecycle().heldKeyShares().threshold()
                 + " shards from its key holders; submit them with 'spike tenant unseal'");
       }
     }
-    return set(call, name, TenantSetting.SEALED, false);
+    return setFlag(call, name, TenantSetting.SEALED, false);
   }
 
-  private boolean isHeld(Call call, String name) throws Exception {
-    reader.confirm(call.deadline());
-    return record(store.state(), tenants.known(name)).isHeld();
+  private boolean hasTenantHeldKey(Call call, String name) throws Exception {
+    reader.catchUp(call.deadline());
+    return tenantRecord(store.state(), tenants.requireNumber(name)).hasTenantHeldKey();
   }
 
   /** Sets a state, unless the tenant has it. */
-  public Result<TenantView> set(Call call, String name, TenantSetting state, boolean enabled) throws Exception {
-    reader.confirm(call.deadline());
+  public Result<TenantView> setFlag(Call call, String name, TenantSetting state, boolean enabled) throws Exception {
+    reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
-    Tenant now = record(store.state(), tenants.known(name));
-    if (now.state() == Tenant.State.ERASED) {
+    Tenant current = tenantRecord(store.state(), tenants.requireNumber(name));
+    if (current.state() == Tenant.State.ERASED) {
       throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
     }
-    return now.settings().is(state) == enabled
-        ? new Result<>(view(name, now), store.state().position())
+    return current.settings().isEnabled(state) == enabled
+        ? new Result<>(view(name, current), store.state().position())
         : change(call, name, TenantChange.of(TenantSettings.of(state, enabled ? 1 : 0)));
   }
 
@@ -157,17 +157,17 @@ public final class TenantLifecycle {
     if (!name.equals(confirm)) {
       throw Failure.badRequest("confirm must repeat the tenant name, because erasing a tenant is permanent");
     }
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
-    TenantView now = view(store.state(), name);
-    return now.record().state() == Tenant.State.ERASED
-        ? new Result<>(now, store.state().position())
-        : write(call, name, List.of(Mutation.of(name, new TenantEvent.TenantErased(now.record().number()))));
+    TenantView current = view(store.state(), name);
+    return current.record().state() == Tenant.State.ERASED
+        ? new Result<>(current, store.state().position())
+        : write(call, name, List.of(Mutation.of(name, new TenantEvent.TenantErased(current.record().number()))));
   }
 
   private static Mutation mutation(int number, String name, TenantDescription old, TenantChange change) {
     TenantEvent.TenantChanged changed = new TenantEvent.TenantChanged(number, change.settings());
-    return change.describes()
+    return change.changesDescription()
         ? Mutation.of(name, changed,
             new TenantDescription(Objects.requireNonNullElse(change.tenantClass(), old.tenantClass()),
                 Objects.requireNonNullElse(change.labels(), old.labels())).encode())
@@ -176,7 +176,7 @@ public final class TenantLifecycle {
 
   private Result<TenantView> write(Call call, String name, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
-        view -> new Writer.Authorized(SYSTEM, call.permissions().authorize(view)));
+        view -> new LogWriter.Authorized(SYSTEM, call.permissions().authorize(view)));
     call.audit().setRecordedByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
     Await.on(store.log().await(last), call.deadline());
@@ -184,7 +184,7 @@ public final class TenantLifecycle {
   }
 
   private TenantView view(LogState state, String name) throws Failure {
-    return view(name, record(state, tenants.known(name)));
+    return view(name, tenantRecord(state, tenants.requireNumber(name)));
   }
 
   private TenantView view(String name, Tenant tenant) {
@@ -192,10 +192,10 @@ public final class TenantLifecycle {
         store.metadataLimits().usage(tenant.number()));
   }
 
-  private static Tenant record(LogState state, int number) throws Failure {
+  private static Tenant tenantRecord(LogState state, int number) throws Failure {
     Tenant tenant = state.tenants().get(number);
     if (tenant == null || number == SYSTEM) {
-      throw Tenants.unknown();
+      throw Tenants.notFound();
     }
     return tenant;
   }

@@ -5,4 +5,4 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
 
 /** A snapshot of a tenant: its name, record, description and usage. */
-public record TenantView(String name, Tenant record, TenantDescription description, Usage use) {}
+public record TenantView(String name, Tenant record, TenantDescription description, Usage usage) {}

@@ -3,9 +3,9 @@ package io.spike.nexus.tenant;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.proposal.Outcome;
@@ -21,18 +21,18 @@ import org.slf4j.LoggerFactory;
 public final class Tenants {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
-  public static final Failure UNKNOWN = Failure.notFound("there is no such tenant");
+  public static final Failure NOT_FOUND = Failure.notFound("there is no such tenant");
 
   private static final Logger LOG = LoggerFactory.getLogger(Tenants.class);
   private static final int REQUEST_ID_BYTES = 16;
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final boolean autoCreate;
 
   /** @param autoCreate whether the first write to a tenant creates it */
-  public Tenants(EventStore store, Reader reader, Writer writer, boolean autoCreate) {
+  public Tenants(EventStore store, LogReader reader, LogWriter writer, boolean autoCreate) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -40,41 +40,41 @@ public final class Tenants {
   }
 
   /** The number in this node's view; 404 if unknown. For confirmed reads. */
-  public int known(String name) throws Failure {
-    return store.tenants().number(name).orElseThrow(Tenants::unknown);
+  public int requireNumber(String name) throws Failure {
+    return store.tenants().number(name).orElseThrow(Tenants::notFound);
   }
 
-  public static Failure unknown() {
-    return UNKNOWN;
+  public static Failure notFound() {
+    return NOT_FOUND;
   }
 
   /** The number; 404 only after this node has caught up. For writes to a tenant that must exist. */
-  public int existing(Call call, String name) throws Exception {
+  public int requireNumberAfterCatchUp(Call call, String name) throws Exception {
     Optional<Integer> number = store.tenants().number(name);
     if (number.isPresent()) {
       return number.get();
     }
-    reader.confirm(call.deadline());
-    return known(name);
+    reader.catchUp(call.deadline());
+    return requireNumber(name);
   }
 
   /** The number, creating a missing tenant if automatic creation is enabled. */
-  public int existingOrNew(Call call, String name) throws Exception {
+  public int getOrCreate(Call call, String name) throws Exception {
     Optional<Integer> number = store.tenants().number(name);
     if (number.isPresent() || !autoCreate) {
-      return number.isPresent() ? number.get() : existing(call, name);
+      return number.isPresent() ? number.get() : requireNumberAfterCatchUp(call, name);
     }
     // This node may not know yet that the caller's token was revoked.
-    reader.confirm(call.deadline());
+    reader.catchUp(call.deadline());
     Await.on(store.log().await(create(call, name)), call.deadline());
-    return known(name);
+    return requireNumber(name);
   }
 
   /** The number; empty if a write would create the tenant, and 404 if it would not. For dry runs. */
-  public Optional<Integer> possible(String name) throws Failure {
+  public Optional<Integer> findNumberForDryRun(String name) throws Failure {
     Optional<Integer> number = store.tenants().number(name);
     if (number.isEmpty() && !autoCreate) {
-      throw unknown();
+      throw notFound();
     }
     return number;
   }
@@ -85,7 +85,7 @@ public final class Tenants {
     try {
       Outcome.Accepted created = writer.write(requestId, List.of(new TenantMutation.CreateTenant(name)),
           call.deadline(),
-          view -> new Writer.Authorized(0, call.permissions().authorize(view)));
+          view -> new LogWriter.Authorized(0, call.permissions().authorize(view)));
       LOG.info("created a tenant at position {}.{}", created.clusterEpoch(), created.sequence());
       return created.sequence();
     } catch (RefusedException e) {

@@ -17,18 +17,18 @@ record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds) {
   }
 
   /** Limits a requested TTL, where 0 requests the default. */
-  long ttl(long requested) {
+  long capTtl(long requested) {
     long limit = TimeUnit.SECONDS.toNanos(ttlSeconds);
     return limit == 0 || (requested > 0 && requested < limit) ? requested : limit;
   }
 
   /** The limit for the token's renewals and children, which may have passed. */
-  long latest(Token token) {
-    long latest = isBatch() ? Math.min(token.latest(), token.until()) : token.latest();
+  long maxExpiry(Token token) {
+    long maxExpiry = isBatch() ? Math.min(token.maxExpiresAt(), token.expiresAt()) : token.maxExpiresAt();
     if (maxTtlSeconds > 0) {
-      return Math.min(latest, token.issued() + TimeUnit.SECONDS.toNanos(maxTtlSeconds));
+      return Math.min(maxExpiry, token.issuedAt() + TimeUnit.SECONDS.toNanos(maxTtlSeconds));
     }
-    return tokenType.equals("service") ? Math.min(latest, token.issued() + Tokens.MAX_TTL.toNanos()) : latest;
+    return tokenType.equals("service") ? Math.min(maxExpiry, token.issuedAt() + Tokens.MAX_TTL.toNanos()) : maxExpiry;
   }
 
   boolean isBatch() {

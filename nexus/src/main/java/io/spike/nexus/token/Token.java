@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the identity that logged in
  * @param tenant the tenant to which it is confined; empty for no limit beyond the identity's
- * @param until when it expires unless renewed
- * @param latest the limit for renewals
+ * @param expiresAt when it expires unless renewed
+ * @param maxExpiresAt the limit for renewals
  * @param renewable whether a renewal could ever extend it beyond its original expiry
  * @param login set if the identity comes from a trusted issuer
  */
-public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type,
+public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable, Type type,
     Credential.@Nullable Login login) {
 
   /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** Added to the format number if there is a login, so that a node that knows no issuers rejects the token. */
-  private static final int WITH_LOGIN = 0x10;
-  private static final int RANDOM = 8;
+  private static final int LOGIN_FLAG = 0x10;
+  private static final int NONCE_BYTES = 8;
 
   /** The kinds of Vault's tokens. Each has its own format number, so a node that does not know a kind rejects the token. */
   public enum Type {
@@ -52,44 +52,44 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
   }
 
   /** A token that has not been renewed. */
-  Token(SpiffeId id, String tenant, long issued, long until, long latest, Type type, Credential.@Nullable Login login) {
-    this(id, tenant, issued, until, latest, until < latest, type, login);
+  Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type, Credential.@Nullable Login login) {
+    this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login);
   }
 
-  Token withUntil(long time) {
-    return new Token(id, tenant, issued, time, latest, renewable, type, login);
+  Token withExpiresAt(long time) {
+    return new Token(id, tenant, issuedAt, time, maxExpiresAt, renewable, type, login);
   }
 
-  Token withLatest(long time) {
-    return new Token(id, tenant, issued, until, time, renewable, type, login);
+  Token withMaxExpiresAt(long time) {
+    return new Token(id, tenant, issuedAt, expiresAt, time, renewable, type, login);
   }
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
-    out.put((byte) (type.format | (login == null ? 0 : WITH_LOGIN))).putLong(issued).putLong(until).putLong(latest)
-        .put(Crypto.random(RANDOM));
-    put(out, tenant);
+    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG))).putLong(issuedAt).putLong(expiresAt).putLong(maxExpiresAt)
+        .put(Crypto.random(NONCE_BYTES));
+    writeText(out, tenant);
     if (login != null) {
-      put(out, login.issuer());
-      put(out.putLong(login.role()), login.subject());
+      writeText(out, login.issuer());
+      writeText(out.putLong(login.role()), login.subject());
     }
     out.put(id.toString().getBytes(UTF_8));
     return Arrays.copyOf(out.array(), out.position());
   }
 
-  private static void put(ByteBuffer out, String text) {
+  private static void writeText(ByteBuffer out, String text) {
     byte[] bytes = text.getBytes(UTF_8);
     out.put((byte) bytes.length).put(bytes);
   }
 
-  private static String text(ByteBuffer in, int length) {
+  private static String readText(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return new String(bytes, UTF_8);
   }
 
-  private static String text(ByteBuffer in) {
-    return text(in, Byte.toUnsignedInt(in.get()));
+  private static String readText(ByteBuffer in) {
+    return readText(in, Byte.toUnsignedInt(in.get()));
   }
 
   /** Parses authenticated claims from {@link #encode}; throws {@link IllegalArgumentException} for another format. */
@@ -97,16 +97,16 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
     try {
       ByteBuffer in = ByteBuffer.wrap(claims);
       byte format = in.get();
-      Type type = Type.of(format & ~WITH_LOGIN);
-      long issued = in.getLong();
-      long until = in.getLong();
-      long latest = in.getLong();
-      in.position(in.position() + RANDOM);
-      String tenant = text(in);
-      Credential.Login login = (format & WITH_LOGIN) == 0
+      Type type = Type.of(format & ~LOGIN_FLAG);
+      long issuedAt = in.getLong();
+      long expiresAt = in.getLong();
+      long maxExpiresAt = in.getLong();
+      in.position(in.position() + NONCE_BYTES);
+      String tenant = readText(in);
+      Credential.Login login = (format & LOGIN_FLAG) == 0
           ? null
-          : new Credential.Login(text(in), in.getLong(), text(in));
-      return new Token(SpiffeId.parse(text(in, in.remaining())), tenant, issued, until, latest, type, login);
+          : new Credential.Login(readText(in), in.getLong(), readText(in));
+      return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type, login);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

@@ -9,9 +9,9 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.RefusedException;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
@@ -42,20 +42,20 @@ public final class Tokens {
   public static final Duration MAX_TTL = Duration.ofHours(24);
 
   private static final String PREFIX = "s.";
-  private static final String EXPIRED = "the token has expired";
-  private static final int MAC = 16;
+  private static final String EXPIRED_REASON = "the token has expired";
+  private static final int MAC_BYTES = 16;
   private static final int SYSTEM = 0;
   static final int MAX_LENGTH = 4096;
 
   private final EventStore store;
-  private final Reader reader;
-  private final Writer writer;
+  private final LogReader reader;
+  private final LogWriter writer;
   private final IssuerRegistry issuers;
   private final InstantSource clock;
   private final Duration defaultTtl;
 
   /** @param defaultTtl the TTL from login or renewal, at most {@link #MAX_TTL} */
-  public Tokens(EventStore store, Reader reader, Writer writer, IssuerRegistry issuers, InstantSource clock,
+  public Tokens(EventStore store, LogReader reader, LogWriter writer, IssuerRegistry issuers, InstantSource clock,
       Duration defaultTtl) {
     this.store = store;
     this.reader = reader;
@@ -71,7 +71,7 @@ public final class Tokens {
   }
 
   /** A token and its claims; the text is a secret. */
-  public record Issued(String text, Token token) {
+  public record IssuedToken(String text, Token token) {
 
     /** Omits the text. */
     @Override
@@ -92,22 +92,22 @@ public final class Tokens {
    * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #MAX_TTL} at most,
    * unless it is a periodic token straight from a login through an issuer, whose removal would revoke it.
    *
-   * @param latest a further limit for renewals, in nanoseconds since 1970
+   * @param maxExpiresAt a further limit for renewals, in nanoseconds since 1970
    */
-  public Issued issue(Credential caller, Lifetime requested, long latest) {
+  public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) {
     long now = Clocks.nanos(clock);
     boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
         && caller.method() == Credential.Method.ISSUER_JWT;
     long maxTtl = requested.maxTtl() > 0 ? Math.min(requested.maxTtl(), MAX_TTL.toNanos()) : MAX_TTL.toNanos();
-    long end = unlimited ? latest : Math.min(latest, now + maxTtl);
-    long until = Math.min(now + grantedTtl(requested.ttl()), end);
-    Token token = new Token(caller.id(), caller.tenant(), now, until,
-        requested.type() == Token.Type.BATCH ? until : end,
+    long end = unlimited ? maxExpiresAt : Math.min(maxExpiresAt, now + maxTtl);
+    long expiresAt = Math.min(now + grantedTtl(requested.ttl()), end);
+    Token token = new Token(caller.id(), caller.tenant(), now, expiresAt,
+        requested.type() == Token.Type.BATCH ? expiresAt : end,
         requested.type(), caller.login());
     byte[] claims = token.encode();
-    byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
-    System.arraycopy(store.metadata().tokenMac(claims), 0, whole, claims.length, MAC);
-    return new Issued(text(whole), token);
+    byte[] claimsWithMac = Arrays.copyOf(claims, claims.length + MAC_BYTES);
+    System.arraycopy(store.metadata().tokenMac(claims), 0, claimsWithMac, claims.length, MAC_BYTES);
+    return new IssuedToken(text(claimsWithMac), token);
   }
 
   /**
@@ -116,25 +116,25 @@ public final class Tokens {
    * @param parent the caller's token, if it sent one
    * @return empty if {@code parent} is no longer valid
    */
-  public Optional<Issued> create(Credential caller, Optional<String> parent, Lifetime requested) throws Exception {
+  public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested) throws Exception {
     if (parent.isEmpty()) {
       return Optional.of(issue(caller, requested, Token.UNLIMITED));
     }
-    Optional<Valid> valid = valid(parent.get());
+    Optional<ValidToken> valid = findValid(parent.get());
     if (valid.isEmpty()) {
       return Optional.empty();
     }
     return Optional
-        .of(issue(caller, new Lifetime(requested.type(), valid.get().limits.ttl(requested.ttl()), requested.maxTtl()),
+        .of(issue(caller, new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
             requireTimeLeft(valid.get().token)));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
   private long requireTimeLeft(Token token) throws Failure {
-    if (token.latest() <= Clocks.nanos(clock)) {
+    if (token.maxExpiresAt() <= Clocks.nanos(clock)) {
       throw Failure.badRequest("the token is past its role's maximum TTL; log in again");
     }
-    return token.latest();
+    return token.maxExpiresAt();
   }
 
   /** The TTL granted for a requested TTL, in nanoseconds; 0 requests the default. */
@@ -142,28 +142,28 @@ public final class Tokens {
     return requested <= 0 ? defaultTtl.toNanos() : Math.min(requested, defaultTtl.toNanos());
   }
 
-  private static String text(byte[] whole) {
-    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(whole);
+  private static String text(byte[] claimsWithMac) {
+    return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(claimsWithMac);
   }
 
   /** The claims of a currently valid token; otherwise empty. Reflects every revocation acknowledged by any node. */
   public Optional<Token> find(String text) throws Exception {
-    return valid(text).map(Valid::token);
+    return findValid(text).map(ValidToken::token);
   }
 
   /** A valid token with its current expiry, and the limit for renewals that its role allows now. */
-  private record Valid(Token token, RoleLimits limits) {}
+  private record ValidToken(Token token, RoleLimits limits) {}
 
-  private Optional<Valid> valid(String text) throws Exception {
-    Optional<Token> token = read(text);
+  private Optional<ValidToken> findValid(String text) throws Exception {
+    Optional<Token> token = parse(text);
     if (token.isEmpty()) {
       return Optional.empty();
     }
     catchUp();
-    Token current = until(hash(text)).map(token.get()::withUntil).orElse(token.get());
-    return current.until() <= Clocks.nanos(clock)
+    Token current = until(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
+    return current.expiresAt() <= Clocks.nanos(clock)
         ? Optional.empty()
-        : limits(current).map(limits -> new Valid(current.withLatest(limits.latest(current)), limits));
+        : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
   }
 
   /** Empty if the token's role no longer exists. */
@@ -177,13 +177,13 @@ public final class Tokens {
 
   /** Waits until this node knows every acknowledged renewal and revocation. */
   public void catchUp() throws Exception {
-    reader.confirm(Call.deadlineFromNow());
+    reader.catchUp(Call.deadlineFromNow());
   }
 
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
-    return read(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-        new TokenValidity(token, TokenExpiry.name(hash(text)))));
+    return parse(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
+        new TokenValidity(token, TokenExpiry.recordName(hash(text)))));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
@@ -191,9 +191,9 @@ public final class Tokens {
 
     private final Token token;
     private final String name;
-    private volatile @Nullable Lookup last;
+    private volatile @Nullable Lookup cachedLookup;
 
-    private record Lookup(LogState state, long sequence, Optional<Long> until) {}
+    private record Lookup(LogState state, long sequence, Optional<Long> expiresAt) {}
 
     TokenValidity(Token token, String name) {
       this.token = token;
@@ -202,23 +202,23 @@ public final class Tokens {
 
     @Override
     public Optional<String> invalidReason() throws TenantClosedException {
-      return Tokens.this.invalidReason(token, lookUp().until);
+      return Tokens.this.invalidReason(token, lookUp().expiresAt);
     }
 
     @Override
     public Optional<Revision> revision() {
-      return Optional.of(store.requests().revision(SYSTEM, Subject.NOTE, name, lookUp().sequence));
+      return Optional.of(store.requestProposals().revision(SYSTEM, Subject.NOTE, name, lookUp().sequence));
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
     private Lookup lookUp() {
       LogState state = store.state();
-      Lookup lookup = last;
+      Lookup lookup = cachedLookup;
       if (lookup == null || lookup.state != state) {
-        Optional<StoredMetadata.Versioned> stored = store.metadata().find(SYSTEM, name);
-        lookup = new Lookup(state, stored.map(StoredMetadata.Versioned::sequence).orElse(0L),
+        Optional<StoredMetadata.VersionedRecord> stored = store.metadata().find(SYSTEM, name);
+        lookup = new Lookup(state, stored.map(StoredMetadata.VersionedRecord::sequence).orElse(0L),
             stored.map(Tokens::until));
-        last = lookup;
+        cachedLookup = lookup;
       }
       return lookup;
     }
@@ -226,9 +226,9 @@ public final class Tokens {
 
   /** @param stored the expiry that a renewal or revocation has set */
   private Optional<String> invalidReason(Token token, Optional<Long> stored) throws TenantClosedException {
-    long until = stored.orElse(token.until());
-    if (until <= Clocks.nanos(clock)) {
-      return Optional.of(until == 0 ? "the token was revoked" : EXPIRED);
+    long expiresAt = stored.orElse(token.expiresAt());
+    if (expiresAt <= Clocks.nanos(clock)) {
+      return Optional.of(expiresAt == 0 ? "the token was revoked" : EXPIRED_REASON);
     }
     return limits(token).isPresent()
         ? Optional.empty()
@@ -236,19 +236,19 @@ public final class Tokens {
   }
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
-  public Optional<Token> read(String text) {
+  public Optional<Token> parse(String text) {
     if (!isToken(text) || text.length() > MAX_LENGTH) {
       return Optional.empty();
     }
     try {
-      byte[] whole = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()).getBytes(US_ASCII));
+      byte[] claimsWithMac = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()).getBytes(US_ASCII));
       // Revocations are keyed by the text, so other padding or trailing bits would bypass them.
-      if (whole.length <= MAC || !text(whole).equals(text)) {
+      if (claimsWithMac.length <= MAC_BYTES || !text(claimsWithMac).equals(text)) {
         return Optional.empty();
       }
-      byte[] claims = Arrays.copyOf(whole, whole.length - MAC);
-      byte[] proof = Arrays.copyOfRange(whole, claims.length, whole.length);
-      return MessageDigest.isEqual(proof, Arrays.copyOf(store.metadata().tokenMac(claims), MAC))
+      byte[] claims = Arrays.copyOf(claimsWithMac, claimsWithMac.length - MAC_BYTES);
+      byte[] mac = Arrays.copyOfRange(claimsWithMac, claims.length, claimsWithMac.length);
+      return MessageDigest.isEqual(mac, Arrays.copyOf(store.metadata().tokenMac(claims), MAC_BYTES))
           ? Optional.of(Token.decode(claims))
           : Optional.empty();
     } catch (IllegalArgumentException _) {
@@ -258,22 +258,22 @@ public final class Tokens {
 
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
   public String invalidReason(String text) throws TenantClosedException {
-    Optional<Token> token = read(text);
-    return token.isEmpty() ? EXPIRED : invalidReason(token.get(), until(hash(text))).orElse(EXPIRED);
+    Optional<Token> token = parse(text);
+    return token.isEmpty() ? EXPIRED_REASON : invalidReason(token.get(), until(hash(text))).orElse(EXPIRED_REASON);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */
   public long creationTtl(String text) {
-    return read(text).map(token -> token.until() - token.issued()).orElse(0L);
+    return parse(text).map(token -> token.expiresAt() - token.issuedAt()).orElse(0L);
   }
 
   private Optional<Long> until(String hash) {
-    return store.metadata().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
+    return store.metadata().find(SYSTEM, TokenExpiry.recordName(hash)).map(Tokens::until);
   }
 
-  private static long until(StoredMetadata.Versioned stored) {
+  private static long until(StoredMetadata.VersionedRecord stored) {
     try {
-      return TokenExpiry.decode(stored.text()).until();
+      return TokenExpiry.decode(stored.readContent()).expiresAt();
     } catch (DecryptionException e) {
       throw new IllegalStateException("metadata in entry " + stored.sequence() + ": " + e.getMessage(), e);
     }
@@ -289,7 +289,7 @@ public final class Tokens {
    * @param requested the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
    */
   public Optional<Token> renew(Call call, String text, long requested) throws Exception {
-    Optional<Valid> valid = valid(text);
+    Optional<ValidToken> valid = findValid(text);
     if (valid.isEmpty()) {
       return Optional.empty();
     }
@@ -302,8 +302,8 @@ public final class Tokens {
       throw Failure.badRequest("the token's role allows only batch tokens, which cannot be renewed; log in again");
     }
     long ttl = requested == 0 || token.type() == Token.Type.PERIODIC ? creationTtl(text) : requested;
-    long until = Math.min(Clocks.nanos(clock) + grantedTtl(limits.ttl(ttl)), requireTimeLeft(token));
-    return write(call, text, until) ? Optional.of(token.withUntil(until)) : Optional.empty();
+    long expiresAt = Math.min(Clocks.nanos(clock) + grantedTtl(limits.capTtl(ttl)), requireTimeLeft(token));
+    return writeExpiry(call, text, expiresAt) ? Optional.of(token.withExpiresAt(expiresAt)) : Optional.empty();
   }
 
   /** Revokes a token on all nodes; an invalid token stays invalid. */
@@ -313,21 +313,21 @@ public final class Tokens {
       if (token.get().type() == Token.Type.BATCH) {
         throw Failure.badRequest("batch tokens cannot be revoked");
       }
-      write(call, text, 0);
+      writeExpiry(call, text, 0);
     }
   }
 
   /** Returns false if the token was revoked meanwhile, which is irreversible. */
-  private boolean write(Call call, String text, long until) throws Exception {
-    String name = TokenExpiry.name(hash(text));
+  private boolean writeExpiry(Call call, String text, long expiresAt) throws Exception {
+    String name = TokenExpiry.recordName(hash(text));
     while (true) {
-      StoredMetadata.@Nullable Versioned old = store.metadata().find(SYSTEM, name).orElse(null);
+      StoredMetadata.@Nullable VersionedRecord old = store.metadata().find(SYSTEM, name).orElse(null);
       if (old != null && until(old) == 0) {
-        return until == 0;
+        return expiresAt == 0;
       }
       try {
         Await.on(store.log().await(writer.write(call, SYSTEM, Mutation.of(name,
-            new MetadataCommand.WriteMetadata(old == null ? 0 : old.sequence()), new TokenExpiry(until).encode()))
+            new MetadataCommand.WriteMetadata(old == null ? 0 : old.sequence()), new TokenExpiry(expiresAt).encode()))
             .position()
             .sequence()), call.deadline());
         return true;

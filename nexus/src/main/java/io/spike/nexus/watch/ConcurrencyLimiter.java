@@ -8,15 +8,15 @@ import java.util.Map;
 /** Limits concurrent responses, in total and per caller, who may run many processes. Thread-safe. */
 public final class ConcurrencyLimiter {
 
-  private final String what;
+  private final String resourceName;
   private final int max;
   private final int maxPerCaller;
-  private final Map<String, Integer> callers = new HashMap<>();
+  private final Map<String, Integer> activeByCaller = new HashMap<>();
   private int active;
 
-  /** @param what the limited resource, in the plural, for error messages */
-  public ConcurrencyLimiter(String what, int max, int maxPerCaller) {
-    this.what = what;
+  /** @param resourceName the limited resource, in the plural, for error messages */
+  public ConcurrencyLimiter(String resourceName, int max, int maxPerCaller) {
+    this.resourceName = resourceName;
     this.max = max;
     this.maxPerCaller = maxPerCaller;
   }
@@ -25,18 +25,18 @@ public final class ConcurrencyLimiter {
   public synchronized void acquire(String caller) throws Failure {
     if (active >= max) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "this node has reached its limit of " + max + " " + what + "; retry, or use another node");
+          "this node has reached its limit of " + max + " " + resourceName + "; retry, or use another node");
     }
-    if (callers.getOrDefault(caller, 0) >= maxPerCaller) {
+    if (activeByCaller.getOrDefault(caller, 0) >= maxPerCaller) {
       throw Failure.notReady(Reason.OVERLOADED,
-          "this identity has reached its limit of " + maxPerCaller + " " + what + " on this node");
+          "this identity has reached its limit of " + maxPerCaller + " " + resourceName + " on this node");
     }
     active++;
-    callers.merge(caller, 1, Integer::sum);
+    activeByCaller.merge(caller, 1, Integer::sum);
   }
 
   public synchronized void release(String caller) {
     active--;
-    callers.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
+    activeByCaller.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
   }
 }

@@ -48,9 +48,9 @@ final class ExpirySchedule {
   /**
    * What has been loaded of one tenant.
    *
-   * @param authorization the last entry that had then changed the permissions that apply to the tenant
+   * @param lastPermissionChange the last entry that had then changed the permissions that apply to the tenant
    */
-  private record Loaded(long authorization, Set<String> paths) {}
+  private record LoadedTenant(long lastPermissionChange, Set<String> paths) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(ExpirySchedule.class);
   private static final int SYSTEM = 0;
@@ -58,37 +58,37 @@ final class ExpirySchedule {
   private final EventStore store;
   private final MetadataReader metadata;
   private final Call call;
-  private final String watched;
+  private final String watchedPath;
   private final int maxSecrets;
-  private final Map<Integer, Loaded> loaded = new HashMap<>();
+  private final Map<Integer, LoadedTenant> loaded = new HashMap<>();
   private final NavigableSet<Expiry> pending = new TreeSet<>(
       Comparator.comparingLong(Expiry::time).thenComparing(Expiry::path));
   private final Map<String, List<Expiry>> byPath = new HashMap<>();
-  private long reported;
+  private long reportedUpTo;
   /** Later expiries are not held, because the watch ends before them. 0 while nothing is loaded. */
-  private long horizon;
-  /** The {@link LogState#permissions} for which all tenants are loaded; -1 if some may not be. */
-  private long permissions = -1;
+  private long horizonTime;
+  /** The {@link LogState#lastPermissionChange} for which all tenants are loaded; -1 if some may not be. */
+  private long loadedPermissionsVersion = -1;
 
   /**
    * Creates an empty schedule, which is loaded on first use.
    *
-   * @param watched the watched secret or folder
+   * @param watchedPath the watched secret or folder
    * @param maxSecrets the maximum number of secrets to load
-   * @param reported the time up to which expiries are not wanted
+   * @param reportedUpTo the time up to which expiries are not wanted
    */
-  ExpirySchedule(EventStore store, MetadataReader metadata, Call call, String watched, int maxSecrets, long reported) {
+  ExpirySchedule(EventStore store, MetadataReader metadata, Call call, String watchedPath, int maxSecrets, long reportedUpTo) {
     this.store = store;
     this.metadata = metadata;
     this.call = call;
-    this.watched = watched;
+    this.watchedPath = watchedPath;
     this.maxSecrets = maxSecrets;
-    this.reported = reported;
+    this.reportedUpTo = reportedUpTo;
   }
 
   /** The time up to which all expiries in the state at the watch's position have been reported. */
-  long reported() {
-    return reported;
+  long reportedUpTo() {
+    return reportedUpTo;
   }
 
   long now() {
@@ -96,7 +96,7 @@ final class ExpirySchedule {
   }
 
   /** Nanoseconds until the next expiry. */
-  long untilNext() {
+  long nanosUntilNext() {
     return pending.isEmpty() ? Long.MAX_VALUE : pending.first().time - now();
   }
 
@@ -105,10 +105,10 @@ final class ExpirySchedule {
    *
    * @throws Failure as {@link #load}, which also describes the other parameters
    */
-  Optional<Expiry> due(long sequence, long time, IntPredicate isOpen) throws Failure {
-    load(sequence, time, isOpen);
+  Optional<Expiry> nextDue(long sequence, long time, IntPredicate hasTenantKeys) throws Failure {
+    load(sequence, time, hasTenantKeys);
     Optional<Expiry> due = pending.stream().findFirst().filter(first -> first.time <= time);
-    reported = Math.max(reported, due.map(first -> first.time - 1).orElse(time));
+    reportedUpTo = Math.max(reportedUpTo, due.map(first -> first.time - 1).orElse(time));
     return due;
   }
 
@@ -116,17 +116,17 @@ final class ExpirySchedule {
     pending.remove(expiry);
   }
 
-  void advance(OpenedChanges.Opened entry) {
+  void advance(DecryptedChangeCache.DecryptedEntry entry) {
     // An entry can arrive late, with expiries that are already due. Going back may repeat an expiry, but never skips one.
-    reported = entry.time();
-    if (entry.closed()) {
+    reportedUpTo = entry.time();
+    if (entry.keysMissing()) {
       unload(entry.tenant());
     } else if (entry.changesTenant()) {
-      permissions = -1;
+      loadedPermissionsVersion = -1;
     }
-    entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watched, path)).ifPresent(path -> {
+    entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watchedPath, path)).ifPresent(path -> {
       forget(path);
-      if (!store.keys().isOpen(entry.tenant())) {
+      if (!store.keys().isTenantLoaded(entry.tenant())) {
         unload(entry.tenant());
       } else if (mayRead(path)) {
         add(snapshot(entry.sequence()), entry.tenant(), path);
@@ -141,33 +141,33 @@ final class ExpirySchedule {
    *
    * @param sequence the watch's position
    * @param time the time up to which expiries are needed
-   * @param isOpen whether a tenant's secrets can be decrypted
+   * @param hasTenantKeys whether a tenant's secrets can be decrypted
    * @throws Failure if the watch covers too many secrets
    */
-  void load(long sequence, long time, IntPredicate isOpen) throws Failure {
-    if (time > horizon) {
+  void load(long sequence, long time, IntPredicate hasTenantKeys) throws Failure {
+    if (time > horizonTime) {
       loaded.clear();
       pending.clear();
       byPath.clear();
-      permissions = -1;
-      horizon = now() + Watches.MAX_DURATION_NANOS;
+      loadedPermissionsVersion = -1;
+      horizonTime = now() + Watches.MAX_DURATION_NANOS;
     }
     LogState state = store.state();
-    if (state.permissions() == permissions) {
+    if (state.lastPermissionChange() == loadedPermissionsVersion) {
       return;
     }
     // The first entry has no secrets, so it can stand for the empty log.
     MetadataReader.Snapshot snapshot = snapshot(Math.max(sequence, 1));
     for (int tenant : state.tenants().keySet()) {
-      long authorization = Math.max(state.authorization(SYSTEM), state.authorization(tenant));
-      Loaded before = loaded.get(tenant);
-      if (before != null && before.authorization == authorization) {
+      long lastPermissionChange = Math.max(state.authorizationSequence(SYSTEM), state.authorizationSequence(tenant));
+      LoadedTenant before = loaded.get(tenant);
+      if (before != null && before.lastPermissionChange == lastPermissionChange) {
         continue;
       }
-      boolean wasOpen = store.keys().isOpen(tenant);
+      boolean hadKeys = store.keys().isTenantLoaded(tenant);
       Set<String> known = before == null ? Set.of() : before.paths;
       int remaining = maxSecrets + known.size() - loaded.values().stream().mapToInt(each -> each.paths.size()).sum();
-      Set<String> paths = candidates(snapshot, tenant, isOpen).limit(remaining + 1L)
+      Set<String> paths = candidates(snapshot, tenant, hasTenantKeys).limit(remaining + 1L)
           .collect(Collectors.toCollection(HashSet::new));
       if (paths.size() > remaining) {
         throw Failure.badRequest("a watch that includes expiry can cover at most " + maxSecrets
@@ -175,18 +175,18 @@ final class ExpirySchedule {
       }
       paths.stream().filter(path -> !known.contains(path)).forEach(path -> add(snapshot, tenant, path));
       // A closed tenant was skipped, and must be loaded when it opens.
-      if (wasOpen) {
-        loaded.put(tenant, new Loaded(authorization, paths));
+      if (hadKeys) {
+        loaded.put(tenant, new LoadedTenant(lastPermissionChange, paths));
       }
     }
-    permissions = state.permissions();
+    loadedPermissionsVersion = state.lastPermissionChange();
   }
 
   /** Drops a tenant whose entries cannot be followed; it is loaded again once it can be decrypted. */
   private void unload(int tenant) {
     loaded.remove(tenant);
     pending.removeIf(expiry -> expiry.tenant == tenant);
-    permissions = -1;
+    loadedPermissionsVersion = -1;
   }
 
   private void forget(String path) {
@@ -195,51 +195,51 @@ final class ExpirySchedule {
   }
 
   /** The watched secrets that the caller may read and that may expire: without a default lifetime, only those with metadata. */
-  private Stream<String> candidates(MetadataReader.Snapshot snapshot, int tenant, IntPredicate isOpen) {
-    String scope = call.principal().scope().map(Scope::root).orElse("");
-    String prefix = watched.startsWith(scope) ? watched : scope;
+  private Stream<String> candidates(MetadataReader.Snapshot snapshot, int tenant, IntPredicate hasTenantKeys) {
+    String scope = call.principal().scope().map(Scope::pathPrefix).orElse("");
+    String prefix = watchedPath.startsWith(scope) ? watchedPath : scope;
     Optional<String> name = store.tenants().name(tenant);
-    String root = name.filter(own -> !own.isEmpty()).map(own -> "tenants/" + own + "/").orElse("");
-    String start = prefix.startsWith(root) ? prefix : root;
-    if (name.isEmpty() || !start.startsWith(prefix) || !isOpen.test(tenant) || !mayReadWithin(tenant, start)) {
+    String tenantPrefix = name.filter(own -> !own.isEmpty()).map(own -> "tenants/" + own + "/").orElse("");
+    String start = prefix.startsWith(tenantPrefix) ? prefix : tenantPrefix;
+    if (name.isEmpty() || !start.startsWith(prefix) || !hasTenantKeys.test(tenant) || !mayReadWithin(tenant, start)) {
       return Stream.of();
     }
-    Predicate<String> isWatched = path -> Watch.covers(watched, path)
+    Predicate<String> isWatched = path -> Watch.covers(watchedPath, path)
         && TenantPath.parse(path).tenant().equals(name.get())
         && mayRead(path);
-    if (!store.secrets().anyPath(start, isWatched)) {
+    if (!store.secrets().hasMatchingPath(start, isWatched)) {
       return Stream.of();
     }
-    return (mayExpire(tenant, () -> snapshot.defaults(tenant).mayExpire())
+    return (mayExpire(tenant, () -> snapshot.defaults(tenant).canExpire())
         ? store.secrets().paths(start, store.state()).stream()
-        : store.metadata().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(isWatched);
+        : store.metadata().paths(tenant, start.substring(tenantPrefix.length())).stream().map(tenantPrefix::concat)).filter(isWatched);
   }
 
   /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
   private boolean mayReadWithin(int tenant, String prefix) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
         .anyMatch(
-            owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), prefix, Permission.READ));
+            owner -> store.policies().activePolicies(owner).allowsAnyPathUnder(call.principal().toString(), prefix, Permission.READ));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */
   private boolean mayRead(String path) {
-    return call.permissions().wouldAllow(Operation.SECRET_METADATA, path, store.state());
+    return call.permissions().allowsIgnoringTenantState(Operation.SECRET_METADATA, path, store.state());
   }
 
   private void add(MetadataReader.Snapshot snapshot, int tenant, String path) {
     forget(path);
-    String inner = TenantPath.parse(path).path();
-    if (!mayExpire(tenant, () -> isExpiring(snapshot.settings(tenant, inner)))) {
+    String pathInTenant = TenantPath.parse(path).path();
+    if (!mayExpire(tenant, () -> isExpiring(snapshot.secretWithoutVersions(tenant, pathInTenant)))) {
       return;
     }
     Map<Long, Expiry> byTime = new TreeMap<>();
-    SecretState secret = snapshot.secret(tenant, inner);
+    SecretState secret = snapshot.secret(tenant, pathInTenant);
     Instant date = secret.attributes().expirationDate();
-    long ofSecret = date != null && date.isBefore(Clocks.instant(horizon + 1)) ? Clocks.nanos(date) : Long.MAX_VALUE;
+    long secretExpiration = date != null && date.isBefore(Clocks.instant(horizonTime + 1)) ? Clocks.nanos(date) : Long.MAX_VALUE;
     for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
-      long expiry = version.expiry() == 0 ? ofSecret : Math.min(version.expiry(), ofSecret);
-      if (version.stored().live() && expiry > reported && expiry <= horizon) {
+      long expiry = version.expiry() == 0 ? secretExpiration : Math.min(version.expiry(), secretExpiration);
+      if (version.stored().live() && expiry > reportedUpTo && expiry <= horizonTime) {
         byTime.computeIfAbsent(expiry, time -> new Expiry(time, tenant, path, new ArrayList<>())).versions
             .add(version.number());
       }
@@ -267,6 +267,6 @@ final class ExpirySchedule {
   /** The state after the whole proposal that the entry belongs to: the store has none in between. */
   private MetadataReader.Snapshot snapshot(long sequence) {
     Header header = store.log().requireEntry(sequence).header();
-    return metadata.asOf(store.history().asOf(sequence - header.ordinal() + header.count() - 1), null);
+    return metadata.asOf(store.history().asOf(sequence - header.ordinal() + header.commandCount() - 1), null);
   }
 }

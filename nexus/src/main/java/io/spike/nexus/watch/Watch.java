@@ -37,15 +37,15 @@ import org.jspecify.annotations.Nullable;
 public final class Watch implements AutoCloseable {
 
   /** The maximum changes per batch. */
-  private static final int MAX = 500;
+  private static final int MAX_BATCH_SIZE = 500;
   /** Entries between clock checks. */
-  private static final int STRIDE = 1000;
+  private static final int MAX_SCANNED_PER_BATCH = 1000;
   /** Nanoseconds between checks for a tenant's missing keys, whose arrival no entry signals. */
   private static final long KEY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final Watches watches;
   private final EventStore store;
-  private final OpenedChanges changes;
+  private final DecryptedChangeCache changes;
   private final Call call;
   private final String path;
   /** The common prefix of all paths that the caller may see. */
@@ -55,14 +55,14 @@ public final class Watch implements AutoCloseable {
   private final @Nullable ExpirySchedule expiries;
   private final long startNanos = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private long at;
-  private boolean first = true;
+  private long cursor;
+  private boolean isFirstBatch = true;
   /** Whether the current entry may have revoked all of the caller's access. */
-  private boolean revoked;
+  private boolean mayBeRevoked;
   private boolean denied;
   private boolean overLimit;
 
-  Watch(Watches watches, EventStore store, OpenedChanges changes, Call call, String path, long at, boolean withMetadata,
+  Watch(Watches watches, EventStore store, DecryptedChangeCache changes, Call call, String path, long cursor, boolean withMetadata,
       @Nullable ExpirySchedule expiries) {
     this.withMetadata = withMetadata;
     this.expiries = expiries;
@@ -71,11 +71,11 @@ public final class Watch implements AutoCloseable {
     this.changes = changes;
     this.call = call;
     this.path = path;
-    String below = path.isEmpty() || path.endsWith("/") ? path : path + "/";
-    String own = call.principal().scope().map(Scope::root)
-        .orElse(call.principal().restriction().isEmpty() ? "" : "tenants/" + call.principal().restriction() + "/");
-    this.visiblePrefix = below.startsWith(own) ? below : own;
-    this.at = at;
+    String folderPrefix = path.isEmpty() || path.endsWith("/") ? path : path + "/";
+    String own = call.principal().scope().map(Scope::pathPrefix)
+        .orElse(call.principal().restrictedTenant().isEmpty() ? "" : "tenants/" + call.principal().restrictedTenant() + "/");
+    this.visiblePrefix = folderPrefix.startsWith(own) ? folderPrefix : own;
+    this.cursor = cursor;
   }
 
   /**
@@ -87,24 +87,24 @@ public final class Watch implements AutoCloseable {
    * @throws Exception if a revocation cannot be audited; a resumed watch reaches it again
    */
   public List<WatchLine> next() throws Exception {
-    if (first) {
+    if (isFirstBatch) {
       // The first line confirms the watch and gives its starting position.
-      first = false;
+      isFirstBatch = false;
       return List.of(heartbeat());
     }
     long since = System.nanoTime();
     while (!closed.get() && !denied && !overLimit && System.nanoTime() - startNanos < Watches.MAX_DURATION_NANOS) {
       boolean lacksKeys = false;
       try {
-        List<WatchLine> found = revoked ? List.of() : walk();
+        List<WatchLine> found = mayBeRevoked ? List.of() : collectChanges();
         if (!hasValidCredential()) {
           return List.of();
         }
         if (!found.isEmpty() || overLimit) {
           return found;
         }
-        if (revoked) {
-          authorize();
+        if (mayBeRevoked) {
+          reauthorize();
           if (denied) {
             return List.of(new WatchEnd(position(), ErrorCode.ACCESS_UNAUTHORIZED));
           }
@@ -117,7 +117,7 @@ public final class Watch implements AutoCloseable {
       } catch (SealedException _) {
         // One tenant's missing keys do not end a multi-tenant watch: they arrive soon, or the tenant is sealed and
         // skipped.
-        lacksKeys = store.unsealing().isUnsealed() && tenant().isEmpty();
+        lacksKeys = store.unsealing().isUnsealed() && singleWatchedTenant().isEmpty();
         if (!lacksKeys) {
           return List.of();
         }
@@ -128,7 +128,7 @@ public final class Watch implements AutoCloseable {
       }
       if (!(lacksKeys
           ? watches.await(Long.MAX_VALUE, Math.min(timeout, KEY_POLL_NANOS))
-          : watches.await(at, Math.min(timeout, expiries == null ? timeout : expiries.untilNext())))) {
+          : watches.await(cursor, Math.min(timeout, expiries == null ? timeout : expiries.nanosUntilNext())))) {
         return List.of();
       }
     }
@@ -146,7 +146,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /** The tenant that contains everything the caller may see; empty if there may be several. */
-  private Optional<String> tenant() {
+  private Optional<String> singleWatchedTenant() {
     // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
     return visiblePrefix.isEmpty() ? Optional.empty() : TenantPath.find(visiblePrefix + "-").map(TenantPath::tenant);
   }
@@ -154,41 +154,41 @@ public final class Watch implements AutoCloseable {
   private Change heartbeat() {
     return expiries == null
         ? Change.none(position())
-        : new Change(position(), Clocks.instant(expiries.reported()), "", "", "", "", List.of());
+        : new Change(position(), Clocks.instant(expiries.reportedUpTo()), "", "", "", "", List.of());
   }
 
   private Position position() {
-    return new Position(store.state().position().clusterEpoch(), at);
+    return new Position(store.state().position().clusterEpoch(), cursor);
   }
 
   /** Ends the watch with a denial if, after catching up, the caller can read nothing. Returns once that is recorded. */
-  private void authorize() throws Exception {
-    watches.confirm();
+  private void reauthorize() throws Exception {
+    watches.catchUp();
     if (!mayReadAny()) {
       try {
         call.permissions().deny("no policy allows read any more since entry " + position());
       } catch (DeniedException e) {
-        call.endsWith(e);
+        call.recordStreamDenial(e);
         denied = true;
       }
     }
-    revoked = false;
+    mayBeRevoked = false;
   }
 
   private boolean mayReadAny() {
-    return store.policies().allowsWithin(call.principal().toString(), path, Permission.READ);
+    return store.policies().allowsAnyPathUnder(call.principal().toString(), path, Permission.READ);
   }
 
-  private boolean grantedAccess(PolicySet ended) {
+  private boolean grantedAccess(PolicySet endedPolicy) {
     return call.principal().isAuthorizedByPolicies()
-        && ended.allowsWithin(call.principal().toString(), path, Permission.READ);
+        && endedPolicy.allowsAnyPathUnder(call.principal().toString(), path, Permission.READ);
   }
 
   /** Changes before an entry that cannot be evaluated now are still sent. */
-  private List<WatchLine> walk() {
+  private List<WatchLine> collectChanges() {
     List<WatchLine> found = new ArrayList<>();
     try {
-      walk(found);
+      collectChanges(found);
     } catch (SealedException e) {
       if (found.isEmpty()) {
         throw e;
@@ -204,34 +204,34 @@ public final class Watch implements AutoCloseable {
     return found;
   }
 
-  private void walk(List<WatchLine> found) throws Failure {
+  private void collectChanges(List<WatchLine> found) throws Failure {
     LogState state = store.state();
-    for (int scanned = 0; !revoked && at < state.sequence() && found.size() < MAX && scanned < STRIDE; scanned++) {
-      OpenedChanges.Opened entry = changes.at(at + 1);
+    for (int scanned = 0; !mayBeRevoked && cursor < state.sequence() && found.size() < MAX_BATCH_SIZE && scanned < MAX_SCANNED_PER_BATCH; scanned++) {
+      DecryptedChangeCache.DecryptedEntry entry = changes.get(cursor + 1);
       if (expiries != null && !reportExpiries(expiries, entry.time(), found)) {
         return;
       }
       Optional<Change> matching = entry.change().filter(this::isWatched);
       Optional<Change> visible = matching.filter(change -> maySee(change, store.state()));
-      if (visible.isEmpty() && (entry.closed() || matching.isPresent()) && isBlockedBy(entry.tenant())) {
-        throw new SealedException("entry " + (at + 1) + " belongs to an unavailable tenant");
+      if (visible.isEmpty() && (entry.keysMissing() || matching.isPresent()) && isBlockedBy(entry.tenant())) {
+        throw new SealedException("entry " + (cursor + 1) + " belongs to an unavailable tenant");
       }
-      revoked = entry.ended().filter(this::grantedAccess).isPresent() && !mayReadAny();
+      mayBeRevoked = entry.endedPolicy().filter(this::grantedAccess).isPresent() && !mayReadAny();
       if (expiries != null) {
         expiries.advance(entry);
       }
-      at++;
+      cursor++;
       visible.ifPresent(found::add);
     }
-    if (expiries != null && !revoked && at == store.state().sequence()) {
+    if (expiries != null && !mayBeRevoked && cursor == store.state().sequence()) {
       reportExpiries(expiries, expiries.now(), found);
     }
   }
 
   /** Adds the expiries up to {@code time}, authorized like any other change; false if the batch is full before that. */
   private boolean reportExpiries(ExpirySchedule schedule, long time, List<WatchLine> found) throws Failure {
-    while (found.size() < MAX) {
-      ExpirySchedule.Expiry due = schedule.due(at, time, this::isOpen).orElse(null);
+    while (found.size() < MAX_BATCH_SIZE) {
+      ExpirySchedule.Expiry due = schedule.nextDue(cursor, time, this::hasTenantKeys).orElse(null);
       if (due == null) {
         return true;
       }
@@ -248,8 +248,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Whether a tenant's secrets can be read now; throws if the watch must wait for them. */
-  private boolean isOpen(int tenant) {
-    boolean open = store.keys().isOpen(tenant);
+  private boolean hasTenantKeys(int tenant) {
+    boolean open = store.keys().isTenantLoaded(tenant);
     if (!open && isBlockedBy(tenant)) {
       throw new SealedException("the keys of a watched tenant are not available");
     }
@@ -260,7 +260,7 @@ public final class Watch implements AutoCloseable {
   void loadExpiries() throws Failure {
     try {
       if (expiries != null) {
-        expiries.load(at, expiries.now(), this::isOpen);
+        expiries.load(cursor, expiries.now(), this::hasTenantKeys);
       }
     } catch (SealedException _) {
       // The rest is loaded by next(), which waits for the keys.
@@ -275,7 +275,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean isTenantUnavailable() {
-    return tenant().flatMap(store.tenants()::number).filter(this::isBlockedBy).isPresent();
+    return singleWatchedTenant().flatMap(store.tenants()::number).filter(this::isBlockedBy).isPresent();
   }
 
   /**
@@ -287,12 +287,12 @@ public final class Watch implements AutoCloseable {
     if (tenant == null || tenant.state() == Tenant.State.ERASED) {
       return false;
     }
-    String root = "tenants/" + store.tenants().name(number).orElse("") + "/";
-    boolean inside = visiblePrefix.startsWith(root);
-    return store.keys().isOpen(number)
+    String tenantPrefix = "tenants/" + store.tenants().name(number).orElse("") + "/";
+    boolean inside = visiblePrefix.startsWith(tenantPrefix);
+    return store.keys().isTenantLoaded(number)
         ? inside && tenant.state() != Tenant.State.ACTIVE
             && (!call.principal().isAuthorizedByPolicies() || mayReadAny())
-        : inside || root.startsWith(visiblePrefix) && !tenant.isWithoutKeys();
+        : inside || tenantPrefix.startsWith(visiblePrefix) && !tenant.isSealedOrErased();
   }
 
   private boolean isWatched(Change change) {
@@ -319,7 +319,7 @@ public final class Watch implements AutoCloseable {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      watches.ended(call.principal().toString());
+      watches.releaseSlot(call.principal().toString());
     }
   }
 }

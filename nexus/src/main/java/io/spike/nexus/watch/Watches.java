@@ -6,7 +6,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
@@ -27,7 +27,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Watches implements AutoCloseable {
 
   /** The limits on concurrent watches per node, and per identity so that one cannot take them all. */
-  private static final int MAX = 1000;
+  private static final int MAX_WATCHES = 1000;
   private static final int MAX_PER_CALLER = 500;
 
   /** The most secrets whose metadata one watch decrypts to find expiries. */
@@ -37,16 +37,16 @@ public final class Watches implements AutoCloseable {
   private static final Duration WAKEUP_DELAY = Duration.ofMillis(5);
 
   private final EventStore store;
-  private final Reader reader;
+  private final LogReader reader;
   private final MetadataReader metadata;
   private final int maxExpiringSecrets;
-  private final OpenedChanges changes;
+  private final DecryptedChangeCache changes;
   private final RunningTask notifier;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition grown = lock.newCondition();
-  private final ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", MAX, MAX_PER_CALLER);
+  private final Condition logGrew = lock.newCondition();
+  private final ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", MAX_WATCHES, MAX_PER_CALLER);
   /** The sequence number up to which watches were woken; confined to the notifying thread. */
-  private long notified;
+  private long notifiedUpTo;
   private boolean closed;
 
   /**
@@ -55,11 +55,11 @@ public final class Watches implements AutoCloseable {
    * @param metadata not shared with requests, whose cached metadata a watch's scan would evict
    * @param maxExpiringSecrets normally {@link #MAX_EXPIRING_SECRETS}
    */
-  public Watches(EventStore store, Reader reader, MetadataReader metadata, int maxExpiringSecrets) {
+  public Watches(EventStore store, LogReader reader, MetadataReader metadata, int maxExpiringSecrets) {
     this.maxExpiringSecrets = maxExpiringSecrets;
     this.store = store;
     this.reader = reader;
-    this.changes = new OpenedChanges(store, metadata);
+    this.changes = new DecryptedChangeCache(store, metadata);
     this.metadata = metadata;
     this.notifier = PeriodicTask.of("watches", WAKEUP_DELAY, this::notifyWatches).start();
   }
@@ -83,17 +83,17 @@ public final class Watches implements AutoCloseable {
     if (from.isPresent()) {
       reader.await(from.get(), call.deadline());
     } else {
-      reader.confirm(call.deadline());
+      reader.catchUp(call.deadline());
     }
-    LogPosition newest = store.state().position();
-    LogPosition begin = from.map(position -> new LogPosition(position.epoch(), position.sequence())).orElse(newest);
+    LogPosition currentPosition = store.state().position();
+    LogPosition startPosition = from.map(position -> new LogPosition(position.epoch(), position.sequence())).orElse(currentPosition);
     ExpirySchedule expiries = include.contains(Include.EXPIRY)
         ? new ExpirySchedule(store, metadata, call, path, maxExpiringSecrets,
             from.isEmpty()
                 ? metadata.now()
-                : Math.max(metadata.logTime(begin.sequence()), since.map(Clocks::nanos).orElse(0L)))
+                : Math.max(metadata.logTime(startPosition.sequence()), since.map(Clocks::nanos).orElse(0L)))
         : null;
-    Watch watch = new Watch(this, store, changes, call, path, begin.sequence(), include.contains(Include.METADATA),
+    Watch watch = new Watch(this, store, changes, call, path, startPosition.sequence(), include.contains(Include.METADATA),
         expiries);
     watch.requireTenantAvailable();
     limiter.acquire(call.principal().toString());
@@ -103,16 +103,16 @@ public final class Watches implements AutoCloseable {
       watch.close();
       throw e;
     }
-    return new Result<>(watch, begin);
+    return new Result<>(watch, startPosition);
   }
 
-  void ended(String caller) {
+  void releaseSlot(String caller) {
     limiter.release(caller);
   }
 
   /** Returns once this node knows every permission granted earlier through any node. */
-  void confirm() throws Exception {
-    reader.confirmNow(Call.deadlineFromNow());
+  void catchUp() throws Exception {
+    reader.catchUpNow(Call.deadlineFromNow());
   }
 
   /** Waits up to {@code nanos} for entries after {@code sequence}; returns false if the node is stopping. */
@@ -121,7 +121,7 @@ public final class Watches implements AutoCloseable {
     try {
       long left = nanos;
       while (!closed && left > 0 && store.state().sequence() <= sequence) {
-        left = grown.awaitNanos(left);
+        left = logGrew.awaitNanos(left);
       }
       return !closed;
     } finally {
@@ -131,8 +131,8 @@ public final class Watches implements AutoCloseable {
 
   /** One thread waits for the log, instead of one for each watch. */
   private Duration notifyWatches() throws Exception {
-    Await.on(store.log().await(notified + 1));
-    notified = store.state().sequence();
+    Await.on(store.log().await(notifiedUpTo + 1));
+    notifiedUpTo = store.state().sequence();
     wake();
     return WAKEUP_DELAY;
   }
@@ -140,7 +140,7 @@ public final class Watches implements AutoCloseable {
   private void wake() {
     lock.lock();
     try {
-      grown.signalAll();
+      logGrew.signalAll();
     } finally {
       lock.unlock();
     }
@@ -152,7 +152,7 @@ public final class Watches implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      grown.signalAll();
+      logGrew.signalAll();
     } finally {
       lock.unlock();
     }

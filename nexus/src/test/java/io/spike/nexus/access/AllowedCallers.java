@@ -12,13 +12,13 @@ public final class AllowedCallers {
 
   public static String of(Operation operation) {
     List<String> callers = new ArrayList<>();
-    Permission permission = operation.needs().permission();
+    Permission permission = operation.requiredPermissions().permission();
     if (permission != null)
-      callers.addAll(List.of("`" + permission.word() + "` policy", "superuser"));
-    operation.needs().roles().forEach(role -> callers.add(role.name().toLowerCase(Locale.ROOT)));
+      callers.addAll(List.of("`" + permission.wireName() + "` policy", "superuser"));
+    operation.requiredPermissions().roles().forEach(role -> callers.add(role.name().toLowerCase(Locale.ROOT)));
     if (callers.isEmpty())
       return "any SVID";
-    switch (operation.scoped()) {
+    switch (operation.scopedRoles()) {
       case PILOT -> callers.add("scoped pilot");
       case PILOT_AND_AUDITOR -> callers.add("scoped pilot or auditor");
       case NOBODY, AS_OTHERS -> {

@@ -215,7 +215,7 @@ class AuthorizerTest {
           List.of(policy.permission), policy.tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER));
       policies.set(TENANTS.getOrDefault(policy.tenant, -1), PolicySet.of(policy.tenant, List.of(active)));
     }
-    return (caller, path, required) -> policies.allowing(caller, path,
+    return (caller, path, required) -> policies.findAllowingPolicy(caller, path,
         TENANTS.entrySet().stream().filter(t -> path.startsWith("tenants/" + t.getKey() + "/")).findFirst()
             .map(Map.Entry::getValue).orElse(0),
         required);

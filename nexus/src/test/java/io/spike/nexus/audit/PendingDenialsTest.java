@@ -41,22 +41,22 @@ class PendingDenialsTest {
         .map(denial -> denial.resource().equals("two") ? denial.withLogin("idp:\uD83D\uDE00").presentedBy("b") : denial)
         .toList();
     try (EventStore store = EventStore.open(directory.resolve("store"));
-        SecretBytes key = SecretBytes.take(Crypto.random(32));
+        SecretBytes key = SecretBytes.copyAndWipe(Crypto.random(32));
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       store.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(5, List.of(ClusterProposals.initialize(root, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), CALLER))));
-      new PendingDenials(journal, store.accesses()).save(denials);
+      new PendingDenials(journal, store.accessRecords()).save(denials);
       assertThat(files(journal)).singleElement()
           .satisfies(file -> assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("spiffe", "three"));
       Files.write(journal.resolve("half.denials.new"), new byte[]{1});
 
-      PendingDenials next = new PendingDenials(journal, store.accesses());
+      PendingDenials next = new PendingDenials(journal, store.accessRecords());
       assertThat(files(journal)).as("the partial file is deleted").hasSize(1);
       assertThat(store.unsealing().unseal(key.duplicate())).isTrue();
       List<Denial> recorded = new ArrayList<>();
-      next.recordLeftovers(denial -> recorded.isEmpty() && recorded.add(denial));
+      next.recordFromPreviousRuns(denial -> recorded.isEmpty() && recorded.add(denial));
       assertThat(recorded).as("the log accepted only one").containsExactly(denials.getFirst());
-      next.recordLeftovers(recorded::add);
+      next.recordFromPreviousRuns(recorded::add);
       assertThat(recorded).isEqualTo(denials);
       assertThat(files(journal)).isEmpty();
     }

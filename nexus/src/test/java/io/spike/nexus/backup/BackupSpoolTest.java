@@ -15,7 +15,7 @@ class BackupSpoolTest {
   void backupIsRefusedIfItWouldUseReservedSpace(@TempDir Path directory) throws Exception {
     Path spooled = directory.resolve("backup");
     try (EventStore store = EventStore.open(directory.resolve("store"))) {
-      BackupSpool spool = BackupSpool.in(spooled, store, 1L << 60);
+      BackupSpool spool = BackupSpool.open(spooled, store, 1L << 60);
       assertThatThrownBy(() -> spool.create(3)).isInstanceOf(Failure.class)
           .hasMessageMatching(
               "not enough disk space: the backup needs \\d+ MiB, but this node has \\d+ MiB free and must reserve "

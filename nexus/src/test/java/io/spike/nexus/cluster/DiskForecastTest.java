@@ -62,8 +62,8 @@ class DiskForecastTest {
    */
   private String storeLine() {
     byte[] current = facts(80 * GIB, forecast.timeUntilFull().orElseThrow().toSeconds()).encode();
-    return ClusterReport
-        .firstFullDisk(Map.of("nexus-1", NodeStatus.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
+    return ClusterStatusCollector
+        .describeFirstFullDisk(Map.of("nexus-1", NodeStatus.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
             "nexus-2", NodeStatus.decode(current), "nexus-3", facts(GIB, 24 * HOUR * 1000)));
   }
 

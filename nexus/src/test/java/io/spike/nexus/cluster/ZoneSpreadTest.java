@@ -21,17 +21,17 @@ class ZoneSpreadTest {
       "aa, false",
       "a, false"})
   void warnsWhenZoneLossWouldBreakQuorum(String letters, boolean warns) {
-    assertThat(ZoneSpread.ofVoters(zones(letters)).isPresent()).isEqualTo(warns);
+    assertThat(ZoneSpread.quorumRisk(zones(letters)).isPresent()).isEqualTo(warns);
   }
 
   @ParameterizedTest
   @CsvSource({"abc, 2, false", "aab, 2, true", "aabbc, 3, false", "aaabc, 3, true", "a, 1, false"})
   void warnsWhenZoneLossWouldLeaveTooFewShards(String letters, int threshold, boolean warns) {
-    assertThat(ZoneSpread.ofKeepers(zones(letters), threshold).isPresent()).isEqualTo(warns);
+    assertThat(ZoneSpread.unsealRisk(zones(letters), threshold).isPresent()).isEqualTo(warns);
   }
 
   private static int fitness(SealState seal, String reason, String zone, String leading) {
-    return new NodeStatus(seal, "", "", reason, List.of(), true, 0, zone, -1).fitness(leading);
+    return new NodeStatus(seal, "", "", reason, List.of(), true, 0, zone, -1).leaderPriority(leading);
   }
 
   @Test

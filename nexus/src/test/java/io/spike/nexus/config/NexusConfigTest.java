@@ -102,8 +102,8 @@ class NexusConfigTest {
     assertThat(config.threshold()).isEqualTo(2);
     assertThat(config.maxSecretVersions()).isEqualTo(10);
     assertThat(config.maxCipherBytes()).isEqualTo(65_536);
-    assertThat(config.lite()).isFalse();
-    assertThat(config.backendNotApplicable()).isFalse();
+    assertThat(config.isLite()).isFalse();
+    assertThat(config.isBackendUnsupported()).isFalse();
     assertThat(config.healthBind()).isNull();
     assertThat(config.autoCreateTenants()).isTrue();
     assertThat(config.common().logLevel()).isEqualTo("INFO");
@@ -118,8 +118,8 @@ class NexusConfigTest {
   void backendStoreSettingRecognizesOnlyLiteAndSqlite(String word, boolean lite, boolean other)
       throws Exception {
     NexusConfig config = read(Map.of("SPIKE_NEXUS_BACKEND_STORE", word));
-    assertThat(config.lite()).isEqualTo(lite);
-    assertThat(config.backendNotApplicable()).isEqualTo(other);
+    assertThat(config.isLite()).isEqualTo(lite);
+    assertThat(config.isBackendUnsupported()).isEqualTo(other);
   }
 
   @Test

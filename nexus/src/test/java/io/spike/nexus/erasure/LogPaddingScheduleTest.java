@@ -39,13 +39,13 @@ class LogPaddingScheduleTest {
   void leaderPadsRaftLogShortlyAfterNodeWithPendingErasureReturns() {
     assertThat(countPaddings(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
     assertThat(countPaddings(7, NOBODY, Duration.ofHours(3))).isZero();
-    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING)).as("the node catches up first").isZero();
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.CATCH_UP_GRACE)).as("the node catches up first").isZero();
     assertThat(countPaddings(7, OTHER, Duration.ofSeconds(1))).isEqualTo(1);
   }
 
   @Test
   void repeatedRaftLogPaddingBacksOffUpToTenMinutes() {
-    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.CATCH_UP_GRACE.plusSeconds(1))).isEqualTo(1);
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
@@ -56,9 +56,9 @@ class LogPaddingScheduleTest {
   @Test
   void newErasureOrLeaderChangeResetsPaddingBackoff() {
     countPaddings(7, OTHER, Duration.ofHours(1));
-    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.CATCH_UP_GRACE.plusSeconds(1))).isEqualTo(1);
     countPaddings(8, OTHER, Duration.ofHours(1));
     padding.clear();
-    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.CATCH_UP_GRACE.plusSeconds(1))).isEqualTo(1);
   }
 }

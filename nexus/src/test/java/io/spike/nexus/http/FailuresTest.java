@@ -17,7 +17,7 @@ class FailuresTest {
     EventStore store = EventStore.open(directory);
     store.close();
 
-    Throwable thrown = catchThrowable(() -> store.log().erasures());
+    Throwable thrown = catchThrowable(() -> store.log().purgedSequenceByNode());
 
     assertThat(Failures.of(thrown).reason()).isEqualTo(Reason.TIMEOUT);
   }

@@ -30,7 +30,7 @@ class FairQueueTest {
   }
 
   private static long started(List<Ticket> tickets) {
-    return tickets.stream().filter(Ticket::hasBegun).count();
+    return tickets.stream().filter(Ticket::hasStarted).count();
   }
 
   private void advance(Duration time) {
@@ -39,23 +39,23 @@ class FairQueueTest {
 
   @Test
   void loneTenantUsesFullConcurrency() throws Exception {
-    List<Ticket> all = enqueue("noisy", FairQueue.MAX + 1);
-    assertThat(started(all)).isEqualTo(FairQueue.MAX);
+    List<Ticket> all = enqueue("noisy", FairQueue.MAX_RUNNING + 1);
+    assertThat(started(all)).isEqualTo(FairQueue.MAX_RUNNING);
     all.removeFirst().close();
-    assertThat(started(all)).isEqualTo(FairQueue.MAX);
+    assertThat(started(all)).isEqualTo(FairQueue.MAX_RUNNING);
   }
 
   @Test
   void contendedTenantIsLimitedToItsShare() throws Exception {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> noisy = enqueue("noisy", 1000);
-    assertThat(started(noisy)).isEqualTo(FairQueue.SHARE);
-    assertThat(queue.enqueue("quiet").hasBegun()).isTrue();
-    assertThat(queue.enqueue("").hasBegun()).as("a request without a tenant").isTrue();
+    assertThat(started(noisy)).isEqualTo(FairQueue.MAX_RUNNING_PER_TENANT);
+    assertThat(queue.enqueue("quiet").hasStarted()).isTrue();
+    assertThat(queue.enqueue("").hasStarted()).as("a request without a tenant").isTrue();
 
     noisy.removeFirst().close();
-    assertThat(started(noisy)).as("each completion starts the next request in order").isEqualTo(FairQueue.SHARE);
-    assertThat(noisy.get(FairQueue.SHARE - 1).hasBegun()).isTrue();
+    assertThat(started(noisy)).as("each completion starts the next request in order").isEqualTo(FairQueue.MAX_RUNNING_PER_TENANT);
+    assertThat(noisy.get(FairQueue.MAX_RUNNING_PER_TENANT - 1).hasStarted()).isTrue();
   }
 
   @Test
@@ -71,14 +71,14 @@ class FairQueueTest {
     noisy.get(2).close();
     noisy.get(3).close();
     assertThat(started(first) + started(second)).isEqualTo(4);
-    assertThat(started(noisy)).as("no further request of the noisy tenant started").isEqualTo(FairQueue.MAX);
+    assertThat(started(noisy)).as("no further request of the noisy tenant started").isEqualTo(FairQueue.MAX_RUNNING);
   }
 
   @Test
   void tenantRegainsFullConcurrencyWhenOthersAreIdle() throws Exception {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> noisy = enqueue("noisy", 100);
-    advance(FairQueue.MEMORY);
+    advance(FairQueue.ACTIVITY_WINDOW);
     noisy.removeFirst().close();
     assertThat(started(noisy)).isEqualTo(99);
   }
@@ -86,29 +86,29 @@ class FairQueueTest {
   @Test
   void longRunningRequestsStopCountingAgainstTenantsShare() throws Exception {
     enqueue("quiet", 1).getFirst().close();
-    List<Ticket> stuck = enqueue("noisy", FairQueue.SHARE);
+    List<Ticket> stuck = enqueue("noisy", FairQueue.MAX_RUNNING_PER_TENANT);
     Ticket waiting = queue.enqueue("noisy");
-    assertThat(waiting.hasBegun()).isFalse();
-    advance(FairQueue.LONG);
+    assertThat(waiting.hasStarted()).isFalse();
+    advance(FairQueue.SLOW_REQUEST_THRESHOLD);
     waiting.await(Instant.now().plusSeconds(60));
-    assertThat(waiting.hasBegun()).isTrue();
+    assertThat(waiting.hasStarted()).isTrue();
 
     stuck.forEach(Ticket::close);
     assertThat(started(enqueue("noisy", 100))).as("slow requests do not release their slot twice")
-        .isEqualTo(FairQueue.SHARE - 1);
+        .isEqualTo(FairQueue.MAX_RUNNING_PER_TENANT - 1);
   }
 
   @Test
   void timedOutRequestIsSkipped() throws Exception {
     enqueue("quiet", 1).getFirst().close();
-    List<Ticket> noisy = enqueue("noisy", FairQueue.SHARE);
+    List<Ticket> noisy = enqueue("noisy", FairQueue.MAX_RUNNING_PER_TENANT);
     Ticket timedOut = queue.enqueue("noisy");
     assertThatThrownBy(() -> timedOut.await(Instant.now())).isInstanceOf(TimeoutException.class);
     timedOut.close();
     Ticket next = queue.enqueue("noisy");
     noisy.getFirst().close();
-    assertThat(next.hasBegun()).isTrue();
-    assertThat(timedOut.hasBegun()).isFalse();
+    assertThat(next.hasStarted()).isTrue();
+    assertThat(timedOut.hasStarted()).isFalse();
   }
 
   @Test

@@ -13,11 +13,11 @@ class TenantRatesTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  private final TenantRates rates = new TenantRates();
+  private final TenantRateLimiter rates = new TenantRateLimiter();
 
   private static Tenant tenant(int number, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Lifecycle(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Lifecycle(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.HeldKeyShares.NONE));
   }
 
   /** Sends a thousand requests within one second and returns how many are admitted. */
@@ -25,7 +25,7 @@ class TenantRatesTest {
     int admitted = 0;
     for (int i = 0; i < 1000; i++) {
       try {
-        rates.take(tenant, from + i * SECOND / 1000);
+        rates.acquire(tenant, from + i * SECOND / 1000);
         admitted++;
       } catch (Failure e) {
         assertThat(e.code()).isEqualTo(ErrorCode.TENANT_RATE_REACHED);

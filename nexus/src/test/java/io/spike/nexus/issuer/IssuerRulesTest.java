@@ -108,9 +108,9 @@ class IssuerRulesTest {
     Issuer issuer = withBoundClaims("https://" + host, "/ci/deploy", Map.of(claim, List.of(value)));
 
     if (valid) {
-      IssuerRules.requireOwnerBound(null, issuer);
+      IssuerRules.requireOutsidersExcluded(null, issuer);
     } else {
-      assertThatThrownBy(() -> IssuerRules.requireOwnerBound(null, issuer))
+      assertThatThrownBy(() -> IssuerRules.requireOutsidersExcluded(null, issuer))
           .hasMessageContaining("anyone can get a JWT");
     }
   }
@@ -124,9 +124,9 @@ class IssuerRulesTest {
   void existingUnrestrictedRoleWarnsButDoesNotBlockOtherIssuerChanges() throws Failure {
     Issuer stored = withBoundClaims("https://app.terraform.io", "/tfc/{terraform_workspace_name}", Map.of());
 
-    IssuerRules.requireOwnerBound(stored, stored);
+    IssuerRules.requireOutsidersExcluded(stored, stored);
     assertThatThrownBy(
-        () -> IssuerRules.requireOwnerBound(stored, stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
+        () -> IssuerRules.requireOutsidersExcluded(stored, stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
         .hasMessageContaining("terraform_organization_name=NAME");
     assertThat(IssuerWarnings.ofRoles(stored, RULES.trustRoots())).singleElement().satisfies(warning -> {
       assertThat(warning.rule()).isEqualTo(IssuerWarning.OPEN_TO_OUTSIDERS);

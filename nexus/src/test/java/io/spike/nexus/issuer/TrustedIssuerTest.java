@@ -96,7 +96,7 @@ class TrustedIssuerTest {
     for (int i = 0; i < 5000; i++) {
       StringBuilder value = new StringBuilder("x");
       random.ints(random.nextInt(5), 0, alphabet.length()).forEach(at -> value.append(alphabet.charAt(at)));
-      String path = template.expand(new Claims(Map.of("v", value.toString()))).path();
+      String path = template.expand(new JwtClaims(Map.of("v", value.toString()))).path();
       assertThat(path.split("/")).hasSize(3);
       assertThat(seen.computeIfAbsent(path, _ -> value.toString())).isEqualTo(value.toString());
     }
@@ -108,7 +108,7 @@ class TrustedIssuerTest {
     for (int i = 0; i < 5000; i++) {
       String pattern = text(random, "ab*");
       String value = text(random, "ab");
-      assertThat(Claims.matches(pattern, value)).as("%s on %s", pattern, value)
+      assertThat(JwtClaims.matches(pattern, value)).as("%s on %s", pattern, value)
           .isEqualTo(Pattern.matches(pattern.replace("*", ".*"), value));
     }
   }

@@ -11,10 +11,10 @@ class ClocksTest {
   @Test
   void logTimestampAheadOfLeaderClockProducesWarning() {
     long clock = Clocks.nanos(Instant.parse("2026-11-22T10:00:00Z"));
-    assertThat(Clocks.standingStill(0, clock)).as("nothing was written yet").isEmpty();
-    assertThat(Clocks.standingStill(clock - 1, clock)).isEmpty();
-    assertThat(Clocks.standingStill(clock + Duration.ofMillis(500).toNanos(), clock)).isEmpty();
-    assertThat(Clocks.standingStill(clock + Duration.ofMillis(1501).toNanos(), clock))
+    assertThat(Clocks.stalledLogTimeWarning(0, clock)).as("nothing was written yet").isEmpty();
+    assertThat(Clocks.stalledLogTimeWarning(clock - 1, clock)).isEmpty();
+    assertThat(Clocks.stalledLogTimeWarning(clock + Duration.ofMillis(500).toNanos(), clock)).isEmpty();
+    assertThat(Clocks.stalledLogTimeWarning(clock + Duration.ofMillis(1501).toNanos(), clock))
         .hasValue("log time is paused: it is 1501 ms ahead of the leader's clock");
   }
 }

@@ -18,13 +18,13 @@ class TenantNumbersTest {
 
   private static final int TENANTS = 50;
 
-  private final TenantNumbers numbers = new TenantNumbers(() -> 7);
+  private final TenantNumberAllocator numbers = new TenantNumberAllocator(() -> 7);
   private final List<Sent> sent = new ArrayList<>();
 
   private record Sent(int number, CompletableFuture<byte[]> complete) {}
 
   private Outcome create() throws Exception {
-    return numbers.next(number -> {
+    return numbers.createWithNextNumber(number -> {
       Sent next = new Sent(number, new CompletableFuture<>());
       synchronized (sent) {
         sent.add(next);

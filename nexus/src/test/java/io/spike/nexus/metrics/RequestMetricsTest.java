@@ -44,8 +44,8 @@ class RequestMetricsTest {
 
     assertThat(count("acme", "ok")).isEqualTo(1);
     assertThat(count("acme", "denied")).isEqualTo(1);
-    assertThat(count(RequestMetrics.OTHERS, "denied")).isEqualTo(1);
-    assertThat(count(RequestMetrics.OTHERS, "not found")).isEqualTo(1);
+    assertThat(count(RequestMetrics.OTHER_TENANTS_LABEL, "denied")).isEqualTo(1);
+    assertThat(count(RequestMetrics.OTHER_TENANTS_LABEL, "not found")).isEqualTo(1);
     assertThat(byTenant()).extracting(point -> point.getLabels().get("tenant")).doesNotContain("made-up", "");
   }
 
@@ -56,6 +56,6 @@ class RequestMetricsTest {
     }
 
     assertThat(byTenant()).hasSize(RequestMetrics.MAX_TENANTS + 1);
-    assertThat(count(RequestMetrics.OTHERS, "ok")).isEqualTo(50);
+    assertThat(count(RequestMetrics.OTHER_TENANTS_LABEL, "ok")).isEqualTo(50);
   }
 }

@@ -22,7 +22,7 @@ class TenantMetricsTest {
 
   private static Tenant tenant(int number, TenantSetting limit, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Lifecycle(TenantSettings.of(limit, max), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Lifecycle(TenantSettings.of(limit, max), 0, 0, 0, 0, Tenant.HeldKeyShares.NONE));
   }
 
   private static List<GaugeDataPointSnapshot> points(TenantMetrics metrics, String name) {

@@ -34,7 +34,7 @@ public record Declarations(List<Declared> endpoints, Map<String, Object> schemas
     }
 
     Operation operation() {
-      return Operation.named(endpoint.operation()).orElseThrow();
+      return Operation.findByAuditName(endpoint.operation()).orElseThrow();
     }
 
     String callers() {

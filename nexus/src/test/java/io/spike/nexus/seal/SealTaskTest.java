@@ -12,12 +12,12 @@ class SealTaskTest {
 
   private static byte[] forwarded(Caller caller) {
     try (SecretBytes shard = Crypto.randomKey()) {
-      return new SealTask.SubmitShard(7, 1, shard, caller, 1000).encode();
+      return new KeyPeerRequest.SubmitShard(7, 1, shard, caller, 1000).encode();
     }
   }
 
   private static Caller received(byte[] message) {
-    SealTask.SubmitShard task = (SealTask.SubmitShard) SealTask.decode(message);
+    KeyPeerRequest.SubmitShard task = (KeyPeerRequest.SubmitShard) KeyPeerRequest.decode(message);
     task.shard().close();
     return task.caller();
   }

@@ -51,7 +51,7 @@ class SecretWriteTest {
         versions);
   }
 
-  private Plan plan(VersionSelection selection, SecretWrite write) throws Exception {
+  private WritePlan plan(VersionSelection selection, SecretWrite write) throws Exception {
     return write.plan(new WriteContext("db", selection,
         new SecretState(stored, METADATA_SEQUENCE, metadata, 5, defaults, NOW), 10, ValuesJson::names,
         version -> Optional.of(new SecretValue(version, ("{\"n\":\"" + version.number() + "\"}").getBytes(UTF_8))),
@@ -67,8 +67,8 @@ class SecretWriteTest {
         failure -> assertThat(failure.currentVersion()).hasValue(actual));
   }
 
-  private static Put put(long cas) {
-    return new Put(JSON, OptionalLong.of(cas));
+  private static PutWrite put(long cas) {
+    return new PutWrite(JSON, OptionalLong.of(cas));
   }
 
   private static PatchWrite patch(OptionalLong cas) {
@@ -79,14 +79,14 @@ class SecretWriteTest {
     return VersionChange.of(action, List.of(versions));
   }
 
-  private static MetadataFields lastMetadata(Plan plan) throws Exception {
+  private static MetadataFields lastMetadata(WritePlan plan) throws Exception {
     return MetadataFields.decode(plan.mutations().getLast().content());
   }
 
   @Test
   void putDependsOnExistingVersionsOnlyWhenCasIsGiven() throws Exception {
-    assertThat(commands(CURRENT, new Put(JSON, ANY))).containsExactly(WRITE);
-    assertThat(plan(CURRENT, new Put(JSON, ANY)).dependsOnVersions()).isFalse();
+    assertThat(commands(CURRENT, new PutWrite(JSON, ANY))).containsExactly(WRITE);
+    assertThat(plan(CURRENT, new PutWrite(JSON, ANY)).dependsOnVersions()).isFalse();
     assertThat(plan(CURRENT, put(0)).dependsOnVersions()).isTrue();
   }
 
@@ -119,15 +119,15 @@ class SecretWriteTest {
   @Test
   void putAppliesTenantDefaults() throws Exception {
     defaults = defaults.withCasRequired(true).withMaxVersions(3);
-    assertThatThrownBy(() -> plan(NEWEST, new Put(JSON, ANY))).isSameAs(SecretService.CAS_REQUIRED);
-    assertThat(commands(NEWEST, put(0))).containsExactly(new SecretCommand.WriteKeeping(3));
+    assertThatThrownBy(() -> plan(NEWEST, new PutWrite(JSON, ANY))).isSameAs(SecretService.CAS_REQUIRED);
+    assertThat(commands(NEWEST, put(0))).containsExactly(new SecretCommand.WriteWithMaxVersions(3));
   }
 
   @Test
   void patchBuildsOnLatestLiveVersionAndZeroesPlaintextAfterward() throws Exception {
     versions("lld");
     byte[] derived;
-    try (Plan plan = plan(CURRENT, patch(ANY))) {
+    try (WritePlan plan = plan(CURRENT, patch(ANY))) {
       derived = plan.mutations().getFirst().content();
       assertThat(derived).asString(UTF_8).isEqualTo("{\"n\":\"2\"}");
       assertThat(plan.dependsOnVersions()).isTrue();
@@ -182,12 +182,12 @@ class SecretWriteTest {
 
   @Test
   void removingRecreatedSecretDestroysOnlyNewVersions() throws Exception {
-    assertThat(commands(NEWEST, new Removal())).isEmpty();
+    assertThat(commands(NEWEST, new SecretRemoval())).isEmpty();
     versions("xxll");
     metadata = MetadataFields.removed(2);
-    assertThat(commands(NEWEST, new Removal())).containsExactly(new SecretCommand.DestroyVersions(List.of(3L, 4L)),
+    assertThat(commands(NEWEST, new SecretRemoval())).containsExactly(new SecretCommand.DestroyVersions(List.of(3L, 4L)),
         WRITE_METADATA);
-    assertThat(lastMetadata(plan(NEWEST, new Removal())).removed()).isEqualTo(4);
+    assertThat(lastMetadata(plan(NEWEST, new SecretRemoval())).removed()).isEqualTo(4);
   }
 
   @Test
@@ -203,25 +203,25 @@ class SecretWriteTest {
   void metadataWriteUpdatesEitherSecretOrTenantDefaults() throws Exception {
     defaults = defaults.withCasRequired(true);
     MetadataUpdate update = old -> old.withMaxVersions(4);
-    Plan own = plan(NEWEST, new MetadataWrite(update, new byte[0], false));
-    assertThat(own.mutations().getFirst().path()).isEqualTo(MetadataFields.name("db"));
-    assertThat(lastMetadata(own)).isEqualTo(metadata.withMaxVersions(4).at(NOW));
-    Plan shared = plan(NEWEST, new MetadataWrite(update, new byte[0], true));
-    assertThat(shared.mutations().getFirst().path()).isEqualTo(MetadataFields.ALL);
-    assertThat(lastMetadata(shared)).isEqualTo(defaults.withMaxVersions(4).at(NOW));
+    WritePlan own = plan(NEWEST, new MetadataWrite(update, new byte[0], false));
+    assertThat(own.mutations().getFirst().path()).isEqualTo(MetadataFields.recordName("db"));
+    assertThat(lastMetadata(own)).isEqualTo(metadata.withMaxVersions(4).withUpdateTime(NOW));
+    WritePlan shared = plan(NEWEST, new MetadataWrite(update, new byte[0], true));
+    assertThat(shared.mutations().getFirst().path()).isEqualTo(MetadataFields.TENANT_DEFAULTS);
+    assertThat(lastMetadata(shared)).isEqualTo(defaults.withMaxVersions(4).withUpdateTime(NOW));
   }
 
   @Test
   void differentRequestsHaveDifferentDigests() {
-    List<SecretWrite> writes = Arrays.asList(new Put(JSON, ANY), put(0), put(-1), patch(ANY), patch(OptionalLong.of(0)),
+    List<SecretWrite> writes = Arrays.asList(new PutWrite(JSON, ANY), put(0), put(-1), patch(ANY), patch(OptionalLong.of(0)),
         change(Action.DELETE), change(Action.DELETE, 0L), change(Action.DESTROY),
-        new VersionChange(Action.DELETE, List.of(), true, ANY), new Removal(),
+        new VersionChange(Action.DELETE, List.of(), true, ANY), new SecretRemoval(),
         new TypedWrite(metadata.attributes(), JSON, "", null, null),
         new TypedWrite(metadata.attributes(), null, "", null, null), new MetadataWrite(old -> old, new byte[0], false),
         new MetadataWrite(old -> old, new byte[0], true));
     assertThat(writes.stream().map(write -> {
       RequestDigest digest = new RequestDigest();
-      write.addTo(digest);
+      write.addToDigest(digest);
       return HexFormat.of().formatHex(digest.finish());
     })).doesNotHaveDuplicates();
   }

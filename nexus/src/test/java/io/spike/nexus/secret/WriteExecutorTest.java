@@ -22,8 +22,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.Writer;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.token.Token;
@@ -97,14 +97,14 @@ class WriteExecutorTest {
       apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), NODE));
     }
     assertThat(store.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
-    apply(store.control().distributed(NODE, 1));
-    Reader reader = new Reader(store, _ -> {
+    apply(store.controlProposals().recordShardsDistributed(NODE, 1));
+    LogReader reader = new LogReader(store, _ -> {
       Step step = beforeNextQuorumRound;
       beforeNextQuorumRound = () -> {};
       run(step);
       return CompletableFuture.completedFuture(null);
     }, Instant::now);
-    Writer writer = new Writer(store, (proposal, _) -> {
+    LogWriter writer = new LogWriter(store, (proposal, _) -> {
       Step step = beforeNextApply;
       beforeNextApply = () -> {};
       run(step);
@@ -112,7 +112,7 @@ class WriteExecutorTest {
       return CompletableFuture.completedFuture(apply(proposal));
     }, Instant::now);
     Roles roles = Roles.from(Map.of());
-    authorizer = new Authorizer(roles, store.policies()::allowing, store.tenants()::number);
+    authorizer = new Authorizer(roles, store.policies()::findAllowingPolicy, store.tenants()::number);
     secrets = new SecretService(store, new Tenants(store, reader, writer, true), reader, writer,
         new MetadataReader(store, Instant::now), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
     tokens = new Tokens(store, reader, writer, new IssuerRegistry(store, roles, Instant::now), Instant::now,
@@ -134,7 +134,7 @@ class WriteExecutorTest {
 
   private byte[] apply(byte[] proposal) {
     try {
-      return BatchFrame.outcomes(store.replica().apply(new RaftPosition(1, raftIndex++),
+      return BatchFrame.decodeOutcomes(store.replica().apply(new RaftPosition(1, raftIndex++),
           BatchFrame.encode(Clocks.nanos(Instant.now()), List.of(proposal)))).getFirst();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -142,14 +142,14 @@ class WriteExecutorTest {
   }
 
   private void raiseLevelTo(int level) {
-    for (int next = store.state().initialized().featureLevel(); next < level; next++) {
-      apply(store.control().featureLevel(NODE));
+    for (int next = store.state().requireCluster().featureLevel(); next < level; next++) {
+      apply(store.controlProposals().raiseFeatureLevel(NODE));
     }
-    assertThat(store.state().initialized().featureLevel()).isEqualTo(level);
+    assertThat(store.state().requireCluster().featureLevel()).isEqualTo(level);
   }
 
   private Call call(Credential credential, TenantPath path, String requestId) {
-    Access access = new Access(authorizer.principal(credential), Operation.SECRET_PUT, path.full());
+    Access access = new Access(authorizer.principal(credential), Operation.SECRET_PUT, path.fullPath());
     return new Call(new Permissions(authorizer, access, ""), requestId, ReadMode.DEFAULT, Call.deadlineFromNow());
   }
 
@@ -182,9 +182,9 @@ class WriteExecutorTest {
     writes.put("kv-cas", (call, path, variant) -> secrets.write(call, path, NEWEST, json(variant), OptionalLong.of(2)));
     writes.put("patch", (call, path, variant) -> secrets.patch(call, path, CURRENT,
         old -> json(old.length + "-" + variant), new RequestDigest().add(variant), ANY));
-    writes.put("delete-all", (call, path, variant) -> secrets.change(call, path, CURRENT,
+    writes.put("delete-all", (call, path, variant) -> secrets.changeVersions(call, path, CURRENT,
         new VersionChange(Action.DELETE, List.of(), variant == 0, ANY)));
-    writes.put("undelete", (call, path, variant) -> secrets.change(call, path, CURRENT,
+    writes.put("undelete", (call, path, variant) -> secrets.changeVersions(call, path, CURRENT,
         VersionChange.of(Action.UNDELETE, List.of(1L + variant))));
     writes.put("metadata", (call, path, variant) -> secrets.updateMetadata(call, path, CURRENT,
         old -> old.withMaxVersions(7 + variant), new RequestDigest().add(variant)));
@@ -205,7 +205,7 @@ class WriteExecutorTest {
       TenantPath path = TenantPath.parse(write.getKey());
       put(path);
       put(path);
-      secrets.change(call(path), path, CURRENT, VersionChange.of(Action.DELETE, List.of(1L)));
+      secrets.changeVersions(call(path), path, CURRENT, VersionChange.of(Action.DELETE, List.of(1L)));
       write.getValue().run(call(caller, path, write.getKey()), path, 0);
       if (!write.getKey().equals("kv-cas")) {
         put(path);

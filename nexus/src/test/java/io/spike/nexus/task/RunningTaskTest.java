@@ -64,7 +64,7 @@ class RunningTaskTest {
     AtomicInteger checks = new AtomicInteger();
     AtomicInteger runs = new AtomicInteger();
     PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(runs.incrementAndGet()))
-        .when(() -> checks.incrementAndGet() > 2);
+        .onlyWhen(() -> checks.incrementAndGet() > 2);
 
     assertThat(pausesOf(task, 4)).containsExactly(Duration.ZERO, INTERVAL, INTERVAL, Duration.ofDays(1));
   }
@@ -129,7 +129,7 @@ class RunningTaskTest {
         ended.set(true);
       }
       return Duration.ZERO;
-    }).asHeavy().start();
+    }).onPlatformThread().start();
 
     started.await();
     assertThat(running.stop()).isTrue();

@@ -27,55 +27,55 @@ import org.jspecify.annotations.Nullable;
 public final class ClockGuard {
 
   /** The clock skew above which it is reported. */
-  static final Duration TOLERANCE = Duration.ofMillis(500);
+  static final Duration MAX_SKEW = Duration.ofMillis(500);
   /** A slower round trip makes the clock reading too imprecise. */
   public static final Duration MAX_ROUND_TRIP = Duration.ofMillis(200);
-  private static final long NONE = -1;
+  private static final long NO_TERM = -1;
 
   private final String self;
   private final InstantSource clock;
-  private final LongSupplier monotonic;
+  private final LongSupplier monotonicNanos;
   private final Supplier<Voters> voters;
   /** By peer: its clock when the monotonic clock was 0. */
-  private final Map<String, Long> origins = new ConcurrentHashMap<>();
-  private volatile long measuredTerm = NONE;
+  private final Map<String, Long> peerOffsets = new ConcurrentHashMap<>();
+  private volatile long measuredTerm = NO_TERM;
 
   /** This node's clock, and the lower median of the known clocks, including this node's. */
   record Reading(long own, long median) {
 
     /** Whether it is too far ahead to be used for timestamps. */
     boolean isAhead() {
-      return own > median + TOLERANCE.toNanos();
+      return own > median + MAX_SKEW.toNanos();
     }
 
     /** Whether it is so far behind that log time would fall behind the others' clocks. */
     boolean isBehind() {
-      return own < median - TOLERANCE.toNanos();
+      return own < median - MAX_SKEW.toNanos();
     }
   }
 
   /**
-   * @param monotonic nanoseconds from any origin, never stepped
+   * @param monotonicNanos nanoseconds from any origin, never stepped
    * @param voters the nodes whose clocks count
    */
-  public ClockGuard(String self, InstantSource clock, LongSupplier monotonic, Supplier<Voters> voters) {
+  public ClockGuard(String self, InstantSource clock, LongSupplier monotonicNanos, Supplier<Voters> voters) {
     this.self = self;
     this.clock = clock;
-    this.monotonic = monotonic;
+    this.monotonicNanos = monotonicNanos;
     this.voters = voters;
   }
 
   /** Records a peer's clock when it responded; {@code sentAt} is the monotonic clock when the request was sent. */
   void recordClock(String peer, long peerClock, long sentAt) {
-    long roundTrip = monotonic.getAsLong() - sentAt;
+    long roundTrip = monotonicNanos.getAsLong() - sentAt;
     if (roundTrip >= 0 && roundTrip <= MAX_ROUND_TRIP.toNanos()) {
-      origins.put(peer, peerClock - (sentAt + roundTrip / 2));
+      peerOffsets.put(peer, peerClock - (sentAt + roundTrip / 2));
     }
   }
 
   /** Whether the clocks of a majority of the voters are known, this node's included. */
-  boolean knowsMajority() {
-    Set<String> known = new HashSet<>(origins.keySet());
+  boolean hasMajorityOfClocks() {
+    Set<String> known = new HashSet<>(peerOffsets.keySet());
     known.add(self);
     return voters.get().isMajority(known);
   }
@@ -85,30 +85,30 @@ public final class ClockGuard {
    *
    * @param measure queries all peers, reports to {@link #recordClock}, and completes once enough have responded or no more will
    */
-  CompletableFuture<Long> stamp(long term, Supplier<CompletableFuture<@Nullable Void>> measure) {
+  CompletableFuture<Long> timestamp(long term, Supplier<CompletableFuture<@Nullable Void>> measure) {
     if (term == measuredTerm) {
-      return CompletableFuture.completedFuture(stamp());
+      return CompletableFuture.completedFuture(timestamp());
     }
-    origins.clear();
+    peerOffsets.clear();
     return measure.get().handle((_, _) -> {
       measuredTerm = term;
-      return stamp();
+      return timestamp();
     });
   }
 
-  private long stamp() {
-    Reading now = read();
-    return Math.min(now.own, now.median + TOLERANCE.toNanos());
+  private long timestamp() {
+    Reading now = readClocks();
+    return Math.min(now.own, now.median + MAX_SKEW.toNanos());
   }
 
-  Reading read() {
-    long own = nanos(clock.instant());
-    long at = monotonic.getAsLong();
-    Voters counted = voters.get();
+  Reading readClocks() {
+    long own = toEpochNanos(clock.instant());
+    long monotonicNow = monotonicNanos.getAsLong();
+    Voters currentVoters = voters.get();
     List<Long> known = new ArrayList<>(List.of(own));
-    origins.forEach((peer, origin) -> {
-      if (counted.current().contains(peer) || counted.previous().contains(peer)) {
-        known.add(origin + at);
+    peerOffsets.forEach((peer, peerOffset) -> {
+      if (currentVoters.current().contains(peer) || currentVoters.previous().contains(peer)) {
+        known.add(peerOffset + monotonicNow);
       }
     });
     known.sort(null);
@@ -117,27 +117,27 @@ public final class ClockGuard {
 
   /** How far each known voter clock, including this node's, is ahead of the median. */
   public Map<String, Duration> offsets() {
-    Reading now = read();
+    Reading now = readClocks();
     Map<String, Duration> offsets = new TreeMap<>(Map.of(self, Duration.ofNanos(now.own - now.median)));
-    long at = monotonic.getAsLong();
-    Voters counted = voters.get();
-    origins.forEach((peer, origin) -> {
-      if (counted.current().contains(peer)) {
-        offsets.put(peer, Duration.ofNanos(origin + at - now.median));
+    long monotonicNow = monotonicNanos.getAsLong();
+    Voters currentVoters = voters.get();
+    peerOffsets.forEach((peer, peerOffset) -> {
+      if (currentVoters.current().contains(peer)) {
+        offsets.put(peer, Duration.ofNanos(peerOffset + monotonicNow - now.median));
       }
     });
     return offsets;
   }
 
   /** Whether the clock of {@code peer} is known and near the median. */
-  boolean isNear(String peer) {
-    Long origin = origins.get(peer);
-    return origin != null
-        && Math.abs(origin + monotonic.getAsLong() - read().median) <= TOLERANCE.toNanos();
+  boolean isNearMedian(String peer) {
+    Long peerOffset = peerOffsets.get(peer);
+    return peerOffset != null
+        && Math.abs(peerOffset + monotonicNanos.getAsLong() - readClocks().median) <= MAX_SKEW.toNanos();
   }
 
   /** Nanoseconds since 1970. */
-  public static long nanos(Instant instant) {
+  public static long toEpochNanos(Instant instant) {
     return Math.addExact(Math.multiplyExact(instant.getEpochSecond(), 1_000_000_000L), instant.getNano());
   }
 }

@@ -25,7 +25,7 @@ public final class ClockSkewTransfer {
   /** Checks, a second apart, between a failed attempt and the next: an attempt may block callers while it lasts. */
   static final int RETRY_AFTER_CHECKS = 30;
 
-  private final ClockGuard clocks;
+  private final ClockGuard clockGuard;
   private final TransferCandidates candidates;
   private final String self;
   private volatile long loggedTerm = -1;
@@ -34,8 +34,8 @@ public final class ClockSkewTransfer {
   /** Checks left until the retry; 0 if the last attempt did not fail. */
   private final AtomicInteger checksUntilRetry = new AtomicInteger();
 
-  public ClockSkewTransfer(ClockGuard clocks, TransferCandidates candidates, String self) {
-    this.clocks = clocks;
+  public ClockSkewTransfer(ClockGuard clockGuard, TransferCandidates candidates, String self) {
+    this.clockGuard = clockGuard;
     this.candidates = candidates;
     this.self = self;
   }
@@ -53,17 +53,17 @@ public final class ClockSkewTransfer {
     }
     CompletableFuture<List<PeerReport>> reports = collectReports.get();
     reports.thenAccept(peers -> {
-      ClockGuard.Reading now = clocks.read();
-      if (!clocks.knowsMajority() || term == transferredTerm || !now.isAhead() && !now.isBehind()) {
+      ClockGuard.Reading reading = clockGuard.readClocks();
+      if (!clockGuard.hasMajorityOfClocks() || term == transferredTerm || !reading.isAhead() && !reading.isBehind()) {
         return;
       }
-      Optional<PeerReport> candidate = candidates.best(peers.stream()
-          .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(candidates::mayLead)
-          .filter(peer -> clocks.isNear(new PeerName(peer.id(), peer.generation()).toString())).toList());
+      Optional<PeerReport> candidate = candidates.chooseBest(peers.stream()
+          .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(candidates::canLead)
+          .filter(peer -> clockGuard.isNearMedian(new PeerName(peer.id(), peer.generation()).toString())).toList());
       if (term != loggedTerm || candidate.isPresent()) {
         loggedTerm = term;
         LOG.warn("this leader's clock is {} {} the median of the nodes' clocks; {}",
-            Duration.ofNanos(Math.abs(now.own() - now.median())), now.isAhead() ? "ahead of" : "behind",
+            Duration.ofNanos(Math.abs(reading.own() - reading.median())), reading.isAhead() ? "ahead of" : "behind",
             candidate.map(peer -> peer.id() + " will take over as leader")
                 .orElse("no other node is eligible to become leader"));
       }

@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
  *
  * @param token random; chosen by each leader of a group that has no data, and fixed from the first proposal on. Empty if the data
  *     came from a version without histories
- * @param origin identifies the initialization or restore that the log began with, see
- *     {@link io.spike.store.log.Replica#origin}; empty until it is known
+ * @param historyId identifies the initialization or restore that the log began with, see
+ *     {@link io.spike.store.log.Replica#historyId}; empty until it is known
  * @param hasData whether the group has committed a proposal, which it may have acknowledged
  */
-public record History(String token, String origin, boolean hasData) {
+public record History(String token, String historyId, boolean hasData) {
 
   /** Data that came from a version without histories, and whose first entry has not been applied yet. */
   public static final History UNIDENTIFIED = new History("", "", true);
 
-  private static final Pattern TEXT = Pattern.compile("([0-9a-f-]*):([0-9a-f]*):(data|empty)");
+  private static final Pattern ENCODED_FORM = Pattern.compile("([0-9a-f-]*):([0-9a-f]*):(data|empty)");
 
   /** The history of a new group. */
   public static History empty() {
@@ -31,8 +31,8 @@ public record History(String token, String origin, boolean hasData) {
     if (!hasData && !other.hasData) {
       return true;
     }
-    if (!origin.isEmpty() && !other.origin.isEmpty()) {
-      return origin.equals(other.origin);
+    if (!historyId.isEmpty() && !other.historyId.isEmpty()) {
+      return historyId.equals(other.historyId);
     }
     if (equals(UNIDENTIFIED) || other.equals(UNIDENTIFIED)) {
       return hasData && other.hasData;
@@ -41,21 +41,21 @@ public record History(String token, String origin, boolean hasData) {
   }
 
   public History withData() {
-    return new History(token, origin, true);
+    return new History(token, historyId, true);
   }
 
-  public History withOrigin(String known) {
-    return new History(token, known, true);
+  public History withHistoryId(String newHistoryId) {
+    return new History(token, newHistoryId, true);
   }
 
   /** The form in files and messages. */
   public String encode() {
-    return token + ":" + origin + ":" + (hasData ? "data" : "empty");
+    return token + ":" + historyId + ":" + (hasData ? "data" : "empty");
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
   public static History decode(String text) {
-    Matcher fields = TEXT.matcher(text);
+    Matcher fields = ENCODED_FORM.matcher(text);
     if (!fields.matches()) {
       throw new IllegalArgumentException("malformed history ID");
     }

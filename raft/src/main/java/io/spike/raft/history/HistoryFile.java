@@ -22,9 +22,9 @@ public final class HistoryFile {
 
   private final Path file;
 
-  /** @param group the directory that holds the Raft log and the snapshots */
-  public HistoryFile(Path group) {
-    file = group.resolve("history");
+  /** @param groupDirectory the directory that holds the Raft log and the snapshots */
+  public HistoryFile(Path groupDirectory) {
+    file = groupDirectory.resolve("history");
   }
 
   /** Empty if the file is missing or damaged; the history is then derived from the data. */
@@ -36,7 +36,7 @@ public final class HistoryFile {
     String[] fields = line.split(" ", 3);
     try {
       return Optional.of(new Content(History.decode(fields[0]), fields.length > 1 && fields[1].equals(REQUIRED)))
-          .filter(content -> line(content).equals(line));
+          .filter(content -> formatLine(content).equals(line));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
@@ -45,14 +45,14 @@ public final class HistoryFile {
   /** Durably replaces the file. */
   public void write(Content content) throws IOException {
     Files.createDirectories(file.getParent());
-    FileTrees.write(file, line(content).getBytes(StandardCharsets.ISO_8859_1));
+    FileTrees.write(file, formatLine(content).getBytes(StandardCharsets.ISO_8859_1));
   }
 
   public void delete() throws IOException {
     Files.deleteIfExists(file);
   }
 
-  private static String line(Content content) {
+  private static String formatLine(Content content) {
     String fields = content.history.encode() + " " + (content.required ? REQUIRED : "optional");
     CRC32C checksum = new CRC32C();
     checksum.update(fields.getBytes(StandardCharsets.ISO_8859_1));

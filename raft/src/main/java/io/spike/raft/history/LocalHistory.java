@@ -22,13 +22,13 @@ public final class LocalHistory {
   /** The last term in which this node chose a token; guarded by this. */
   private long tokenTerm = -1;
 
-  /** Saves {@code found} unless the file already holds it. */
-  public LocalHistory(String node, HistoryFile file, Content found) throws IOException {
+  /** Saves {@code initialContent} unless the file already holds it. */
+  public LocalHistory(String node, HistoryFile file, Content initialContent) throws IOException {
     this.node = node;
     this.file = file;
-    this.content = found;
-    if (!file.read().equals(Optional.of(found))) {
-      file.write(found);
+    this.content = initialContent;
+    if (!file.read().equals(Optional.of(initialContent))) {
+      file.write(initialContent);
     }
   }
 
@@ -37,60 +37,60 @@ public final class LocalHistory {
   }
 
   /**
-   * Why a request from a node of history {@code theirs} must be refused; empty if it may be handled.
+   * Why a request from a node of history {@code senderHistory} must be refused; empty if it may be handled.
    *
-   * @param theirs null for an older version, or for a node that is waiting to join
+   * @param senderHistory null for an older version, or for a node that is waiting to join
    */
-  public Optional<String> refusal(@Nullable History theirs) {
+  public Optional<String> findRefusal(@Nullable History senderHistory) {
     History own = current();
     if (abandoned) {
       return Optional.of("node " + node + " has no data and is restarting to join the cluster that has");
     }
-    if (theirs == null || own.matches(theirs)) {
+    if (senderHistory == null || own.matches(senderHistory)) {
       return Optional.empty();
     }
     return Optional.of("node " + node + " belongs to another history: "
-        + (!own.hasData() ? "it has no data" : theirs.hasData() ? "it has different data" : "only it has data"));
+        + (!own.hasData() ? "it has no data" : senderHistory.hasData() ? "it has different data" : "only it has data"));
   }
 
-  /** As {@link #refusal}, for a request that can change this node's vote or log. */
-  public Optional<String> refusalOfRaftRequest(@Nullable History theirs) {
-    return theirs == null && content.required()
+  /** As {@link #findRefusal}, for a request that can change this node's vote or log. */
+  public Optional<String> findRaftRequestRefusal(@Nullable History senderHistory) {
+    return senderHistory == null && content.required()
         ? Optional.of("node " + node + " belongs to another history: all of its members run a newer version")
-        : refusal(theirs);
+        : findRefusal(senderHistory);
   }
 
   /**
    * Takes over a leader's history before this node accepts its entries.
    *
-   * @param leader null for an older version
+   * @param leaderHistory null for an older version
    * @param sendsData whether the request brings proposals or a snapshot; evaluated only for an older version
    * @return why the request must be refused; empty if it may be handled
    */
-  public Optional<String> follow(@Nullable History leader, BooleanSupplier sendsData) throws IOException {
-    if (!current().origin().isEmpty()) {
-      return refusalOfRaftRequest(leader);
+  public Optional<String> adoptLeaderHistory(@Nullable History leaderHistory, BooleanSupplier sendsData) throws IOException {
+    if (!current().historyId().isEmpty()) {
+      return findRaftRequestRefusal(leaderHistory);
     }
     synchronized (this) {
-      Optional<String> refusal = refusalOfRaftRequest(leader);
+      Optional<String> refusal = findRaftRequestRefusal(leaderHistory);
       if (refusal.isEmpty()) {
-        save(followed(leader, sendsData));
+        save(historyToAdopt(leaderHistory, sendsData));
       }
       return refusal;
     }
   }
 
-  private History followed(@Nullable History leader, BooleanSupplier sendsData) {
+  private History historyToAdopt(@Nullable History leaderHistory, BooleanSupplier sendsData) {
     History own = current();
     if (own.hasData()) {
-      return leader != null && own.origin().isEmpty() && leader.hasData() && !leader.equals(History.UNIDENTIFIED)
-          ? leader
+      return leaderHistory != null && own.historyId().isEmpty() && leaderHistory.hasData() && !leaderHistory.equals(History.UNIDENTIFIED)
+          ? leaderHistory
           : own;
     }
-    if (leader == null) {
+    if (leaderHistory == null) {
       return sendsData.getAsBoolean() ? History.UNIDENTIFIED : own;
     }
-    return leader;
+    return leaderHistory;
   }
 
   /**
@@ -99,7 +99,7 @@ public final class LocalHistory {
    *
    * @param logHasData whether this node's Raft log holds a proposal; other nodes may then have applied it under the current token
    */
-  public History lead(long term, BooleanSupplier logHasData) throws IOException {
+  public History historyForLeaderTerm(long term, BooleanSupplier logHasData) throws IOException {
     if (current().hasData()) {
       return current();
     }
@@ -130,7 +130,7 @@ public final class LocalHistory {
     }
     synchronized (this) {
       History own = current();
-      save(new Content(own.origin().isEmpty() ? replica.origin().map(own::withOrigin).orElse(own) : own,
+      save(new Content(own.historyId().isEmpty() ? replica.historyId().map(own::withHistoryId).orElse(own) : own,
           replica.allMembersSendHistory()));
     }
   }
@@ -140,7 +140,7 @@ public final class LocalHistory {
    *
    * @return whether this call did so; the node must then restart
    */
-  public synchronized boolean abandonFor(History other) {
+  public synchronized boolean abandonIfSupersededBy(History other) {
     if (abandoned || current().hasData() || current().matches(other)) {
       return false;
     }

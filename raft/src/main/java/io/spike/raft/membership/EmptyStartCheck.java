@@ -1,6 +1,6 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.marker.Marker;
+import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.Role;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * including a vote and a log that other nodes rely on. Those nodes contact it; once their leader does, it must exit and
  * return as a new generation (the same name with a new Raft ID). Thread-safe.
  *
- * <p>A {@link Marker} persists across restarts that it started alone. It is removed once another node has joined this
+ * <p>A {@link MarkerFile} persists across restarts that it started alone. It is removed once another node has joined this
  * one.
  */
 public final class EmptyStartCheck {
@@ -39,51 +39,51 @@ public final class EmptyStartCheck {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final PeerName self;
-  private final Marker marker;
-  private final KnownMembers known;
+  private final MarkerFile marker;
+  private final KnownMembers knownMembers;
   private final Supplier<Voters> voters;
-  private final Function<Member, PeerClient> connection;
+  private final Function<Member, PeerClient> clientFactory;
   private final Consumer<String> fence;
   private final Executor executor;
   private final AtomicBoolean warned = new AtomicBoolean();
-  private volatile boolean marked;
+  private volatile boolean startedAlone;
 
   /**
    * Reads the marker.
    *
-   * @param known stores the peers that the next start contacts
+   * @param knownMembers stores the peers that the next start contacts
    * @param voters the voters as this node sees them
-   * @param connection connects to a node that is not a member
+   * @param clientFactory connects to a node that is not a member
    * @param fence permanently stops this node, for the given reason
    * @param executor runs blocking work
    */
-  public EmptyStartCheck(RaftSettings settings, PeerName self, KnownMembers known, Supplier<Voters> voters,
-      Function<Member, PeerClient> connection, Consumer<String> fence, Executor executor) throws IOException {
+  public EmptyStartCheck(RaftSettings settings, PeerName self, KnownMembers knownMembers, Supplier<Voters> voters,
+      Function<Member, PeerClient> clientFactory, Consumer<String> fence, Executor executor) throws IOException {
     this.self = self;
-    this.marker = Marker.alone(settings);
-    this.known = known;
+    this.marker = MarkerFile.startedAlone(settings);
+    this.knownMembers = knownMembers;
     this.voters = voters;
-    this.connection = connection;
+    this.clientFactory = clientFactory;
     this.fence = fence;
     this.executor = executor;
-    this.marked = marker.reason().isPresent();
+    this.startedAlone = marker.reason().isPresent();
   }
 
   /** Whether this node started alone and still is; no other node may then write to its Raft log. */
   public boolean isStillAlone() {
-    if (!marked) {
+    if (!startedAlone) {
       return false;
     }
-    Voters now = voters.get();
-    return now.previous().isEmpty() && now.current().equals(Set.of(self.toString()));
+    Voters currentVoters = voters.get();
+    return currentVoters.previous().isEmpty() && currentVoters.current().equals(Set.of(self.toString()));
   }
 
   /** Receives the voters from an applied entry of this node's log. */
-  public void onConfiguration(Collection<Member> now) {
-    if (marked && now.size() > 1) {
+  public void onConfiguration(Collection<Member> currentVoters) {
+    if (startedAlone && currentVoters.size() > 1) {
       try {
         marker.clear();
-        marked = false;
+        startedAlone = false;
       } catch (IOException e) {
         LOG.warn("cannot record that node {} is no longer a single-node cluster: {}", self, e.getMessage());
       }
@@ -95,20 +95,20 @@ public final class EmptyStartCheck {
    * voter. A caller that is not a leader is only logged, once: it may be left over from a defunct group, which could
    * never readmit this node. Does not block.
    */
-  public void onAnnouncement(Newcomers.Announcement announcement) {
+  public void onAnnouncement(NodeAnnouncements.Announcement announcement) {
     // A node that joined a group has a generation. Nodes without one may just have founded a second group next to this
     // older one.
     if (announcement.node().generation() == 0 || !isStillAlone()) {
       return;
     }
-    PeerClient client = connection.apply(new Member(announcement.node().name(), announcement.address()));
+    PeerClient client = clientFactory.apply(new Member(announcement.node().name(), announcement.address()));
     client.send(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
-        .thenComposeAsync(configuration -> compare(client, announcement.node(), MetaFiles.members(configuration)),
+        .thenComposeAsync(configuration -> checkCallerGroup(client, announcement.node(), MetaFiles.parseMembers(configuration)),
             executor)
         .whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
-  private CompletableFuture<?> compare(PeerClient client, PeerName caller, List<Member> peerVoters) {
+  private CompletableFuture<?> checkCallerGroup(PeerClient client, PeerName caller, List<Member> peerVoters) {
     List<String> names = peerVoters.stream().map(Member::id).toList();
     // A node that joins this one cannot know of other members before this node does.
     if (names.size() < 2 || !names.contains(self.name())) {
@@ -133,7 +133,7 @@ public final class EmptyStartCheck {
       return;
     }
     try {
-      known.save(peerVoters);
+      knownMembers.save(peerVoters);
       fence.accept(
           "it started as a single-node cluster with an empty data directory, but was contacted by node " + caller
               + ", the leader of a cluster with voters " + names);

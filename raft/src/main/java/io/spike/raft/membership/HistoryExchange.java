@@ -2,7 +2,7 @@ package io.spike.raft.membership;
 
 import io.spike.raft.history.History;
 import io.spike.raft.history.LocalHistory;
-import io.spike.raft.marker.Marker;
+import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.model.HistoryStatus;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.HistoryReport;
@@ -34,43 +34,43 @@ public final class HistoryExchange {
   /** How long a report counts: long enough to outlast one lost exchange. */
   private static final long MAX_AGE_NANOS = Duration.ofSeconds(5).toNanos();
 
-  private record Received(HistoryReport report, long at) {}
+  private record ReceivedReport(HistoryReport report, long receivedNanos) {}
 
   private final RaftSettings settings;
   private final LocalHistory history;
   private final Members members;
-  private final KnownMembers known;
+  private final KnownMembers knownMembers;
   private final RatisGroup group;
   private final Predicate<String> awaitsReplacement;
   private final Executor executor;
-  private final Map<String, Received> received = new ConcurrentSkipListMap<>();
-  private final CompletableFuture<String> gaveWay = new CompletableFuture<>();
-  private volatile String logged = "";
+  private final Map<String, ReceivedReport> received = new ConcurrentSkipListMap<>();
+  private final CompletableFuture<String> rejoinRequired = new CompletableFuture<>();
+  private volatile String lastLoggedProblem = "";
 
   /**
-   * @param known stores the peers that the next start contacts
+   * @param knownMembers stores the peers that the next start contacts
    * @param awaitsReplacement whether the named member has reported that it lost its data
    * @param executor runs blocking work
    */
-  public HistoryExchange(RaftSettings settings, LocalHistory history, Members members, KnownMembers known,
+  public HistoryExchange(RaftSettings settings, LocalHistory history, Members members, KnownMembers knownMembers,
       RatisGroup group, Predicate<String> awaitsReplacement, Executor executor) {
     this.settings = settings;
     this.history = history;
     this.members = members;
-    this.known = known;
+    this.knownMembers = knownMembers;
     this.group = group;
     this.awaitsReplacement = awaitsReplacement;
     this.executor = executor;
   }
 
   /** Completes with the reason once this node has left its empty group, and must restart to join the other group. */
-  public CompletableFuture<String> gaveWay() {
-    return gaveWay.copy();
+  public CompletableFuture<String> rejoinRequired() {
+    return rejoinRequired.copy();
   }
 
   /** Starts one exchange with every peer; does not block. */
-  public void run() {
-    byte[] own = own().encode();
+  public void exchangeReports() {
+    byte[] own = ownReport().encode();
     for (PeerClient client : members.clients().values()) {
       client.send(PeerRpc.Kind.HISTORY, own, TIMEOUT).thenAcceptAsync(this::receive, executor).exceptionally(error -> {
         LOG.debug("no history report from node {}: {}", client.peer(), error.getMessage());
@@ -78,10 +78,10 @@ public final class HistoryExchange {
       });
     }
     String problem = status().problem();
-    if (!problem.isEmpty() && !problem.equals(logged) && history.current().hasData()) {
+    if (!problem.isEmpty() && !problem.equals(lastLoggedProblem) && history.current().hasData()) {
       LOG.error("{}", problem);
     }
-    logged = problem;
+    lastLoggedProblem = problem;
   }
 
   /** Handles a peer's report, if it sent one, and returns this node's; may write to disk. */
@@ -89,38 +89,38 @@ public final class HistoryExchange {
     if (report.length > 0) {
       receive(report);
     }
-    return own().encode();
+    return ownReport().encode();
   }
 
-  private HistoryReport own() {
-    return new HistoryReport(settings.self(), history.current(), group.leads(), members.inOrder());
+  private HistoryReport ownReport() {
+    return new HistoryReport(settings.self(), history.current(), group.isReadyLeader(), members.inOrder());
   }
 
   private void receive(byte[] content) {
     HistoryReport report = HistoryReport.decode(content);
-    received.put(report.node(), new Received(report, System.nanoTime()));
-    if (!history.abandonFor(report.history())) {
+    received.put(report.node(), new ReceivedReport(report, System.nanoTime()));
+    if (!history.abandonIfSupersededBy(report.history())) {
       return;
     }
     String reason = "node " + report.node() + " holds the cluster's data, and this node has none";
     try {
-      known.save(report.members());
-      Marker.discard(settings).set(reason);
-      gaveWay.complete(reason);
+      knownMembers.save(report.members());
+      MarkerFile.discard(settings).set(reason);
+      rejoinRequired.complete(reason);
     } catch (IOException e) {
-      settings.halt().end(reason + ", but it cannot write to " + settings.directory(), e);
+      settings.halt().exit(reason + ", but it cannot write to " + settings.directory(), e);
     }
   }
 
-  private List<HistoryReport> recent() {
+  private List<HistoryReport> recentReports() {
     long now = System.nanoTime();
-    return received.values().stream().filter(each -> now - each.at < MAX_AGE_NANOS).map(Received::report).toList();
+    return received.values().stream().filter(entry -> now - entry.receivedNanos < MAX_AGE_NANOS).map(ReceivedReport::report).toList();
   }
 
   /** Why the named node takes no part in this node's group, if that is because of its history. */
-  public Optional<String> describe(String node) {
+  public Optional<String> describeMismatch(String node) {
     History own = history.current();
-    return recent().stream().filter(report -> report.node().equals(node) && !own.matches(report.history())).findFirst()
+    return recentReports().stream().filter(report -> report.node().equals(node) && !own.matches(report.history())).findFirst()
         .map(report -> !report.history().hasData()
             ? "has no data, and is restarting to rejoin"
             : own.hasData() ? "holds the data of another cluster history" : "holds the cluster's data");
@@ -129,20 +129,20 @@ public final class HistoryExchange {
   /** Makes no network call. */
   public HistoryStatus status() {
     History own = history.current();
-    List<HistoryReport> reports = recent();
+    List<HistoryReport> reports = recentReports();
     List<String> unconfirmed = members.clients().keySet().stream().filter(
         member -> reports.stream().noneMatch(report -> report.node().equals(member) && !report.history().hasData()))
         .toList();
     List<HistoryReport> foreign = reports.stream()
         .filter(report -> report.history().hasData() && !own.matches(report.history())).toList();
     boolean leaderless = group.leader() == null;
-    boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(HistoryReport::leads));
-    String problem = foreign.isEmpty() ? (leaderless && own.hasData() ? lostQuorum() : "") : conflict(own, foreign);
-    return new HistoryStatus(!own.origin().isEmpty() || own.equals(History.UNIDENTIFIED), own.hasData(), unconfirmed,
+    boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(HistoryReport::isLeader));
+    String problem = foreign.isEmpty() ? (leaderless && own.hasData() ? describeLostQuorum() : "") : describeConflict(own, foreign);
+    return new HistoryStatus(!own.historyId().isEmpty() || own.equals(History.UNIDENTIFIED), own.hasData(), unconfirmed,
         problem, mustNotServe);
   }
 
-  private String conflict(History own, List<HistoryReport> foreign) {
+  private String describeConflict(History own, List<HistoryReport> foreign) {
     String nodes = String.join(", ", foreign.stream().map(HistoryReport::node).toList());
     if (!own.hasData()) {
       return "this node has no data, and is restarting to join the cluster of " + nodes;
@@ -152,7 +152,7 @@ public final class HistoryExchange {
         + " 'spike operator raft recover' if you need it, and start them with empty data directories";
   }
 
-  private String lostQuorum() {
+  private String describeLostQuorum() {
     List<String> lost = members.clients().keySet().stream().filter(awaitsReplacement).toList();
     return lost.isEmpty() || 2 * lost.size() < members.all().size()
         ? ""

@@ -31,7 +31,7 @@ public final class LeadershipTransfer {
   private final Members members;
   private final RatisGroup group;
   private final Batcher batcher;
-  private final Function<Duration, CompletableFuture<List<PeerReport>>> peers;
+  private final Function<Duration, CompletableFuture<List<PeerReport>>> collectReports;
   private final TransferCandidates candidates;
   private final Executor executor;
   private final AtomicBoolean inProgress = new AtomicBoolean();
@@ -39,52 +39,52 @@ public final class LeadershipTransfer {
   /**
    * Creates the transfer for this group.
    *
-   * @param peers collects all members' self-reports within the given timeout
+   * @param collectReports collects all members' self-reports within the given timeout
    * @param candidates chooses the target if none is named
    */
   public LeadershipTransfer(String self, Members members, RatisGroup group, Batcher batcher,
-      Function<Duration, CompletableFuture<List<PeerReport>>> peers, TransferCandidates candidates, Executor executor) {
+      Function<Duration, CompletableFuture<List<PeerReport>>> collectReports, TransferCandidates candidates, Executor executor) {
     this.self = self;
     this.members = members;
     this.group = group;
     this.batcher = batcher;
-    this.peers = peers;
+    this.collectReports = collectReports;
     this.candidates = candidates;
     this.executor = executor;
   }
 
-  public CompletableFuture<@Nullable Void> to(@Nullable String to, Duration timeout) {
-    if (!group.leads()) {
+  public CompletableFuture<@Nullable Void> transferTo(@Nullable String requestedTarget, Duration timeout) {
+    if (!group.isReadyLeader()) {
       return failed(Reason.NOT_LEADER, "this node is not the leader");
     }
-    if (to != null && members.client(to) == null) {
-      return failed(Reason.NO_LEADER, "node '" + to + "' is not one of the other members");
+    if (requestedTarget != null && members.client(requestedTarget) == null) {
+      return failed(Reason.NO_LEADER, "node '" + requestedTarget + "' is not one of the other members");
     }
     if (!inProgress.compareAndSet(false, true)) {
       return failed(Reason.OVERLOADED, "a leadership transfer is already in progress");
     }
-    return attempt(to, Deadline.in(timeout)).whenComplete((_, _) -> inProgress.set(false));
+    return attempt(requestedTarget, Deadline.in(timeout)).whenComplete((_, _) -> inProgress.set(false));
   }
 
   /** Ratis refuses during a membership change. Proposals are held during each attempt, but not between attempts. */
-  private CompletableFuture<@Nullable Void> attempt(@Nullable String to, Deadline until) {
-    CompletableFuture<String> target = to != null ? CompletableFuture.completedFuture(to) : candidate(until);
-    return target.thenCompose(name -> batcher.hold().copy()
-        .orTimeout(Math.max(1, until.remainingNanos()), TimeUnit.NANOSECONDS)
-        .thenCompose(_ -> transfer(name, until)))
+  private CompletableFuture<@Nullable Void> attempt(@Nullable String requestedTarget, Deadline deadline) {
+    CompletableFuture<String> target = requestedTarget != null ? CompletableFuture.completedFuture(requestedTarget) : chooseCandidate(deadline);
+    return target.thenCompose(name -> batcher.pause().copy()
+        .orTimeout(Math.max(1, deadline.remainingNanos()), TimeUnit.NANOSECONDS)
+        .thenCompose(_ -> transfer(name, deadline)))
         .handleAsync((_, error) -> {
-          batcher.release();
+          batcher.resume();
           return error;
         }, executor).thenCompose(error -> {
           if (error == null) {
             return CompletableFuture.completedFuture(null);
           }
           Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-          if (cause instanceof TransferLeadershipException && group.leads()
-              && until.remainingNanos() > RETRY_DELAY.toNanos()) {
-            return CompletableFuture.supplyAsync(() -> attempt(to, until),
+          if (cause instanceof TransferLeadershipException && group.isReadyLeader()
+              && deadline.remainingNanos() > RETRY_DELAY.toNanos()) {
+            return CompletableFuture.supplyAsync(() -> attempt(requestedTarget, deadline),
                 CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, executor))
-                .thenCompose(again -> again);
+                .thenCompose(nextAttempt -> nextAttempt);
           }
           return CompletableFuture.failedFuture(cause instanceof UnavailableException
               ? cause
@@ -92,16 +92,16 @@ public final class LeadershipTransfer {
         });
   }
 
-  private CompletableFuture<?> transfer(String to, Deadline until) {
+  private CompletableFuture<?> transfer(String requestedTarget, Deadline deadline) {
     try {
-      return group.transfer(to, until.within(Duration.ofDays(1)));
+      return group.transferLeadership(requestedTarget, deadline.remainingAtMost(Duration.ofDays(1)));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<String> candidate(Deadline until) {
-    return peers.apply(until.within(REPORT_TIMEOUT)).thenCompose(reports -> candidates.best(reports.stream()
+  private CompletableFuture<String> chooseCandidate(Deadline deadline) {
+    return collectReports.apply(deadline.remainingAtMost(REPORT_TIMEOUT)).thenCompose(reports -> candidates.chooseBest(reports.stream()
         .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member is reachable")));

@@ -1,6 +1,6 @@
 package io.spike.raft.membership;
 
-import io.spike.raft.clock.ClockRounds;
+import io.spike.raft.clock.ClockPoller;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.peer.PeerClient;
@@ -19,28 +19,28 @@ import java.util.function.Supplier;
 public final class MemberReports {
 
   private final Members members;
-  private final ClockRounds clocks;
-  private final Supplier<SelfReport> self;
-  private final Function<String, Optional<String>> waiting;
+  private final ClockPoller clockPoller;
+  private final Supplier<SelfReport> localReport;
+  private final Function<String, Optional<String>> waitReason;
   private final Executor executor;
 
   /**
-   * @param clocks receives every response
-   * @param self this node's report
-   * @param waiting why the named, unresponsive node is waiting to be replaced
+   * @param clockPoller receives every response
+   * @param localReport this node's report
+   * @param waitReason why the named, unresponsive node is waiting to be replaced
    * @param executor completes the futures
    */
-  public MemberReports(Members members, ClockRounds clocks, Supplier<SelfReport> self,
-      Function<String, Optional<String>> waiting, Executor executor) {
+  public MemberReports(Members members, ClockPoller clockPoller, Supplier<SelfReport> localReport,
+      Function<String, Optional<String>> waitReason, Executor executor) {
     this.members = members;
-    this.clocks = clocks;
-    this.self = self;
-    this.waiting = waiting;
+    this.clockPoller = clockPoller;
+    this.localReport = localReport;
+    this.waitReason = waitReason;
     this.executor = executor;
   }
 
-  public PeerReport own(String name) {
-    return report(name, self.get(), 0);
+  public PeerReport ownReport(String name) {
+    return toPeerReport(name, localReport.get(), 0);
   }
 
   public CompletableFuture<List<PeerReport>> collect(Duration timeout) {
@@ -48,7 +48,7 @@ public final class MemberReports {
     for (Member member : members.inOrder()) {
       PeerClient client = members.client(member.id());
       reports.add(client == null
-          ? CompletableFuture.completedFuture(own(member.id()))
+          ? CompletableFuture.completedFuture(ownReport(member.id()))
           : collect(client, timeout));
     }
     return CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
@@ -59,13 +59,13 @@ public final class MemberReports {
     String name = client.peer();
     long sentAt = System.nanoTime();
     return client.send(PeerRpc.Kind.TERM, new byte[0], timeout)
-        .thenApply(content -> report(name, clocks.recordResponse(name, content, sentAt), System.nanoTime() - sentAt))
-        .exceptionally(_ -> PeerReport.unreachable(name, waiting.apply(name).orElse("")));
+        .thenApply(content -> toPeerReport(name, clockPoller.recordResponse(name, content, sentAt), System.nanoTime() - sentAt))
+        .exceptionally(_ -> PeerReport.unreachable(name, waitReason.apply(name).orElse("")));
   }
 
-  static PeerReport report(String id, SelfReport selfReport, long roundTrip) {
-    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.applied(),
-        selfReport.clock(),
+  static PeerReport toPeerReport(String id, SelfReport selfReport, long roundTrip) {
+    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.appliedIndex(),
+        selfReport.clockNanos(),
         roundTrip, selfReport.status(), "");
   }
 }

@@ -32,8 +32,8 @@ public final class Members implements AutoCloseable {
 
   private final String self;
   private final List<Member> configured;
-  private final Function<Member, PeerClient> connection;
-  private final Map<String, String> announced = new ConcurrentHashMap<>();
+  private final Function<Member, PeerClient> clientFactory;
+  private final Map<String, String> announcedAddresses = new ConcurrentHashMap<>();
   private final Map<String, Member> all = new ConcurrentSkipListMap<>();
   private final Map<String, PeerClient> clients = new ConcurrentSkipListMap<>();
   private final List<Consumer<PeerClient>> listeners = new CopyOnWriteArrayList<>();
@@ -42,12 +42,12 @@ public final class Members implements AutoCloseable {
    * Starts with the configured members.
    *
    * @param self this node's name
-   * @param connection creates a client that connects lazily and then looks up {@link #address}
+   * @param clientFactory creates a client that connects lazily and then looks up {@link #address}
    */
-  public Members(String self, List<Member> configured, Function<Member, PeerClient> connection) {
+  public Members(String self, List<Member> configured, Function<Member, PeerClient> clientFactory) {
     this.self = self;
     this.configured = List.copyOf(configured);
-    this.connection = connection;
+    this.clientFactory = clientFactory;
     configured.forEach(this::add);
   }
 
@@ -58,9 +58,9 @@ public final class Members implements AutoCloseable {
 
   /** Configured members in their order, followed by those that joined since. */
   public List<Member> inOrder() {
-    List<String> first = configured.stream().map(Member::id).toList();
-    return Stream.concat(first.stream().map(all::get).filter(member -> member != null),
-        all.values().stream().filter(member -> !first.contains(member.id()))).toList();
+    List<String> configuredIds = configured.stream().map(Member::id).toList();
+    return Stream.concat(configuredIds.stream().map(all::get).filter(member -> member != null),
+        all.values().stream().filter(member -> !configuredIds.contains(member.id()))).toList();
   }
 
   /** A live view of the connections to the other members, by name. */
@@ -75,9 +75,9 @@ public final class Members implements AutoCloseable {
 
   /** The current {@code host:port} of the named node, member or not; null if unknown. */
   public @Nullable String address(String name) {
-    String newest = announced.get(name);
+    String announcedAddress = announcedAddresses.get(name);
     Member member = all.get(name);
-    return newest != null || member == null ? newest : member.raftAddress();
+    return announcedAddress != null || member == null ? announcedAddress : member.raftAddress();
   }
 
   /** Calls {@code listener} for every other member, including those that join later. */
@@ -88,24 +88,24 @@ public final class Members implements AutoCloseable {
 
   /** Records the address that a node announced; returns whether it is a new address of a member. */
   public synchronized boolean updateAddress(String name, String address) {
-    announced.put(name, address);
-    Member before = all.get(name);
-    if (before == null || before.raftAddress().equals(address)) {
+    announcedAddresses.put(name, address);
+    Member previous = all.get(name);
+    if (previous == null || previous.raftAddress().equals(address)) {
       return false;
     }
-    LOG.info("node {} has moved from {} to {}", name, before.raftAddress(), address);
+    LOG.info("node {} has moved from {} to {}", name, previous.raftAddress(), address);
     all.put(name, new Member(name, address));
     return true;
   }
 
   /** Updates the members from the Raft configuration. */
-  public synchronized void onConfiguration(Collection<Member> now) {
-    Set<String> names = now.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
+  public synchronized void onConfiguration(Collection<Member> currentMembers) {
+    Set<String> names = currentMembers.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
     if (!names.contains(self)) {
       // Keep the nodes that can admit this one, or know which node can.
       configured.forEach(member -> names.add(member.id()));
     }
-    for (Member member : now) {
+    for (Member member : currentMembers) {
       if (!all.containsKey(member.id())) {
         LOG.info("node {} at {} is now a cluster member", member.id(), member.raftAddress());
         add(member);
@@ -122,11 +122,11 @@ public final class Members implements AutoCloseable {
   }
 
   private void add(Member member) {
-    String address = announced.getOrDefault(member.id(), configured.stream()
+    String address = announcedAddresses.getOrDefault(member.id(), configured.stream()
         .filter(known -> known.id().equals(member.id())).findFirst().orElse(member).raftAddress());
     all.put(member.id(), new Member(member.id(), address));
     if (!member.id().equals(self)) {
-      PeerClient client = connection.apply(member);
+      PeerClient client = clientFactory.apply(member);
       clients.put(member.id(), client);
       listeners.forEach(listener -> listener.accept(client));
     }

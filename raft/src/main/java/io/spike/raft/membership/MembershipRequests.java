@@ -29,28 +29,28 @@ public final class MembershipRequests {
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
 
   private final String self;
-  private final Changes changes;
+  private final MembershipChanges changes;
   private final Members members;
-  private final Newcomers newcomers;
-  private final Function<Member, PeerClient> connection;
+  private final NodeAnnouncements newcomers;
+  private final Function<Member, PeerClient> clientFactory;
   private final Function<@Nullable String, CompletableFuture<@Nullable Void>> transferLeadership;
   private final Executor executor;
 
   /**
    * @param self this node's name
-   * @param connection connects to a node that is not a member
+   * @param clientFactory connects to a node that is not a member
    * @param transferLeadership transfers leadership to the named node, or to any other for null
    * @param executor completes the futures
    */
-  public MembershipRequests(String self, Changes changes, Members members, Newcomers newcomers,
-      Function<Member, PeerClient> connection,
+  public MembershipRequests(String self, MembershipChanges changes, Members members, NodeAnnouncements newcomers,
+      Function<Member, PeerClient> clientFactory,
       Function<@Nullable String, CompletableFuture<@Nullable Void>> transferLeadership,
       Executor executor) {
     this.self = self;
     this.changes = changes;
     this.members = members;
     this.newcomers = newcomers;
-    this.connection = connection;
+    this.clientFactory = clientFactory;
     this.transferLeadership = transferLeadership;
     this.executor = executor;
   }
@@ -58,43 +58,43 @@ public final class MembershipRequests {
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
     List<CompletableFuture<Newcomer>> responses = newcomers.all().stream()
         .filter(
-            announcement -> !members.all().containsKey(announcement.node().name()) || isOutside(announcement.node()))
+            announcement -> !members.all().containsKey(announcement.node().name()) || isNonMember(announcement.node()))
         .map(announcement -> probe(announcement, timeout)).toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
         .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).toList(), executor);
   }
 
   /** A node that appears only in the settings is not a Raft member. */
-  private boolean isOutside(PeerName node) {
+  private boolean isNonMember(PeerName node) {
     return changes.group().voters().current().stream()
         .noneMatch(voter -> PeerName.parse(voter).name().equals(node.name()));
   }
 
-  private CompletableFuture<Newcomer> probe(Newcomers.Announcement announcement, Duration timeout) {
+  private CompletableFuture<Newcomer> probe(NodeAnnouncements.Announcement announcement, Duration timeout) {
     Member member = new Member(announcement.node().name(), announcement.address());
     long sentAt = System.nanoTime();
     return send(member, PeerRpc.Kind.TERM, timeout)
-        .thenApply(content -> MemberReports.report(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
+        .thenApply(content -> MemberReports.toPeerReport(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
         .exceptionally(_ -> PeerReport.unreachable(member.id(), ""))
         .thenApply(report -> new Newcomer(member, announcement.admitted(), report));
   }
 
   private CompletableFuture<byte[]> send(Member member, PeerRpc.Kind kind, Duration timeout) {
-    PeerClient client = connection.apply(member);
+    PeerClient client = clientFactory.apply(member);
     return client.send(kind, new byte[0], timeout).whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
   /** Adds a node that an operator has admitted; does nothing if this node is not responsible or it is too early. */
-  public void onAnnouncement(Newcomers.Announcement announcement) {
-    if (!announcement.admitted() || !changes.group().leads() || !isOutside(announcement.node())
-        || changes.inProgress().isPresent()
-        || changes.hasLeft(announcement.node())) {
+  public void onAnnouncement(NodeAnnouncements.Announcement announcement) {
+    if (!announcement.admitted() || !changes.group().isReadyLeader() || !isNonMember(announcement.node())
+        || changes.currentChange().isPresent()
+        || changes.wasRemoved(announcement.node())) {
       return;
     }
-    changes.collectView(changes.group().committed()).thenCompose(view -> {
-      Optional<String> refusal = ChangeRules.checkAdd(announcement.node(), view);
+    changes.collectGroupState(changes.group().commitIndex()).thenCompose(state -> {
+      Optional<String> refusal = ChangeRules.checkAdd(announcement.node(), state);
       return refusal.isPresent()
-          ? Changes.refused(refusal.get())
+          ? MembershipChanges.failedWithRefusal(refusal.get())
           : changes.begin("adding node " + announcement.node() + " at " + announcement.address(), null,
               announcement.node(), announcement.address());
     }).exceptionally(error -> {
@@ -112,39 +112,39 @@ public final class MembershipRequests {
   public CompletableFuture<byte[]> handle(byte[] content) {
     Optional<MembershipRequest> decoded = MembershipRequest.decode(content);
     if (decoded.isEmpty()) {
-      return Changes.refused("malformed membership request");
+      return MembershipChanges.failedWithRefusal("malformed membership request");
     }
     MembershipRequest request = decoded.get();
     return switch (request.kind()) {
-      case ADD -> collectView().thenCompose(view -> add(request, view));
-      case REMOVE -> collectView().thenCompose(view -> remove(request, view));
+      case ADD -> collectGroupState().thenCompose(state -> add(request, state));
+      case REMOVE -> collectGroupState().thenCompose(state -> remove(request, state));
       case LEAD -> transferTo(request.node());
     };
   }
 
-  private CompletableFuture<ChangeRules.View> collectView() {
-    return changes.collectView(changes.group().committed());
+  private CompletableFuture<ChangeRules.GroupState> collectGroupState() {
+    return changes.collectGroupState(changes.group().commitIndex());
   }
 
   private CompletableFuture<byte[]> transferTo(String node) {
     if (members.client(node) == null && !node.equals(self)) {
       return respond("node '" + node + "' is not a member");
     }
-    Optional<String> busy = changes.inProgress();
-    if (busy.isPresent()) {
-      return respond("cannot transfer leadership while a membership change is in progress: " + busy.get());
+    Optional<String> runningChange = changes.currentChange();
+    if (runningChange.isPresent()) {
+      return respond("cannot transfer leadership while a membership change is in progress: " + runningChange.get());
     }
-    if (node.equals(self) && changes.group().leads()) {
+    if (node.equals(self) && changes.group().isReadyLeader()) {
       return respond("");
     }
-    return collectView().thenCompose(view -> ChangeRules.checkTransfer(node, view).map(MembershipRequests::respond)
+    return collectGroupState().thenCompose(state -> ChangeRules.checkTransfer(node, state).map(MembershipRequests::respond)
         .orElseGet(() -> transferLeadership.apply(node).thenApply(_ -> new byte[0])));
   }
 
-  private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.View view) {
+  private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.GroupState state) {
     String name = request.node();
-    Optional<String> refusal = ChangeRules.checkAdd(new PeerName(name, 0), view);
-    Optional<Newcomers.Announcement> announcement = newcomers.find(name);
+    Optional<String> refusal = ChangeRules.checkAdd(new PeerName(name, 0), state);
+    Optional<NodeAnnouncements.Announcement> announcement = newcomers.find(name);
     if (refusal.isPresent()) {
       return respond(refusal.get());
     }
@@ -158,16 +158,16 @@ public final class MembershipRequests {
             + " requested to join but is unreachable at its advertised address " + member.raftAddress()));
   }
 
-  private CompletableFuture<byte[]> remove(MembershipRequest request, ChangeRules.View view) {
-    Optional<String> refusal = ChangeRules.checkRemove(request.node(), view).or(changes::inProgress);
+  private CompletableFuture<byte[]> remove(MembershipRequest request, ChangeRules.GroupState state) {
+    Optional<String> refusal = ChangeRules.checkRemove(request.node(), state).or(changes::currentChange);
     if (refusal.isPresent() || request.dryRun()) {
       return respond(refusal.orElse(""));
     }
     if (request.node().equals(self)) {
       // The request is retried on the next leader.
-      return transferLeadership.apply(null).thenCompose(_ -> Changes.refused("this node is no longer the leader"));
+      return transferLeadership.apply(null).thenCompose(_ -> MembershipChanges.failedWithRefusal("this node is no longer the leader"));
     }
-    PeerName leaving = view.voter(request.node()).orElseThrow();
+    PeerName leaving = state.voter(request.node()).orElseThrow();
     return changes.begin("removing node " + leaving, leaving, null, "");
   }
 

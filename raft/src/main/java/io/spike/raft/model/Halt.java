@@ -23,5 +23,5 @@ public interface Halt {
    * @param message one sentence that names the directory or file
    * @param cause what happened
    */
-  void end(String message, Throwable cause);
+  void exit(String message, Throwable cause);
 }

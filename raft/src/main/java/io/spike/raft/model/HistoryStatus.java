@@ -8,14 +8,14 @@ import java.util.List;
  *
  * @param initialized whether this node's group is known to be initialized, even if its replica has applied nothing yet
  * @param hasData whether the group has committed any proposal; true before {@code initialized} during a restore
- * @param unconfirmed the other members that have not just reported that they have no data
+ * @param peersThatMayHaveData the other members that have not just reported that they have no data
  * @param problem what is wrong and what to do about it; empty if nothing is
  * @param mustNotServe whether the problem means that clients could reach the wrong history through this node
  */
-public record HistoryStatus(boolean initialized, boolean hasData, List<String> unconfirmed, String problem,
+public record HistoryStatus(boolean initialized, boolean hasData, List<String> peersThatMayHaveData, String problem,
     boolean mustNotServe) {
 
   public HistoryStatus {
-    unconfirmed = List.copyOf(unconfirmed);
+    peersThatMayHaveData = List.copyOf(peersThatMayHaveData);
   }
 }

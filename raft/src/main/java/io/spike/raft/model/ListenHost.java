@@ -7,7 +7,7 @@ import java.net.NetworkInterface;
 /** Chooses the local address on which a node listens for its peers. Stateless. */
 final class ListenHost {
 
-  private static final String EVERY_ADDRESS = "0.0.0.0";
+  private static final String WILDCARD_ADDRESS = "0.0.0.0";
 
   private ListenHost() {}
 
@@ -20,16 +20,16 @@ final class ListenHost {
   static String of(String host) {
     try {
       InetAddress address = InetAddress.getByName(host);
-      boolean known = address.isLoopbackAddress()
-          ? isMeantForThisMachine(host)
+      boolean isLocal = address.isLoopbackAddress()
+          ? isExplicitLoopback(host)
           : NetworkInterface.getByInetAddress(address) != null;
-      return known ? host : EVERY_ADDRESS;
+      return isLocal ? host : WILDCARD_ADDRESS;
     } catch (IOException _) {
-      return EVERY_ADDRESS;
+      return WILDCARD_ADDRESS;
     }
   }
 
-  private static boolean isMeantForThisMachine(String host) {
+  private static boolean isExplicitLoopback(String host) {
     return host.equals("localhost") || host.startsWith("127.") || host.contains(":");
   }
 }

@@ -7,25 +7,25 @@ package io.spike.raft.model;
  * @param reachable whether it responded in time; if not, the following fields are meaningless
  * @param generation how often it was replaced
  * @param term its Raft term
- * @param applied the Raft index that its replica has applied
- * @param clock its clock when it responded, nanoseconds since 1970-01-01T00:00:00Z
- * @param roundTrip round-trip time in nanoseconds, 0 for this node
+ * @param appliedIndex the Raft index that its replica has applied
+ * @param clockNanos its clock when it responded, nanoseconds since 1970-01-01T00:00:00Z
+ * @param roundTripNanos round-trip time in nanoseconds, 0 for this node
  * @param status the application layer's node status, opaque here; do not modify
- * @param waiting one sentence on why an unresponsive member is waiting to be replaced; otherwise empty
+ * @param waitReason one sentence on why an unresponsive member is waiting to be replaced; otherwise empty
  */
-public record PeerReport(String id, boolean reachable, int generation, Role role, long term, long applied, long clock,
-    long roundTrip,
-    byte[] status, String waiting) {
+public record PeerReport(String id, boolean reachable, int generation, Role role, long term, long appliedIndex, long clockNanos,
+    long roundTripNanos,
+    byte[] status, String waitReason) {
 
-  public static PeerReport unreachable(String id, String waiting) {
-    return new PeerReport(id, false, -1, Role.CLOSED, -1, -1, 0, 0, new byte[0], waiting);
+  public static PeerReport unreachable(String id, String waitReason) {
+    return new PeerReport(id, false, -1, Role.CLOSED, -1, -1, 0, 0, new byte[0], waitReason);
   }
 
   /** Omits the opaque status bytes. */
   @Override
   public String toString() {
     return reachable
-        ? "PeerReport[" + id + " " + role + ", term " + term + ", applied " + applied + "]"
+        ? "PeerReport[" + id + " " + role + ", term " + term + ", applied " + appliedIndex + "]"
         : "PeerReport[" + id + " unreachable]";
   }
 }

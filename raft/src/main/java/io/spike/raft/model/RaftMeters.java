@@ -7,8 +7,8 @@ import java.util.Map;
  *
  * @param elections elections that the node started
  * @param syncs fsyncs of the Raft log
- * @param medianSync median duration of recent fsyncs, in seconds
- * @param slowSync 99th percentile of recent fsyncs, in seconds
- * @param followers each follower's match index, by name; empty unless the node is the leader
+ * @param medianSyncSeconds median duration of recent fsyncs, in seconds
+ * @param p99SyncSeconds 99th percentile of recent fsyncs, in seconds
+ * @param followerMatchIndexes each follower's match index, by name; empty unless the node is the leader
  */
-public record RaftMeters(long elections, long syncs, double medianSync, double slowSync, Map<String, Long> followers) {}
+public record RaftMeters(long elections, long syncs, double medianSyncSeconds, double p99SyncSeconds, Map<String, Long> followerMatchIndexes) {}

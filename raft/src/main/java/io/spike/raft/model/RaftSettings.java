@@ -66,7 +66,7 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
         Halt.PROCESS);
   }
 
-  public Member me() {
+  public Member localMember() {
     return members.stream().filter(member -> member.id().equals(self)).findFirst().orElseThrow();
   }
 
@@ -108,9 +108,9 @@ public record RaftSettings(UUID groupId, String self, List<Member> members, Path
         halt);
   }
 
-  public RaftSettings withHalt(Halt end) {
+  public RaftSettings withHalt(Halt newHalt) {
     return new RaftSettings(groupId, self, members, directory, bindHost, electionMin, electionMax, snapshotEveryBytes,
         snapshotEveryEntries, keptEntries, segmentBytes, snapshotBytesPerSecond, connectionMaxAge, freeSpaceMin, clock,
-        end);
+        newHalt);
   }
 }

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param self the node's name
  * @param leader the leader's name, possibly its own; null if it knows none
- * @param ready whether it is the leader and has applied everything that its predecessors committed
+ * @param readyLeader whether it is the leader and has applied everything that its predecessors committed
  * @param term its Raft term
- * @param applied the Raft index that the replica has applied, -1 if empty
- * @param committed the Raft index that it knows to be committed
- * @param installing whether a snapshot is being fetched from another node; reads fail meanwhile
+ * @param appliedIndex the Raft index that the replica has applied, -1 if empty
+ * @param commitIndex the Raft index that it knows to be committed
+ * @param installingSnapshot whether a snapshot is being fetched from another node; reads fail meanwhile
  * @param snapshotsInstalled how many snapshots of other nodes it has installed since it started
  */
-public record RaftStatus(String self, Role role, @Nullable String leader, boolean ready, long term, long applied,
-    long committed, boolean installing, long snapshotsInstalled) {}
+public record RaftStatus(String self, Role role, @Nullable String leader, boolean readyLeader, long term, long appliedIndex,
+    long commitIndex, boolean installingSnapshot, long snapshotsInstalled) {}

@@ -13,10 +13,10 @@ import java.util.function.ToIntFunction;
 public record TransferCandidates(ToIntFunction<PeerReport> fitness) {
 
   /** Raft entries that a candidate may lag; it receives them before it takes over. */
-  private static final long CAUGHT_UP = 100;
+  private static final long MAX_LAG_ENTRIES = 100;
 
   /** Whether this node is eligible to lead. */
-  public boolean mayLead(PeerReport peer) {
+  public boolean canLead(PeerReport peer) {
     return fitness.applyAsInt(peer) > 0;
   }
 
@@ -24,9 +24,9 @@ public record TransferCandidates(ToIntFunction<PeerReport> fitness) {
    * The fittest of the peers that have caught up with the most advanced one, breaking ties by applied index; empty if
    * there is none.
    */
-  public Optional<PeerReport> best(List<PeerReport> peers) {
-    long maxApplied = peers.stream().mapToLong(PeerReport::applied).max().orElse(0);
-    return peers.stream().filter(peer -> peer.applied() + CAUGHT_UP >= maxApplied)
-        .max(Comparator.comparingInt(fitness).thenComparingLong(PeerReport::applied));
+  public Optional<PeerReport> chooseBest(List<PeerReport> peers) {
+    long maxApplied = peers.stream().mapToLong(PeerReport::appliedIndex).max().orElse(0);
+    return peers.stream().filter(peer -> peer.appliedIndex() + MAX_LAG_ENTRIES >= maxApplied)
+        .max(Comparator.comparingInt(fitness).thenComparingLong(PeerReport::appliedIndex));
   }
 }

@@ -2,12 +2,12 @@ package io.spike.raft.node;
 
 import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.HistoryExchange;
-import io.spike.raft.membership.Joining;
-import io.spike.raft.membership.LeaderWatch;
+import io.spike.raft.membership.JoinAnnouncer;
+import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.Members;
 import io.spike.raft.membership.MembershipRequests;
-import io.spike.raft.membership.Newcomers;
-import io.spike.raft.membership.Replacements;
+import io.spike.raft.membership.NodeAnnouncements;
+import io.spike.raft.membership.NodeReplacements;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.UnavailableException.Reason;
@@ -32,16 +32,16 @@ import java.util.function.Supplier;
  * Dispatches each peer RPC to the responsible component. Thread-safe.
  *
  * @param self this node's self-report
- * @param log Ratis' {@code current} directory
+ * @param logDirectory Ratis' {@code current} directory
  * @param closing whether this node is shutting down and no longer serves requests
  * @param executor runs blocking work
  */
-public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
-    ApplicationRpc applicationRpc, RatisGroup group, Members members, Newcomers newcomers,
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path logDirectory, Batcher batcher, Reads reads,
+    ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements newcomers,
     MembershipRequests membershipRequests,
-    Joining joining,
-    EmptyStartCheck emptyStart, HistoryExchange histories,
-    Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {
+    JoinAnnouncer joinAnnouncer,
+    EmptyStartCheck emptyStartCheck, HistoryExchange historyExchange,
+    NodeReplacements replacements, DeadLeaderDetector deadLeaderDetector, BooleanSupplier closing, Executor executor) {
 
   /** Handles one request; does not block, and fails with {@link UnavailableException}. */
   public CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] content) {
@@ -54,19 +54,19 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
       case PROPOSE -> batcher.submit(content);
       case READ_INDEX -> reads.handleReadIndex(content);
       case NUDGE -> {
-        batcher.nudge();
+        batcher.flush();
         yield CompletableFuture.completedFuture(new byte[0]);
       }
       case GIVE_UP -> replacements.approveDiscard(content);
-      case JOIN -> replacements.join(content);
-      case BEGIN -> replacements.begin(content);
+      case JOIN -> replacements.startReplacement(content);
+      case BEGIN -> replacements.assignGeneration(content);
       case ANNOUNCE -> CompletableFuture.supplyAsync(() -> onAnnouncement(content), executor);
       case ADMIT -> CompletableFuture.supplyAsync(this::admit, executor);
       case MEMBERSHIP -> membershipRequests.handle(content);
-      case VOTERS -> CompletableFuture.supplyAsync(this::agreedVoters, executor);
-      case HISTORY -> CompletableFuture.supplyAsync(() -> histories.respond(content), executor);
-      case HOLD -> leaderWatch.hold();
-      case GONE -> CompletableFuture.supplyAsync(() -> leaderWatch.handleSuspicion(content), executor);
+      case VOTERS -> CompletableFuture.supplyAsync(this::readCommittedConfiguration, executor);
+      case HISTORY -> CompletableFuture.supplyAsync(() -> historyExchange.respond(content), executor);
+      case HOLD -> deadLeaderDetector.handleLongPoll();
+      case GONE -> CompletableFuture.supplyAsync(() -> deadLeaderDetector.handleSuspicion(content), executor);
       case APPLICATION -> applicationRpc.handleBroadcast(content);
       case TASK -> applicationRpc.handleTask(content);
     };
@@ -74,17 +74,17 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
 
   private byte[] onAnnouncement(byte[] content) {
     try {
-      Newcomers.Announcement announcement = Newcomers.Announcement.decode(content);
+      NodeAnnouncements.Announcement announcement = NodeAnnouncements.Announcement.decode(content);
       if (isReplaced(announcement.node())) {
-        return agreedVoters();
+        return readCommittedConfiguration();
       }
-      emptyStart.onAnnouncement(announcement);
+      emptyStartCheck.onAnnouncement(announcement);
       newcomers.record(announcement);
       if (members.updateAddress(announcement.node().name(), announcement.address())) {
         group.reconnect(announcement.node());
       }
       membershipRequests.onAnnouncement(announcement);
-      return agreedVoters();
+      return readCommittedConfiguration();
     } catch (UnavailableException e) {
       throw new CompletionException(e);
     }
@@ -98,18 +98,18 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
 
   private byte[] admit() {
     try {
-      joining.admit();
+      joinAnnouncer.recordAdmission();
       return new byte[0];
     } catch (IOException e) {
       throw new UncheckedIOException("cannot record the join approval in " + settings.directory(), e);
     }
   }
 
-  private byte[] agreedVoters() {
+  private byte[] readCommittedConfiguration() {
     try {
-      return MetaFiles.read(log).orElse(new byte[0]);
+      return MetaFiles.readConfiguration(logDirectory).orElse(new byte[0]);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the voters from " + log, e);
+      throw new UncheckedIOException("cannot read the voters from " + logDirectory, e);
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.spike.raft.node;
 
 import io.spike.raft.clock.ClockSkewTransfer;
-import io.spike.raft.marker.Marker;
-import io.spike.raft.membership.Joining;
+import io.spike.raft.marker.MarkerFile;
+import io.spike.raft.membership.JoinAnnouncer;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.ratis.RatisGroup;
-import io.spike.raft.ratis.SilentFollowers;
-import io.spike.raft.ratis.StuckFollower;
+import io.spike.raft.ratis.SilentFollowerDetector;
+import io.spike.raft.ratis.StuckFollowerDetector;
 import io.spike.raft.recovery.MetaFileCopy;
 import io.spike.raft.snapshot.SnapshotTaker;
 import java.io.IOException;
@@ -32,16 +32,16 @@ public final class SelfCheck {
   private static final Logger LOG = LoggerFactory.getLogger(SelfCheck.class);
 
   private final RaftSettings settings;
-  private final Path log;
+  private final Path logDirectory;
   private final RatisGroup group;
-  private final StuckFollower stuckFollower = new StuckFollower();
-  private final SilentFollowers silentFollowers = new SilentFollowers();
+  private final StuckFollowerDetector stuckFollower = new StuckFollowerDetector();
+  private final SilentFollowerDetector silentFollowers = new SilentFollowerDetector();
   private final ClockSkewTransfer clockSkewTransfer;
-  private final Supplier<CompletableFuture<List<PeerReport>>> peers;
+  private final Supplier<CompletableFuture<List<PeerReport>>> collectReports;
   private final Function<String, CompletableFuture<@Nullable Void>> transfer;
   private final SnapshotTaker snapshots;
-  private final SnapshotInstall install;
-  private final Joining joining;
+  private final SnapshotInstaller snapshotInstaller;
+  private final JoinAnnouncer joinAnnouncer;
   private final MetaFileCopy metaFileCopy;
   private final BooleanSupplier closing;
   private final AtomicBoolean halting = new AtomicBoolean();
@@ -49,24 +49,24 @@ public final class SelfCheck {
   /**
    * Checks nothing yet.
    *
-   * @param log Ratis' {@code current} directory
-   * @param peers collects all members' self-reports
+   * @param logDirectory Ratis' {@code current} directory
+   * @param collectReports collects all members' self-reports
    * @param transfer transfers leadership to the named node
    * @param closing whether this node is shutting down, which needs no report
    */
-  public SelfCheck(RaftSettings settings, Path log, RatisGroup group, ClockSkewTransfer clockSkewTransfer,
-      Supplier<CompletableFuture<List<PeerReport>>> peers, Function<String, CompletableFuture<@Nullable Void>> transfer,
-      SnapshotTaker snapshots, SnapshotInstall install, Joining joining, BooleanSupplier closing) {
+  public SelfCheck(RaftSettings settings, Path logDirectory, RatisGroup group, ClockSkewTransfer clockSkewTransfer,
+      Supplier<CompletableFuture<List<PeerReport>>> collectReports, Function<String, CompletableFuture<@Nullable Void>> transfer,
+      SnapshotTaker snapshots, SnapshotInstaller snapshotInstaller, JoinAnnouncer joinAnnouncer, BooleanSupplier closing) {
     this.settings = settings;
-    this.log = log;
+    this.logDirectory = logDirectory;
     this.group = group;
     this.clockSkewTransfer = clockSkewTransfer;
-    this.peers = peers;
+    this.collectReports = collectReports;
     this.transfer = transfer;
     this.snapshots = snapshots;
-    this.install = install;
-    this.joining = joining;
-    this.metaFileCopy = new MetaFileCopy(log);
+    this.snapshotInstaller = snapshotInstaller;
+    this.joinAnnouncer = joinAnnouncer;
+    this.metaFileCopy = new MetaFileCopy(logDirectory);
     this.closing = closing;
   }
 
@@ -80,14 +80,14 @@ public final class SelfCheck {
       return;
     }
     if (stuckFollower.check(group.roleInfo())) {
-      settings.halt().end(
+      settings.halt().exit(
           "Ratis in " + settings.directory() + " is stuck in a log append and cannot start an election",
-          new IllegalStateException("no contact with a leader and no election for " + StuckFollower.CHECKS + " s"));
+          new IllegalStateException("no contact with a leader and no election for " + StuckFollowerDetector.REQUIRED_CHECKS + " s"));
       return;
     }
     announceAddress();
-    if (group.leads()) {
-      clockSkewTransfer.check(group.term(), peers, transfer);
+    if (group.isReadyLeader()) {
+      clockSkewTransfer.check(group.term(), collectReports, transfer);
     }
     snapshots.takeIfDue();
     installFetchedSnapshot();
@@ -98,7 +98,7 @@ public final class SelfCheck {
 
   private void installFetchedSnapshot() {
     try {
-      install.remindIfWaiting(group);
+      snapshotInstaller.remindIfWaiting(group);
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot install a downloaded snapshot: {}", e.getMessage());
     }
@@ -110,13 +110,13 @@ public final class SelfCheck {
       metaFileCopy.save();
     } catch (IOException e) {
       // The next check retries.
-      LOG.debug("cannot back up the term and vote in {}: {}", log, e.getMessage());
+      LOG.debug("cannot back up the term and vote in {}: {}", logDirectory, e.getMessage());
     }
   }
 
   private void announceAddress() {
     try {
-      joining.announce();
+      joinAnnouncer.announce();
     } catch (IOException e) {
       LOG.warn("cannot announce this node's address: {}", e.getMessage());
     }
@@ -132,14 +132,14 @@ public final class SelfCheck {
     if (!halting.compareAndSet(false, true)) {
       return;
     }
-    Optional<String> removed = joining.removalReason();
-    if (removed.isPresent()) {
+    Optional<String> removalReason = joinAnnouncer.removalReason();
+    if (removalReason.isPresent()) {
       try {
-        Marker.removed(settings).set(removed.get());
+        MarkerFile.removed(settings).set(removalReason.get());
       } catch (IOException e) {
         LOG.warn("cannot record this node's removal from the cluster in {}", settings.directory(), e);
       }
     }
-    settings.halt().end(removed.orElse(message), new IllegalStateException(cause));
+    settings.halt().exit(removalReason.orElse(message), new IllegalStateException(cause));
   }
 }

@@ -39,17 +39,17 @@ import org.slf4j.LoggerFactory;
 public final class AddressBook implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AddressBook.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(1);
   private static final String SCHEME = "spike-node";
   /** gRPC registers resolvers per process, and tests run several nodes in one. */
-  private static final Map<String, AddressBook> BOOKS = new ConcurrentHashMap<>();
-  private static final AtomicLong NUMBERS = new AtomicLong();
+  private static final Map<String, AddressBook> INSTANCES = new ConcurrentHashMap<>();
+  private static final AtomicLong INSTANCE_IDS = new AtomicLong();
 
   static {
     NameResolverRegistry.getDefaultRegistry().register(new Provider());
   }
 
-  private final String number = Long.toString(NUMBERS.incrementAndGet());
+  private final String instanceId = Long.toString(INSTANCE_IDS.incrementAndGet());
   private final Function<String, @Nullable String> addresses;
   private final Duration interval;
   /** Addresses whose failed lookup has been logged. */
@@ -57,24 +57,24 @@ public final class AddressBook implements AutoCloseable {
 
   /** @param addresses returns a node's {@code host:port} by name; null if unknown */
   public AddressBook(Function<String, @Nullable String> addresses) {
-    this(addresses, INTERVAL);
+    this(addresses, LOOKUP_INTERVAL);
   }
 
   AddressBook(Function<String, @Nullable String> addresses, Duration interval) {
     this.addresses = addresses;
     this.interval = interval;
-    BOOKS.put(number, this);
+    INSTANCES.put(instanceId, this);
   }
 
   /** The gRPC target that resolves to this node's current address, or to {@code fallback} while that is unknown. */
   public String target(String node, String fallback) {
-    return SCHEME + "://" + number + "/" + node + "/" + URLEncoder.encode(fallback, StandardCharsets.UTF_8);
+    return SCHEME + "://" + instanceId + "/" + node + "/" + URLEncoder.encode(fallback, StandardCharsets.UTF_8);
   }
 
   /** Existing connections stay open. */
   @Override
   public void close() {
-    BOOKS.remove(number);
+    INSTANCES.remove(instanceId);
   }
 
   private List<EquivalentAddressGroup> lookUp(String node, String fallback) throws UnknownHostException {
@@ -126,14 +126,14 @@ public final class AddressBook implements AutoCloseable {
   }
 
   private static final class Resolver extends NameResolver {
-    private final String book;
+    private final String addressBookId;
     private final String node;
     private final String fallback;
     private final Semaphore requests = new Semaphore(1);
     private volatile boolean stopped;
 
-    Resolver(String book, String node, String fallback) {
-      this.book = book;
+    Resolver(String addressBookId, String node, String fallback) {
+      this.addressBookId = addressBookId;
       this.node = node;
       this.fallback = fallback;
     }
@@ -145,7 +145,7 @@ public final class AddressBook implements AutoCloseable {
 
     @Override
     public void start(Listener2 listener) {
-      Thread.ofVirtual().name("raft-resolve").start(() -> follow(listener));
+      Thread.ofVirtual().name("raft-resolve").start(() -> resolveUntilStopped(listener));
     }
 
     /** Called whenever a connection fails or closes. */
@@ -154,11 +154,11 @@ public final class AddressBook implements AutoCloseable {
       requests.release();
     }
 
-    private void follow(Listener2 listener) {
+    private void resolveUntilStopped(Listener2 listener) {
       List<EquivalentAddressGroup> delivered = List.of();
       while (true) {
-        AddressBook addresses = BOOKS.get(book);
-        boolean requested = awaitRequest(addresses == null ? INTERVAL : addresses.interval);
+        AddressBook addresses = INSTANCES.get(addressBookId);
+        boolean requested = awaitRequest(addresses == null ? LOOKUP_INTERVAL : addresses.interval);
         if (stopped) {
           return;
         }

@@ -15,21 +15,21 @@ final class AddresseeGuard extends RaftRequestGuard {
 
   private final PeerName self;
   private final ByteString id;
-  private final BooleanSupplier alone;
+  private final BooleanSupplier startedAlone;
 
-  /** @param alone whether this node started alone and no node has joined it */
-  AddresseeGuard(PeerName self, BooleanSupplier alone) {
+  /** @param startedAlone whether this node started alone and no node has joined it */
+  AddresseeGuard(PeerName self, BooleanSupplier startedAlone) {
     this.self = self;
-    this.alone = alone;
+    this.startedAlone = startedAlone;
     this.id = self.id().toByteString();
   }
 
   @Override
-  Optional<String> refusal(RaftRpcRequestProto request, Object message) {
+  Optional<String> findRefusal(RaftRpcRequestProto request, Object message) {
     if (!request.getReplyId().equals(id)) {
       return Optional.of("this is node " + self + ", not " + request.getReplyId().toStringUtf8());
     }
-    return alone.getAsBoolean()
+    return startedAlone.getAsBoolean()
         ? Optional.of("node " + self + " started as a separate single-node cluster")
         : Optional.empty();
   }

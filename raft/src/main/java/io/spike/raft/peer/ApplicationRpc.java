@@ -64,11 +64,11 @@ public final class ApplicationRpc {
     return client.send(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
   }
 
-  /** Handles {@link PeerRpc.Kind#APPLICATION}. */
+  /** Handles {@link PeerRpc.UseKey#APPLICATION}. */
   public CompletableFuture<byte[]> handleBroadcast(byte[] request) {
     UnaryOperator<byte[]> handler = broadcastHandler;
     if (handler == null) {
-      return tooEarly();
+      return failedAsStarting();
     }
     try {
       return CompletableFuture.completedFuture(handler.apply(request));
@@ -77,13 +77,13 @@ public final class ApplicationRpc {
     }
   }
 
-  /** Handles {@link PeerRpc.Kind#TASK}. */
+  /** Handles {@link PeerRpc.UseKey#TASK}. */
   public CompletableFuture<byte[]> handleTask(byte[] task) {
     UnaryOperator<byte[]> handler = taskHandler;
-    return handler == null ? tooEarly() : CompletableFuture.supplyAsync(() -> handler.apply(task), executor);
+    return handler == null ? failedAsStarting() : CompletableFuture.supplyAsync(() -> handler.apply(task), executor);
   }
 
-  private CompletableFuture<byte[]> tooEarly() {
+  private CompletableFuture<byte[]> failedAsStarting() {
     return CompletableFuture
         .failedFuture(new UnavailableException(Reason.LAGGING, "node " + self + " is still starting"));
   }

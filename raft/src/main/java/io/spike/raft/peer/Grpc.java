@@ -24,18 +24,18 @@ public final class Grpc {
   /** Largest message of ours in either direction. */
   static final int MAX_MESSAGE_BYTES = 8 << 20;
 
-  static final String PEERS = "spike.raft.v1.Peers";
-  public static final String SNAPSHOTS = "spike.raft.v1.Snapshots";
-  static final MethodDescriptor<byte[], byte[]> STREAM = method(MethodType.BIDI_STREAMING, PEERS, "Stream");
+  static final String PEERS_SERVICE = "spike.raft.v1.Peers";
+  public static final String SNAPSHOTS_SERVICE = "spike.raft.v1.Snapshots";
+  static final MethodDescriptor<byte[], byte[]> STREAM_METHOD = method(MethodType.BIDI_STREAMING, PEERS_SERVICE, "Stream");
   /** Returns the newest snapshot's manifest. */
-  public static final MethodDescriptor<byte[], byte[]> NEWEST = method(MethodType.UNARY, SNAPSHOTS, "Newest");
+  public static final MethodDescriptor<byte[], byte[]> NEWEST_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE, "Newest");
   /** Returns a chunk of a snapshot file. */
-  public static final MethodDescriptor<byte[], byte[]> READ = method(MethodType.UNARY, SNAPSHOTS, "Read");
+  public static final MethodDescriptor<byte[], byte[]> READ_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE, "Read");
 
-  private static final Metadata.Key<String> GROUP = Metadata.Key.of("spike-group", Metadata.ASCII_STRING_MARSHALLER);
-  private static final Metadata.Key<String> TO = Metadata.Key.of("spike-to", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> GROUP_HEADER = Metadata.Key.of("spike-group", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> TARGET_HEADER = Metadata.Key.of("spike-to", Metadata.ASCII_STRING_MARSHALLER);
 
-  private static final Metadata.Key<String> HISTORY = Metadata.Key.of("spike-history",
+  private static final Metadata.Key<String> HISTORY_HEADER = Metadata.Key.of("spike-history",
       Metadata.ASCII_STRING_MARSHALLER);
 
   private Grpc() {}
@@ -43,40 +43,40 @@ public final class Grpc {
   /** Headers that say which node of which group a call is for. */
   public static Metadata addressedTo(UUID group, String node) {
     Metadata headers = new Metadata();
-    headers.put(GROUP, group.toString());
-    headers.put(TO, node);
+    headers.put(GROUP_HEADER, group.toString());
+    headers.put(TARGET_HEADER, node);
     return headers;
   }
 
   /** The header that states the caller's history. */
-  static Metadata from(History history) {
+  static Metadata historyHeaders(History history) {
     Metadata headers = new Metadata();
-    headers.put(HISTORY, history.encode());
+    headers.put(HISTORY_HEADER, history.encode());
     return headers;
   }
 
   /** The caller's history; null for an older version, or for a node that is waiting to join. */
-  static @Nullable History history(Metadata headers) {
-    String sent = headers.get(HISTORY);
+  static @Nullable History readHistory(Metadata headers) {
+    String sent = headers.get(HISTORY_HEADER);
     return sent == null ? null : History.decode(sent);
   }
 
   /** Rejects calls from another history. For short calls only, since a history can change. */
-  public static ServerInterceptor onlyFrom(LocalHistory history) {
-    return rejecting(headers -> history.refusal(history(headers)));
+  public static ServerInterceptor requireSameHistory(LocalHistory history) {
+    return rejectingInterceptor(headers -> history.findRefusal(readHistory(headers)));
   }
 
   /**
    * Rejects calls meant for another node: with a wrong address, one node could otherwise count twice toward a quorum.
    */
-  public static ServerInterceptor onlyFor(UUID group, String node) {
-    return rejecting(headers -> group.toString().equals(headers.get(GROUP)) && node.equals(headers.get(TO))
+  public static ServerInterceptor requireTarget(UUID group, String node) {
+    return rejectingInterceptor(headers -> group.toString().equals(headers.get(GROUP_HEADER)) && node.equals(headers.get(TARGET_HEADER))
         ? Optional.empty()
-        : Optional.of("this is node " + node + " of group " + group + ", not node " + headers.get(TO) + " of group "
-            + headers.get(GROUP)));
+        : Optional.of("this is node " + node + " of group " + group + ", not node " + headers.get(TARGET_HEADER) + " of group "
+            + headers.get(GROUP_HEADER)));
   }
 
-  private static ServerInterceptor rejecting(Function<Metadata, Optional<String>> check) {
+  private static ServerInterceptor rejectingInterceptor(Function<Metadata, Optional<String>> check) {
     return new ServerInterceptor() {
       @Override
       public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
@@ -92,11 +92,11 @@ public final class Grpc {
   }
 
   private static MethodDescriptor<byte[], byte[]> method(MethodType type, String service, String name) {
-    return MethodDescriptor.<byte[], byte[]>newBuilder(Bytes.INSTANCE, Bytes.INSTANCE).setType(type)
+    return MethodDescriptor.<byte[], byte[]>newBuilder(BytesMarshaller.INSTANCE, BytesMarshaller.INSTANCE).setType(type)
         .setFullMethodName(MethodDescriptor.generateFullMethodName(service, name)).build();
   }
 
-  private enum Bytes implements MethodDescriptor.Marshaller<byte[]> {
+  private enum BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
     INSTANCE;
 
     @Override

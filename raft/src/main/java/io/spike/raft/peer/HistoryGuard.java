@@ -1,7 +1,7 @@
 package io.spike.raft.peer;
 
 import io.spike.raft.history.History;
-import io.spike.raft.history.HistoryStamp;
+import io.spike.raft.history.HistoryHeader;
 import io.spike.raft.history.LocalHistory;
 import io.spike.raft.history.LogEntries;
 import java.io.IOException;
@@ -29,23 +29,23 @@ final class HistoryGuard extends RaftRequestGuard {
   }
 
   @Override
-  Optional<String> refusal(RaftRpcRequestProto request, Object message) {
-    History sender = HistoryStamp.read(request);
+  Optional<String> findRefusal(RaftRpcRequestProto request, Object message) {
+    History sender = HistoryHeader.read(request);
     return switch (message) {
-      case AppendEntriesRequestProto append -> fromLeader(sender, append.getLeaderTerm(),
+      case AppendEntriesRequestProto append -> checkLeaderRequest(sender, append.getLeaderTerm(),
           () -> append.getEntriesList().stream().anyMatch(LogEntries::hasData));
-      case InstallSnapshotRequestProto snapshot -> fromLeader(sender, snapshot.getLeaderTerm(), () -> true);
-      default -> history.refusalOfRaftRequest(sender);
+      case InstallSnapshotRequestProto snapshot -> checkLeaderRequest(sender, snapshot.getLeaderTerm(), () -> true);
+      default -> history.findRaftRequestRefusal(sender);
     };
   }
 
-  private Optional<String> fromLeader(@Nullable History leader, long leaderTerm, BooleanSupplier sendsData) {
+  private Optional<String> checkLeaderRequest(@Nullable History leader, long leaderTerm, BooleanSupplier sendsData) {
     if (leaderTerm < term.getAsLong()) {
       // Ratis will reject it and tell the sender to step down.
-      return history.refusalOfRaftRequest(leader);
+      return history.findRaftRequestRefusal(leader);
     }
     try {
-      return history.follow(leader, sendsData);
+      return history.adoptLeaderHistory(leader, sendsData);
     } catch (IOException e) {
       return Optional.of("cannot save the leader's history: " + e.getMessage());
     }

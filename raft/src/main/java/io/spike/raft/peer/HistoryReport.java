@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The message in which nodes exchange the IDs of their Raft logs ({@link PeerRpc.Kind#HISTORY}), to detect separately
+ * The message in which nodes exchange the IDs of their Raft logs ({@link PeerRpc.UseKey#HISTORY}), to detect separately
  * founded clusters. Wire format: UTF-8 lines with the name, the history, {@code leader} or {@code other}, and then each
  * member's name and address.
  *
- * @param leads whether the node is the leader of its group
+ * @param isLeader whether the node is the leader of its group
  * @param members its group's members, so that a node without data knows whom to ask
  */
-public record HistoryReport(String node, History history, boolean leads, List<Member> members) {
+public record HistoryReport(String node, History history, boolean isLeader, List<Member> members) {
 
   private static final String LEADER = "leader";
 
@@ -23,7 +23,7 @@ public record HistoryReport(String node, History history, boolean leads, List<Me
   }
 
   public byte[] encode() {
-    return (node + "\n" + history.encode() + "\n" + (leads ? LEADER : "other") + "\n"
+    return (node + "\n" + history.encode() + "\n" + (isLeader ? LEADER : "other") + "\n"
         + members.stream().map(member -> member.id() + " " + member.raftAddress() + "\n").collect(Collectors.joining()))
         .getBytes(StandardCharsets.UTF_8);
   }

@@ -25,7 +25,7 @@ final class InboundConnections implements ProtocolNegotiator {
   private static final long CLOSE_DELAY_MILLIS = 200;
 
   private final ProtocolNegotiator tls;
-  private final Map<SocketAddress, Channel> open = new ConcurrentHashMap<>();
+  private final Map<SocketAddress, Channel> openChannels = new ConcurrentHashMap<>();
 
   InboundConnections(SslContext context) {
     this.tls = InternalProtocolNegotiators.serverTls(context);
@@ -33,7 +33,7 @@ final class InboundConnections implements ProtocolNegotiator {
 
   /** Closes the connection from this address, if it is still open. */
   void disconnect(@Nullable SocketAddress peer) {
-    Channel channel = peer == null ? null : open.remove(peer);
+    Channel channel = peer == null ? null : openChannels.remove(peer);
     if (channel != null) {
       Runnable close = channel::close;
       var _ = channel.eventLoop().schedule(close, CLOSE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
@@ -48,8 +48,8 @@ final class InboundConnections implements ProtocolNegotiator {
         Channel channel = context.channel();
         SocketAddress peer = channel.remoteAddress();
         if (peer != null) {
-          open.put(peer, channel);
-          var _ = channel.closeFuture().addListener(_ -> open.remove(peer, channel));
+          openChannels.put(peer, channel);
+          var _ = channel.closeFuture().addListener(_ -> openChannels.remove(peer, channel));
         }
         context.pipeline().replace(this, null, tls.newHandler(grpc));
       }

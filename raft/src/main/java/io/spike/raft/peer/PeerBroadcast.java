@@ -31,31 +31,31 @@ public final class PeerBroadcast implements AutoCloseable {
   private final List<Member> members;
   private final ScheduledThreadPoolExecutor timer;
   private final List<PeerClient> clients = new ArrayList<>();
-  private final Function<String, PeerChannel> connect;
+  private final Function<String, PeerChannel> channelFactory;
 
   /**
    * Connects on first use; skips this node among {@code members}.
    *
    * @param history that of this node's data, which only peers of the same history may replace; null if it has no data
    */
-  public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> peers,
+  public PeerBroadcast(RaftSettings settings, List<Member> members, SvidSource identity, Predicate<SpiffeId> isPeer,
       @Nullable History history) {
     this.members = List.copyOf(members);
     timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofPlatform().daemon().name("raft-recovery-" + settings.self()).factory());
-    SslContext tls = Transport.client(identity, peers);
-    connect = name -> members.stream().filter(member -> member.id().equals(name)).findFirst()
+    SslContext tls = Transport.clientSslContext(identity, isPeer);
+    channelFactory = name -> members.stream().filter(member -> member.id().equals(name)).findFirst()
         .map(member -> new PeerChannel(member.raftAddress(), tls, Grpc.addressedTo(settings.groupId(), member.id()),
             () -> history))
         .orElseThrow();
     for (Member member : members) {
       if (!member.id().equals(settings.self())) {
-        clients.add(new PeerClient(member.id(), connect.apply(member.id()), settings.connectionMaxAge(), timer));
+        clients.add(new PeerClient(member.id(), channelFactory.apply(member.id()), settings.connectionMaxAge(), timer));
       }
     }
   }
 
-  public List<String> names() {
+  public List<String> peerNames() {
     return clients.stream().map(PeerClient::peer).toList();
   }
 
@@ -72,7 +72,7 @@ public final class PeerBroadcast implements AutoCloseable {
 
   /** Opens a separate channel for bulk data. */
   public PeerChannel connect(String peer) {
-    return connect.apply(peer);
+    return channelFactory.apply(peer);
   }
 
   /** Sends the request to every peer; blocks for a few seconds at most. */

@@ -22,7 +22,7 @@ public final class PeerChannel implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
   private final ManagedChannel channel;
-  private final Channel addressed;
+  private final Channel channelWithHeaders;
   private final Supplier<@Nullable History> history;
   private final AtomicLong lastRetry = new AtomicLong(System.nanoTime() - RETRY_NANOS);
 
@@ -38,7 +38,7 @@ public final class PeerChannel implements AutoCloseable {
         .maxInboundMessageSize(Grpc.MAX_MESSAGE_BYTES).keepAliveTime(10, TimeUnit.SECONDS)
         .keepAliveTimeout(3, TimeUnit.SECONDS).withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS);
     channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
-    addressed = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    channelWithHeaders = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   /**
@@ -52,8 +52,8 @@ public final class PeerChannel implements AutoCloseable {
     }
     History own = history();
     return own == null
-        ? addressed
-        : ClientInterceptors.intercept(addressed, MetadataUtils.newAttachHeadersInterceptor(Grpc.from(own)));
+        ? channelWithHeaders
+        : ClientInterceptors.intercept(channelWithHeaders, MetadataUtils.newAttachHeadersInterceptor(Grpc.historyHeaders(own)));
   }
 
   @Nullable

@@ -45,14 +45,14 @@ public final class PeerClient implements AutoCloseable {
   private final PeerChannel channel;
   private final long renewNanos;
   private final ScheduledExecutorService timer;
-  private final AtomicLong ids = new AtomicLong();
+  private final AtomicLong requestIds = new AtomicLong();
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicInteger termRequests = new AtomicInteger();
   private final AtomicInteger abandonedProposals = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock, as is every send. */
-  private @Nullable Stream current;
-  private @Nullable Stream next;
+  private @Nullable Stream currentStream;
+  private @Nullable Stream nextStream;
   private boolean closed;
 
   /** Connects on first use, and reconnects when a connection reaches its maximum age. */
@@ -72,20 +72,20 @@ public final class PeerClient implements AutoCloseable {
    * if the request may have arrived.
    */
   public CompletableFuture<byte[]> send(PeerRpc.Kind kind, byte[] content, Duration timeout) {
-    boolean counted = kind == PeerRpc.Kind.TERM;
-    if (counted && termRequests.incrementAndGet() > MAX_TERM_REQUESTS) {
+    boolean isTermRequest = kind == PeerRpc.Kind.TERM;
+    if (isTermRequest && termRequests.incrementAndGet() > MAX_TERM_REQUESTS) {
       termRequests.decrementAndGet();
       return CompletableFuture.failedFuture(notExecuted(Reason.OVERLOADED, "has not responded to earlier requests"));
     }
     CompletableFuture<byte[]> response = new CompletableFuture<>();
-    if (counted) {
+    if (isTermRequest) {
       response.whenComplete((_, _) -> termRequests.decrementAndGet());
     }
     if (pending.size() >= MAX_RPCS) {
       response.completeExceptionally(notExecuted(Reason.OVERLOADED, "has too many pending requests"));
       return response;
     }
-    long id = ids.incrementAndGet();
+    long id = requestIds.incrementAndGet();
     lock.lock();
     try {
       if (closed) {
@@ -99,7 +99,7 @@ public final class PeerClient implements AutoCloseable {
         response.completeExceptionally(notExecuted(Reason.NO_LEADER, "is unreachable"));
         return response;
       }
-      ScheduledFuture<?> expiry = timer.schedule(() -> timedOut(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
+      ScheduledFuture<?> expiry = timer.schedule(() -> onTimeout(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
       pending.put(id, new Pending(kind, response, stream, expiry));
       stream.send(PeerRpc.encode(id, kind, content));
     } finally {
@@ -109,37 +109,37 @@ public final class PeerClient implements AutoCloseable {
   }
 
   private Stream stream() {
-    Stream stream = current;
+    Stream stream = currentStream;
     if (stream == null || stream.ended) {
       stream = open();
-      current = stream;
+      currentStream = stream;
     } else if (!Objects.equals(stream.history, channel.history())) {
       // The peer checks each request against the history in the stream's headers.
       Stream outdated = stream;
       stream = open();
-      current = stream;
+      currentStream = stream;
       outdated.retire();
-    } else if (System.nanoTime() - stream.opened > renewNanos && (next == null || next.ended)) {
+    } else if (System.nanoTime() - stream.openedNanos > renewNanos && (nextStream == null || nextStream.ended)) {
       // Requests use the old stream until this one is connected, since a handshake may take a while.
-      next = open();
+      nextStream = open();
     }
     return stream;
   }
 
   private Stream open() {
     Stream stream = new Stream();
-    ClientCalls.asyncBidiStreamingCall(channel.forCall().newCall(Grpc.STREAM, CallOptions.DEFAULT), stream);
+    ClientCalls.asyncBidiStreamingCall(channel.forCall().newCall(Grpc.STREAM_METHOD, CallOptions.DEFAULT), stream);
     return stream;
   }
 
-  private void connected(Stream stream) {
+  private void onConnected(Stream stream) {
     lock.lock();
     try {
       stream.connected = true;
-      Stream old = current;
-      if (next == stream && old != null) {
-        current = stream;
-        next = null;
+      Stream old = currentStream;
+      if (nextStream == stream && old != null) {
+        currentStream = stream;
+        nextStream = null;
         old.retire();
       }
     } finally {
@@ -147,7 +147,7 @@ public final class PeerClient implements AutoCloseable {
     }
   }
 
-  private void timedOut(long id) {
+  private void onTimeout(long id) {
     Pending expired;
     lock.lock();
     try {
@@ -157,7 +157,7 @@ public final class PeerClient implements AutoCloseable {
       lock.unlock();
     }
     if (expired != null) {
-      expired.response.completeExceptionally(expired.stream.lost("did not respond before the timeout"));
+      expired.response.completeExceptionally(expired.stream.lostResponseError("did not respond before the timeout"));
       expired.stream.retireIfUnused();
     }
   }
@@ -176,7 +176,7 @@ public final class PeerClient implements AutoCloseable {
       if (request.timeout != null) {
         request.timeout.cancel(false);
       }
-      request.response.completeExceptionally(request.stream.lost("is no longer the leader"));
+      request.response.completeExceptionally(request.stream.lostResponseError("is no longer the leader"));
       request.stream.retireIfUnused();
     }
   }
@@ -197,13 +197,13 @@ public final class PeerClient implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      stream = current;
+      stream = currentStream;
     } finally {
       lock.unlock();
     }
     channel.close();
     if (stream != null) {
-      stream.end("was not contacted because this node is shutting down");
+      stream.failPending("was not contacted because this node is shutting down");
     }
   }
 
@@ -213,7 +213,7 @@ public final class PeerClient implements AutoCloseable {
   }
 
   private final class Stream implements ClientResponseObserver<byte[], byte[]> {
-    private final long opened = System.nanoTime();
+    private final long openedNanos = System.nanoTime();
     private final @Nullable History history = channel.history();
     private @Nullable ClientCallStreamObserver<byte[]> out;
     private volatile boolean ended;
@@ -226,7 +226,7 @@ public final class PeerClient implements AutoCloseable {
     @Override
     public void beforeStart(ClientCallStreamObserver<byte[]> stream) {
       out = stream;
-      stream.setOnReadyHandler(() -> connected(this));
+      stream.setOnReadyHandler(() -> onConnected(this));
     }
 
     void send(byte[] request) {
@@ -275,34 +275,34 @@ public final class PeerClient implements AutoCloseable {
     @Override
     public void onError(Throwable error) {
       LOG.debug("stream to node {} failed: {}", peer, error.getMessage());
-      end("closed the connection");
+      failPending("closed the connection");
     }
 
     @Override
     public void onCompleted() {
-      end("closed the connection");
+      failPending("closed the connection");
     }
 
-    UnavailableException lost(String problem) {
+    UnavailableException lostResponseError(String problem) {
       return connected
           ? new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "node " + peer + " " + problem)
           : notExecuted(Reason.NO_LEADER, "is unreachable");
     }
 
-    void end(String problem) {
+    void failPending(String problem) {
       ended = true;
-      List<Pending> lost = new ArrayList<>();
+      List<Pending> lostRequests = new ArrayList<>();
       lock.lock();
       try {
-        pending.entrySet().removeIf(entry -> entry.getValue().stream == this && lost.add(entry.getValue()));
+        pending.entrySet().removeIf(entry -> entry.getValue().stream == this && lostRequests.add(entry.getValue()));
       } finally {
         lock.unlock();
       }
-      for (Pending request : lost) {
+      for (Pending request : lostRequests) {
         if (request.timeout != null) {
           request.timeout.cancel(false);
         }
-        request.response.completeExceptionally(lost(problem));
+        request.response.completeExceptionally(lostResponseError(problem));
       }
     }
   }

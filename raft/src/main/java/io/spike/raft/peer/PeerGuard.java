@@ -26,13 +26,13 @@ final class PeerGuard implements ServerInterceptor {
   private static final Logger LOG = LoggerFactory.getLogger(PeerGuard.class);
 
   private final PeerVerifier verifier;
-  private final Predicate<SpiffeId> peers;
+  private final Predicate<SpiffeId> isPeer;
   private final InboundConnections connections;
 
-  /** @param peers which SPIFFE IDs are nodes of this cluster */
-  PeerGuard(PeerVerifier verifier, Predicate<SpiffeId> peers, InboundConnections connections) {
+  /** @param isPeer which SPIFFE IDs are nodes of this cluster */
+  PeerGuard(PeerVerifier verifier, Predicate<SpiffeId> isPeer, InboundConnections connections) {
     this.verifier = verifier;
-    this.peers = peers;
+    this.isPeer = isPeer;
     this.connections = connections;
   }
 
@@ -69,7 +69,7 @@ final class PeerGuard implements ServerInterceptor {
 
   private boolean isVerified(@Nullable SSLSession session) {
     try {
-      return session != null && peers.test(verifier.verify(session));
+      return session != null && isPeer.test(verifier.verify(session));
     } catch (PeerRefusedException e) {
       LOG.info("a peer's certificate is no longer trusted: {}", e.getMessage());
       return false;

@@ -46,7 +46,7 @@ public final class PeerRpc {
     HOLD(8),
     /**
      * Asks whether the peer also finds the leader dead. Content: a {@link
-     * io.spike.raft.membership.DeadLeader.Suspicion}. Response: a {@link DeadLeader.Finding}.
+     * io.spike.raft.membership.DeadLeader.Suspicion}. Response: a {@link DeadLeaderProtocol.Finding}.
      */
     GONE(9),
     /**
@@ -55,7 +55,7 @@ public final class PeerRpc {
      */
     BEGIN(10),
     /**
-     * Announces a node's address. Content: a {@link io.spike.raft.membership.Newcomers.Announcement}. Response: as for
+     * Announces a node's address. Content: a {@link io.spike.raft.membership.NodeAnnouncements.Announcement}. Response: as for
      * {@link #VOTERS}.
      */
     ANNOUNCE(11),
@@ -76,14 +76,14 @@ public final class PeerRpc {
     /** An application task for one node, which may take seconds; request and result are opaque here. */
     TASK(33);
 
-    private final int wire;
+    private final int wireCode;
 
-    Kind(int wire) {
-      this.wire = wire;
+    Kind(int wireCode) {
+      this.wireCode = wireCode;
     }
 
-    static @Nullable Kind of(int wire) {
-      return Arrays.stream(values()).filter(kind -> kind.wire == wire).findFirst().orElse(null);
+    static @Nullable Kind of(int wireCode) {
+      return Arrays.stream(values()).filter(kind -> kind.wireCode == wireCode).findFirst().orElse(null);
     }
   }
 
@@ -98,26 +98,26 @@ public final class PeerRpc {
     /** The peer does not support this request kind. */
     UNSUPPORTED(3);
 
-    private final int wire;
+    private final int wireCode;
 
-    Status(int wire) {
-      this.wire = wire;
+    Status(int wireCode) {
+      this.wireCode = wireCode;
     }
   }
 
   /** The refusal message for a request that an older node does not support. */
-  public static final String UNKNOWN_KIND = "the other node does not know this kind of question";
+  public static final String UNSUPPORTED_KIND_MESSAGE = "the other node does not know this kind of question";
 
-  private static final int HEADER = Long.BYTES + 1;
+  private static final int HEADER_BYTES = Long.BYTES + 1;
 
   private PeerRpc() {}
 
   public static byte[] encode(long id, Kind kind, byte[] content) {
-    return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) kind.wire).put(content).array();
+    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) kind.wireCode).put(content).array();
   }
 
   public static byte[] response(long id, Status status, byte[] content) {
-    return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) status.wire).put(content).array();
+    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) status.wireCode).put(content).array();
   }
 
   public static byte[] refusal(long id, UnavailableException failure) {
@@ -129,7 +129,7 @@ public final class PeerRpc {
 
   /** Whether the frame is long enough to be one of ours. */
   static boolean isWellFormed(byte[] frame) {
-    return frame.length >= HEADER;
+    return frame.length >= HEADER_BYTES;
   }
 
   public static long id(byte[] frame) {
@@ -138,26 +138,26 @@ public final class PeerRpc {
 
   /** The request's kind; null if this version does not support it. */
   public static @Nullable Kind kind(byte[] request) {
-    return Kind.of(request[HEADER - 1]);
+    return Kind.of(request[HEADER_BYTES - 1]);
   }
 
   public static byte[] content(byte[] frame) {
-    return Arrays.copyOfRange(frame, HEADER, frame.length);
+    return Arrays.copyOfRange(frame, HEADER_BYTES, frame.length);
   }
 
   /** The content of a response; throws the error that the peer reported. */
   public static byte[] result(byte[] response) throws UnavailableException {
     byte[] content = content(response);
-    int status = response[HEADER - 1];
-    if (status == Status.OK.wire) {
+    int status = response[HEADER_BYTES - 1];
+    if (status == Status.OK.wireCode) {
       return content;
     }
-    if (status == Status.UNSUPPORTED.wire || content.length == 0) {
-      throw new UnavailableException(Reason.NOT_LEADER, UNKNOWN_KIND);
+    if (status == Status.UNSUPPORTED.wireCode || content.length == 0) {
+      throw new UnavailableException(Reason.NOT_LEADER, UNSUPPORTED_KIND_MESSAGE);
     }
     Reason[] reasons = Reason.values();
     Reason reason = content[0] >= 0 && content[0] < reasons.length ? reasons[content[0]] : Reason.UNKNOWN_OUTCOME;
-    throw new UnavailableException(reason, status == Status.UNKNOWN.wire,
+    throw new UnavailableException(reason, status == Status.UNKNOWN.wireCode,
         new String(content, 1, content.length - 1, StandardCharsets.UTF_8));
   }
 }

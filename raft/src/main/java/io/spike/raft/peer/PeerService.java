@@ -34,9 +34,9 @@ public final class PeerService {
 
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
-    return ServerServiceDefinition.builder(Grpc.PEERS).addMethod(Grpc.STREAM,
+    return ServerServiceDefinition.builder(Grpc.PEERS_SERVICE).addMethod(Grpc.STREAM_METHOD,
         (call, headers) -> ServerCalls
-            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.history(headers)))
+            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.readHistory(headers)))
             .startCall(call, headers))
         .build();
   }
@@ -44,13 +44,13 @@ public final class PeerService {
   private final class Session implements StreamObserver<byte[]> {
     /** Not thread-safe, so every use holds the lock; responses come from many threads. */
     private final StreamObserver<byte[]> out;
-    private final @Nullable History caller;
+    private final @Nullable History callerHistory;
     private final Object lock = new Object();
     private boolean ended;
 
-    Session(StreamObserver<byte[]> out, @Nullable History caller) {
+    Session(StreamObserver<byte[]> out, @Nullable History callerHistory) {
       this.out = out;
-      this.caller = caller;
+      this.callerHistory = callerHistory;
     }
 
     @Override
@@ -66,13 +66,13 @@ public final class PeerService {
       }
       handle(kind, request).whenComplete((content, error) -> reply(error == null
           ? PeerRpc.response(id, PeerRpc.Status.OK, content)
-          : PeerRpc.refusal(id, refusal(error))));
+          : PeerRpc.refusal(id, toUnavailable(error))));
     }
 
     private CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] request) {
-      Optional<String> foreign = kind == PeerRpc.Kind.HISTORY ? Optional.empty() : history.refusal(caller);
-      if (foreign.isPresent()) {
-        return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, foreign.get()));
+      Optional<String> historyMismatch = kind == PeerRpc.Kind.HISTORY ? Optional.empty() : history.findRefusal(callerHistory);
+      if (historyMismatch.isPresent()) {
+        return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, historyMismatch.get()));
       }
       try {
         return handler.apply(kind, PeerRpc.content(request));
@@ -82,7 +82,7 @@ public final class PeerService {
       }
     }
 
-    private UnavailableException refusal(Throwable error) {
+    private UnavailableException toUnavailable(Throwable error) {
       Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
       if (cause instanceof UnavailableException expected) {
         return expected;

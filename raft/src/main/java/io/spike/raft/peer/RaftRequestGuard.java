@@ -22,7 +22,7 @@ abstract class RaftRequestGuard implements ServerInterceptor {
    *
    * @param request the header of {@code message}
    */
-  abstract Optional<String> refusal(RaftRpcRequestProto request, Object message);
+  abstract Optional<String> findRefusal(RaftRpcRequestProto request, Object message);
 
   @Override
   public final <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
@@ -35,8 +35,8 @@ abstract class RaftRequestGuard implements ServerInterceptor {
         if (refused) {
           return;
         }
-        RaftRpcRequestProto request = request(message);
-        Optional<String> refusal = request == null ? Optional.empty() : refusal(request, message);
+        RaftRpcRequestProto request = requestHeader(message);
+        Optional<String> refusal = request == null ? Optional.empty() : findRefusal(request, message);
         if (refusal.isEmpty()) {
           super.onMessage(message);
           return;
@@ -55,7 +55,7 @@ abstract class RaftRequestGuard implements ServerInterceptor {
     };
   }
 
-  private static @Nullable RaftRpcRequestProto request(Object message) {
+  private static @Nullable RaftRpcRequestProto requestHeader(Object message) {
     return switch (message) {
       case AppendEntriesRequestProto append -> append.getServerRequest();
       case RequestVoteRequestProto vote -> vote.getServerRequest();

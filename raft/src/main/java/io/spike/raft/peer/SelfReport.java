@@ -10,23 +10,23 @@ import java.nio.ByteBuffer;
  * @param generation how often the node was replaced; an earlier generation's acknowledgements do not count for a later
  *     one
  * @param term its Raft term when it responded
- * @param applied the Raft index that its replica has applied
- * @param clock its clock, nanoseconds since 1970-01-01T00:00:00Z
+ * @param appliedIndex the Raft index that its replica has applied
+ * @param clockNanos its clock, nanoseconds since 1970-01-01T00:00:00Z
  * @param status the application layer's node status, opaque here
  */
-public record SelfReport(int generation, long term, Role role, long applied, long clock, byte[] status) {
+public record SelfReport(int generation, long term, Role role, long appliedIndex, long clockNanos, byte[] status) {
 
-  private static final int FIXED = Integer.BYTES + 3 * Long.BYTES + 1;
+  private static final int FIXED_BYTES = Integer.BYTES + 3 * Long.BYTES + 1;
 
   public byte[] encode() {
-    return ByteBuffer.allocate(FIXED + status.length).putInt(generation).putLong(term).put((byte) role.ordinal())
-        .putLong(applied)
-        .putLong(clock).put(status).array();
+    return ByteBuffer.allocate(FIXED_BYTES + status.length).putInt(generation).putLong(term).put((byte) role.ordinal())
+        .putLong(appliedIndex)
+        .putLong(clockNanos).put(status).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
   public static SelfReport decode(byte[] content) {
-    if (content.length < FIXED) {
+    if (content.length < FIXED_BYTES) {
       throw new IllegalArgumentException("truncated node status report: " + content.length + " bytes");
     }
     ByteBuffer in = ByteBuffer.wrap(content);
@@ -37,10 +37,10 @@ public record SelfReport(int generation, long term, Role role, long applied, lon
     if (role < 0 || role >= roles.length) {
       throw new IllegalArgumentException("unknown role " + role);
     }
-    long applied = in.getLong();
-    long clock = in.getLong();
+    long appliedIndex = in.getLong();
+    long clockNanos = in.getLong();
     byte[] status = new byte[in.remaining()];
     in.get(status);
-    return new SelfReport(generation, term, roles[role], applied, clock, status);
+    return new SelfReport(generation, term, roles[role], appliedIndex, clockNanos, status);
   }
 }

@@ -33,20 +33,20 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  */
 public final class Transport {
 
-  private static final String ADDRESSES = "spike.addresses";
-  private static final String HISTORY = "spike.history";
+  private static final String ADDRESS_BOOK_KEY = "spike.addresses";
+  private static final String HISTORY_KEY = "spike.history";
 
   private Transport() {}
 
-  static GrpcTlsConfig tls(SvidSource identity, Predicate<SpiffeId> peers) {
+  static GrpcTlsConfig tls(SvidSource identity, Predicate<SpiffeId> isPeer) {
     return GrpcTlsConfig.newBuilder().setKeyManager(Tls.keyManager(identity))
-        .setTrustManager(Tls.trustManager(identity, peers)).setMutualTls(true).setSslProvider(SslProvider.JDK)
+        .setTrustManager(Tls.trustManager(identity, isPeer)).setMutualTls(true).setSslProvider(SslProvider.JDK)
         .setProtocols("TLSv1.3").build();
   }
 
   /** The TLS context for our own connections to peers. */
-  public static SslContext client(SvidSource identity, Predicate<SpiffeId> peers) {
-    SslContext context = GrpcUtil.buildSslContextForClient(tls(identity, peers));
+  public static SslContext clientSslContext(SvidSource identity, Predicate<SpiffeId> isPeer) {
+    SslContext context = GrpcUtil.buildSslContextForClient(tls(identity, isPeer));
     limitSessions(context, identity.current());
     return context;
   }
@@ -54,31 +54,31 @@ public final class Transport {
   /**
    * The Ratis parameters that are not plain settings.
    *
-   * @param alone whether this node started alone and no node has joined it
+   * @param startedAlone whether this node started alone and no node has joined it
    * @param term this node's current Raft term
    */
   public static Parameters parameters(RaftSettings settings, PeerName self, SvidSource identity,
-      Predicate<SpiffeId> peers, AddressBook addresses, BooleanSupplier alone, LocalHistory history, LongSupplier term,
+      Predicate<SpiffeId> isPeer, AddressBook addresses, BooleanSupplier startedAlone, LocalHistory history, LongSupplier term,
       List<ServerServiceDefinition> services) {
-    GrpcTlsConfig tls = tls(identity, peers);
+    GrpcTlsConfig tls = tls(identity, isPeer);
     SslContext server = GrpcUtil.buildSslContextForServer(tls);
     limitSessions(server, identity.current());
     identity.onChange(new SessionLimit(server));
     Parameters parameters = new Parameters();
-    parameters.put(ADDRESSES, addresses, AddressBook.class);
-    parameters.put(HISTORY, history, LocalHistory.class);
+    parameters.put(ADDRESS_BOOK_KEY, addresses, AddressBook.class);
+    parameters.put(HISTORY_KEY, history, LocalHistory.class);
     GrpcConfigKeys.TLS.setConf(parameters, tls);
-    long age = settings.connectionMaxAge().toNanos();
+    long maxAgeNanos = settings.connectionMaxAge().toNanos();
     GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
       services.forEach(service -> builder.addService(
-          ServerInterceptors.intercept(service, Grpc.onlyFor(settings.groupId(), settings.self()))));
+          ServerInterceptors.intercept(service, Grpc.requireTarget(settings.groupId(), settings.self()))));
       InboundConnections connections = new InboundConnections(server);
       // The last interceptor runs first.
-      return builder.intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, alone))
-          .intercept(new PeerGuard(new PeerVerifier(identity), peers, connections))
+      return builder.intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, startedAlone))
+          .intercept(new PeerGuard(new PeerVerifier(identity), isPeer, connections))
           .protocolNegotiator(connections)
-          .maxConnectionAge(age, TimeUnit.NANOSECONDS)
-          .maxConnectionAgeGrace(age / 2, TimeUnit.NANOSECONDS).permitKeepAliveTime(5, TimeUnit.SECONDS)
+          .maxConnectionAge(maxAgeNanos, TimeUnit.NANOSECONDS)
+          .maxConnectionAgeGrace(maxAgeNanos / 2, TimeUnit.NANOSECONDS).permitKeepAliveTime(5, TimeUnit.SECONDS)
           .permitKeepAliveWithoutCalls(true);
     });
     return parameters;
@@ -86,19 +86,19 @@ public final class Transport {
 
   /** The address book passed to {@link #parameters}; empty for parameters created elsewhere. */
   public static Optional<AddressBook> addresses(Parameters parameters) {
-    return Optional.ofNullable(parameters.get(ADDRESSES, AddressBook.class));
+    return Optional.ofNullable(parameters.get(ADDRESS_BOOK_KEY, AddressBook.class));
   }
 
   /** The history passed to {@link #parameters}, which must have created these. */
   public static LocalHistory history(Parameters parameters) {
-    return parameters.getNonNull(HISTORY, LocalHistory.class);
+    return parameters.getNonNull(HISTORY_KEY, LocalHistory.class);
   }
 
   /** Resumed sessions skip certificate verification, so they must not outlive the certificate by much. */
   private static void limitSessions(SslContext context, Identity identity) {
-    Duration left = Duration.between(Instant.now(), identity.chain().getFirst().getNotAfter().toInstant());
+    Duration remainingValidity = Duration.between(Instant.now(), identity.chain().getFirst().getNotAfter().toInstant());
     // 0 would mean no limit.
-    context.sessionContext().setSessionTimeout((int) Math.clamp(left.toSeconds() / 4, 1, 3600));
+    context.sessionContext().setSessionTimeout((int) Math.clamp(remainingValidity.toSeconds() / 4, 1, 3600));
   }
 
   private record SessionLimit(SslContext context) implements Consumer<Identity> {

@@ -1,6 +1,6 @@
 package io.spike.raft.ratis;
 
-import io.spike.raft.history.HistoryStamp;
+import io.spike.raft.history.HistoryHeader;
 import io.spike.raft.history.LocalHistory;
 import io.spike.raft.history.LogEntries;
 import java.io.IOException;
@@ -32,18 +32,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerAppender extends GrpcLogAppender {
 
-  private final ReplicaStateMachine machine;
+  private final ReplicaStateMachine stateMachine;
   private final LocalHistory history;
   /** Ratis creates new appenders for each leadership. */
   private final long term;
   private final Wakeup wakeup = new Wakeup();
   /** Used by the appender's thread only. */
-  private long sentCommit = RaftLog.INVALID_LOG_INDEX;
+  private long lastSentCommitIndex = RaftLog.INVALID_LOG_INDEX;
 
-  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine machine,
+  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine stateMachine,
       LocalHistory history) {
     super(server, state, follower);
-    this.machine = machine;
+    this.stateMachine = stateMachine;
     this.history = history;
     this.term = server.getInfo().getCurrentTerm();
   }
@@ -51,11 +51,11 @@ final class FollowerAppender extends GrpcLogAppender {
   @Override
   public void run() throws IOException {
     Runnable listener = wakeup::signal;
-    machine.addApplyListener(listener);
+    stateMachine.addApplyListener(listener);
     try {
       super.run();
     } finally {
-      machine.removeApplyListener(listener);
+      stateMachine.removeApplyListener(listener);
     }
   }
 
@@ -68,7 +68,7 @@ final class FollowerAppender extends GrpcLogAppender {
     }
     try {
       return request.toBuilder()
-          .setServerRequest(HistoryStamp.add(request.getServerRequest(), history.lead(term, this::logHasData))).build();
+          .setServerRequest(HistoryHeader.add(request.getServerRequest(), history.historyForLeaderTerm(term, this::logHasData))).build();
     } catch (IOException e) {
       throw new RaftLogIOException("cannot save this node's history", e);
     }
@@ -77,7 +77,7 @@ final class FollowerAppender extends GrpcLogAppender {
   @Override
   public InstallSnapshotRequestProto newInstallSnapshotNotificationRequest(TermIndex firstAvailable) {
     InstallSnapshotRequestProto request = super.newInstallSnapshotNotificationRequest(firstAvailable);
-    return request.toBuilder().setServerRequest(HistoryStamp.add(request.getServerRequest(), history.current()))
+    return request.toBuilder().setServerRequest(HistoryHeader.add(request.getServerRequest(), history.current()))
         .build();
   }
 
@@ -100,13 +100,13 @@ final class FollowerAppender extends GrpcLogAppender {
   private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat) throws RaftLogIOException {
     // A follower commits only entries that it has, and ignores the commit index of a heartbeat that may overtake entries.
     long commit = Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
-    boolean due = commit > Math.max(sentCommit, getFollower().getCommitIndex()) && !hasPendingDataRequests();
+    boolean commitIndexDue = commit > Math.max(lastSentCommitIndex, getFollower().getCommitIndex()) && !hasPendingDataRequests();
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-    if (!due) {
+    if (!commitIndexDue) {
       return request;
     }
     // If this request is lost, the next regular heartbeat carries the commit index.
-    sentCommit = commit;
+    lastSentCommitIndex = commit;
     return request != null ? request : super.newAppendEntriesRequest(callId, true);
   }
 
@@ -117,18 +117,18 @@ final class FollowerAppender extends GrpcLogAppender {
 
   @Override
   public GrpcServicesImpl getServerRpc() {
-    return getServer().getRaftServer().getServerRpc() instanceof AddressedServices addressed
+    return getServer().getRaftServer().getServerRpc() instanceof ResolvingGrpcServices addressed
         ? addressed.unwrapped()
         : super.getServerRpc();
   }
 
   @Override
   public boolean shouldInstallSnapshot(boolean hasSnapshot) {
-    return super.shouldInstallSnapshot(hasSnapshot) && !continuesFromItsSnapshot();
+    return super.shouldInstallSnapshot(hasSnapshot) && !canContinueFromItsSnapshot();
   }
 
   /** Whether the follower has reported the snapshot that precedes its next entry, and the leader still has that entry. */
-  private boolean continuesFromItsSnapshot() {
+  private boolean canContinueFromItsSnapshot() {
     FollowerInfo follower = getFollower();
     long next = follower.getNextIndex();
     return follower.hasAttemptedToInstallSnapshot() && follower.getSnapshotIndex() > 0

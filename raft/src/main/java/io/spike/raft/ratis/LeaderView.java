@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 /** The Raft group as its leader sees it, for membership changes. */
 public interface LeaderView {
 
-  boolean leads();
+  boolean isReadyLeader();
 
   long term();
 
-  long committed();
+  long commitIndex();
 
   /** The index of the last entry in this node's log, committed or not. */
   long lastIndex();
 
   /** Nanoseconds since the peer last responded to this leader; empty if unknown. */
-  OptionalLong silence(PeerName peer);
+  OptionalLong nanosSinceLastResponse(PeerName peer);
 
   Voters voters();
 

@@ -12,7 +12,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** Ratis' gRPC transport with {@link AddressedServices} and {@link FollowerAppender}. Ratis instantiates it by class name. */
+/** Ratis' gRPC transport with {@link ResolvingGrpcServices} and {@link FollowerAppender}. Ratis instantiates it by class name. */
 final class PatchedGrpc implements RpcType {
 
   @Override
@@ -27,7 +27,7 @@ final class PatchedGrpc implements RpcType {
       public GrpcServices newRaftServerRpc(RaftServer server) {
         GrpcServices services = super.newRaftServerRpc(server);
         return Transport.addresses(parameters)
-            .<GrpcServices>map(addresses -> new AddressedServices((GrpcServicesImpl) services, addresses,
+            .<GrpcServices>map(addresses -> new ResolvingGrpcServices((GrpcServicesImpl) services, addresses,
                 Transport.history(parameters)))
             .orElse(services);
       }

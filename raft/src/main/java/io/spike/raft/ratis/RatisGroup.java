@@ -5,7 +5,7 @@ import io.spike.raft.model.Role;
 import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.write.AppendFailure;
-import io.spike.raft.write.Appending;
+import io.spike.raft.write.AppendMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,8 +56,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
   private final RaftServer.Division division;
   private final RaftGroupId group;
   /** New for each start: call IDs restart at zero, so a reused client ID would get old replies from the retry cache. */
-  private final ClientId client = ClientId.randomId();
-  private final AtomicLong calls = new AtomicLong();
+  private final ClientId clientId = ClientId.randomId();
+  private final AtomicLong callIds = new AtomicLong();
 
   /** The only group of {@code server}. */
   public RatisGroup(RaftServer server, RaftGroupId group) throws IOException {
@@ -68,7 +68,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
 
   /** Whether this node leads and has applied all that its predecessors committed. */
   @Override
-  public boolean leads() {
+  public boolean isReadyLeader() {
     DivisionInfo info = division.getInfo();
     return info.isAlive() && info.isLeader() && info.isLeaderReady();
   }
@@ -122,7 +122,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
     return RaftRpcRequestProto.newBuilder().setRequestorId(leader.toByteString())
         .setReplyId(server.getId().toByteString())
         .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
-        .setCallId(calls.incrementAndGet()).build();
+        .setCallId(callIds.incrementAndGet()).build();
   }
 
   /** Another node's leadership in a term. */
@@ -141,17 +141,17 @@ public final class RatisGroup implements LeaderView, FollowerView {
    * Makes Ratis install the snapshot that the state machine has fetched, as if the leader had sent its notification
    * again.
    *
-   * @param firstInLog the index in the original notification
+   * @param firstLogIndex the index in the original notification
    */
-  public void installFetchedSnapshot(Leadership now, long firstInLog) throws IOException {
-    server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(requestFrom(now.leader()))
-        .setLeaderTerm(now.term()).setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
-            .setFirstAvailableTermIndex(TermIndex.valueOf(now.term(), firstInLog).toProto()))
+  public void installFetchedSnapshot(Leadership currentLeadership, long firstLogIndex) throws IOException {
+    server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(requestFrom(currentLeadership.leader()))
+        .setLeaderTerm(currentLeadership.term()).setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
+            .setFirstAvailableTermIndex(TermIndex.valueOf(currentLeadership.term(), firstLogIndex).toProto()))
         .build());
   }
 
   @Override
-  public long committed() {
+  public long commitIndex() {
     return division.getRaftLog().getLastCommittedIndex();
   }
 
@@ -162,17 +162,17 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   @Override
-  public OptionalLong silence(PeerName peer) {
+  public OptionalLong nanosSinceLastResponse(PeerName peer) {
     return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
         .filter(follower -> RaftPeerId.valueOf(follower.getId().getId()).equals(peer.id()))
         .mapToLong(follower -> TimeUnit.MILLISECONDS.toNanos(follower.getLastRpcElapsedTimeMs())).findFirst();
   }
 
   /** Whether every follower that responds has committed {@code index}; true if this node is not the leader. */
-  public boolean responsiveFollowersHave(long index) {
+  public boolean haveResponsiveFollowersCommitted(long index) {
     return division.getCommitInfos().stream().filter(peer -> peer.getCommitIndex() < index)
-        .map(peer -> silence(PeerName.of(RaftPeerId.valueOf(peer.getServer().getId()))))
-        .allMatch(silence -> silence.orElse(Long.MAX_VALUE) > SilentFollowers.SILENCE.toNanos());
+        .map(peer -> nanosSinceLastResponse(PeerName.of(RaftPeerId.valueOf(peer.getServer().getId()))))
+        .allMatch(silence -> silence.orElse(Long.MAX_VALUE) > SilentFollowerDetector.MAX_SILENCE.toNanos());
   }
 
   public Role role() {
@@ -214,15 +214,15 @@ public final class RatisGroup implements LeaderView, FollowerView {
    * Completes on a Ratis thread, usually the apply thread.
    */
   public CompletableFuture<byte[]> append(byte[] bytes) {
-    Appending entry = new Appending(UnsafeByteOperations.unsafeWrap(bytes), new CompletableFuture<>());
-    RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(client).setCallId(calls.incrementAndGet())
+    AppendMessage entry = new AppendMessage(UnsafeByteOperations.unsafeWrap(bytes), new CompletableFuture<>());
+    RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(clientId).setCallId(callIds.incrementAndGet())
         .setServerId(server.getId()).setGroupId(group).setType(RaftClientRequest.writeRequestType())
         .setMessage(entry).build();
     CompletableFuture<RaftClientReply> reply;
     try {
       reply = server.submitClientRequestAsync(request);
     } catch (IOException e) {
-      return CompletableFuture.failedFuture(failure(e));
+      return CompletableFuture.failedFuture(toAppendFailure(e));
     }
     reply.copy().orTimeout(APPEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).thenApply(result -> {
       if (!result.isSuccess()) {
@@ -233,28 +233,28 @@ public final class RatisGroup implements LeaderView, FollowerView {
       if (error == null) {
         entry.outcomes().complete(outcomes);
       } else {
-        entry.outcomes().completeExceptionally(failure(error));
+        entry.outcomes().completeExceptionally(toAppendFailure(error));
       }
     });
     return entry.outcomes();
   }
 
   /** Classifies a Ratis exception by whether the entry may have been appended. */
-  public static AppendFailure failure(Throwable error) {
+  public static AppendFailure toAppendFailure(Throwable error) {
     Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     // NotLeaderException and ResourceUnavailableException are not certain: both also occur after the append, when
     // leadership is lost.
-    boolean certain = cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
+    boolean definitelyNotAppended = cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
         || cause instanceof ServerNotReadyException;
-    return new AppendFailure(!certain, cause.getClass().getSimpleName());
+    return new AppendFailure(!definitelyNotAppended, cause.getClass().getSimpleName());
   }
 
   /** Asks Ratis to transfer leadership to the named node; fails with Ratis' exception. */
-  public CompletableFuture<RaftClientReply> transfer(String to, Duration timeout) throws IOException {
+  public CompletableFuture<RaftClientReply> transferLeadership(String to, Duration timeout) throws IOException {
     PeerName target = voters().current().stream().map(PeerName::parse).filter(voter -> voter.name().equals(to))
         .findFirst().orElseThrow(() -> new IOException("node " + to + " is not a voter"));
-    return successful(server.transferLeadershipAsync(new TransferLeadershipRequest(client, server.getId(), group,
-        calls.incrementAndGet(), target.id(), Math.max(1, timeout.toMillis()))));
+    return requireSuccess(server.transferLeadershipAsync(new TransferLeadershipRequest(clientId, server.getId(), group,
+        callIds.incrementAndGet(), target.id(), Math.max(1, timeout.toMillis()))));
   }
 
   /**
@@ -266,27 +266,27 @@ public final class RatisGroup implements LeaderView, FollowerView {
   public CompletableFuture<RaftClientReply> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining,
       String address)
       throws IOException {
-    List<RaftPeer> now = List.copyOf(division.getRaftConf().getCurrentPeers());
-    List<RaftPeer> then = new ArrayList<>(now);
-    if (leaving != null && !then.removeIf(peer -> peer.getId().equals(leaving.id()))) {
+    List<RaftPeer> oldVoters = List.copyOf(division.getRaftConf().getCurrentPeers());
+    List<RaftPeer> newVoters = new ArrayList<>(oldVoters);
+    if (leaving != null && !newVoters.removeIf(peer -> peer.getId().equals(leaving.id()))) {
       throw new IOException("node " + leaving + " is not a voter");
     }
     if (joining != null) {
-      then.add(RaftPeer.newBuilder().setId(joining.id()).setAddress(address).build());
+      newVoters.add(RaftPeer.newBuilder().setId(joining.id()).setAddress(address).build());
     }
-    return successful(server.setConfigurationAsync(new SetConfigurationRequest(client, server.getId(), group,
-        calls.incrementAndGet(),
+    return requireSuccess(server.setConfigurationAsync(new SetConfigurationRequest(clientId, server.getId(), group,
+        callIds.incrementAndGet(),
         SetConfigurationRequest.Arguments.newBuilder().setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-            .setServersInCurrentConf(now).setServersInNewConf(then).build())));
+            .setServersInCurrentConf(oldVoters).setServersInNewConf(newVoters).build())));
   }
 
   /** Takes a snapshot unless the newest one covers everything; returns the index that it covers. */
-  public CompletableFuture<Long> snapshot(Duration timeout) throws IOException {
-    return successful(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(client, server.getId(), group,
-        calls.incrementAndGet(), timeout.toMillis(), 1))).thenApply(RaftClientReply::getLogIndex);
+  public CompletableFuture<Long> takeSnapshot(Duration timeout) throws IOException {
+    return requireSuccess(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(clientId, server.getId(), group,
+        callIds.incrementAndGet(), timeout.toMillis(), 1))).thenApply(RaftClientReply::getLogIndex);
   }
 
-  private static CompletableFuture<RaftClientReply> successful(CompletableFuture<RaftClientReply> reply) {
+  private static CompletableFuture<RaftClientReply> requireSuccess(CompletableFuture<RaftClientReply> reply) {
     return reply.thenApply(result -> {
       if (!result.isSuccess()) {
         throw new CompletionException(result.getException());

@@ -52,12 +52,12 @@ public final class RatisMeters {
 
   private static List<RatisMetricRegistryImpl> registries(String self) {
     return MetricRegistries.global().getMetricRegistries().stream()
-        .filter(registry -> isOf(self, registry.getMetricRegistryInfo().getPrefix()))
+        .filter(registry -> isPrefixOfNode(self, registry.getMetricRegistryInfo().getPrefix()))
         .filter(RatisMetricRegistryImpl.class::isInstance).map(RatisMetricRegistryImpl.class::cast).toList();
   }
 
   /** Ratis' prefix is the node's ID, including its generation, followed by {@code @} and the group. */
-  private static boolean isOf(String self, String prefix) {
+  private static boolean isPrefixOfNode(String self, String prefix) {
     int at = prefix.indexOf('@');
     return at > 0 && PeerName.parse(prefix.substring(0, at)).name().equals(self);
   }

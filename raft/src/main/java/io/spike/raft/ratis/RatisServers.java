@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Starts and stops a Ratis server, working around its unwanted behavior. Stateless. */
 public final class RatisServers {
 
-  private static final Duration CLOSE = Duration.ofSeconds(20);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
   private static final Logger LOG = LoggerFactory.getLogger(RatisServers.class);
 
   static {
@@ -29,13 +29,13 @@ public final class RatisServers {
 
   /** Throws if the address cannot be bound; Ratis would notice late and try to exit the process. */
   public static void checkPort(RaftSettings settings) throws IOException {
-    InetSocketAddress address = new InetSocketAddress(settings.bindHost(), settings.me().port());
+    InetSocketAddress address = new InetSocketAddress(settings.bindHost(), settings.localMember().port());
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
       probe.bind(address);
     } catch (IOException e) {
       throw new IOException(
-          "cannot listen on Raft address " + settings.bindHost() + ":" + settings.me().port() + ": " + e.getMessage(),
+          "cannot listen on Raft address " + settings.bindHost() + ":" + settings.localMember().port() + ": " + e.getMessage(),
           e);
     }
   }
@@ -47,9 +47,9 @@ public final class RatisServers {
       cause = cause.getCause();
     }
     try {
-      Optional<String> bad = LogCheck.damage(directory.log());
-      if (bad.isPresent()) {
-        return new DamagedException(bad.get(), error);
+      Optional<String> logDamage = LogCheck.findDamage(directory.log());
+      if (logDamage.isPresent()) {
+        return new DamagedException(logDamage.get(), error);
       }
     } catch (IOException e) {
       error.addSuppressed(e);
@@ -58,7 +58,7 @@ public final class RatisServers {
   }
 
   /**
-   * Closes the server, also after a failed start, which leaves Ratis threads running. Waits at most {@link #CLOSE}
+   * Closes the server, also after a failed start, which leaves Ratis threads running. Waits at most {@link #CLOSE_TIMEOUT}
    * because Ratis 3.3.0 can deadlock (seen once): it holds the log's write lock while waiting for its cache eviction
    * thread, which may be about to take the same lock. Apply has stopped by then, and the rest ends with the process.
    */
@@ -71,8 +71,8 @@ public final class RatisServers {
       }
     });
     try {
-      if (!closing.join(CLOSE)) {
-        LOG.warn("Ratis did not close within {}; its remaining threads will stop when the process exits", CLOSE);
+      if (!closing.join(CLOSE_TIMEOUT)) {
+        LOG.warn("Ratis did not close within {}; its remaining threads will stop when the process exits", CLOSE_TIMEOUT);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -32,7 +32,7 @@ public final class RatisSettings {
   static RaftProperties of(RaftSettings settings, MemoryBudget memory) {
     RaftProperties p = new RaftProperties();
     setMemory(p, settings, memory);
-    setTimes(p, settings);
+    setTimeouts(p, settings);
     setLog(p, settings);
     setSnapshots(p, settings);
     setTransport(p, settings);
@@ -40,18 +40,18 @@ public final class RatisSettings {
   }
 
   private static void setMemory(RaftProperties p, RaftSettings settings, MemoryBudget memory) {
-    long share = Math.max(MAX_ENTRY_BYTES, memory.heapShare(64 * MIB));
+    long heapBytes = Math.max(MAX_ENTRY_BYTES, memory.heapShare(64 * MIB));
     // Ratis keeps whole segments on the heap, and evicts only when it starts a new one. A smaller segment than configured is safe:
     // LogPadding writes the configured size, which closes the open segment of every node.
-    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(Math.min(settings.segmentBytes(), share)));
+    RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(Math.min(settings.segmentBytes(), heapBytes)));
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(p, 2);
-    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(share));
+    RaftServerConfigKeys.Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(heapBytes));
     // Entries that wait for the disk, and entries in flight to each follower that is catching up.
-    RaftServerConfigKeys.Log.setQueueByteLimit(p, SizeInBytes.valueOf(Math.max(2 * MAX_ENTRY_BYTES, share)));
-    GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, Math.clamp(share / MAX_ENTRY_BYTES, 2, 8));
+    RaftServerConfigKeys.Log.setQueueByteLimit(p, SizeInBytes.valueOf(Math.max(2 * MAX_ENTRY_BYTES, heapBytes)));
+    GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(p, Math.clamp(heapBytes / MAX_ENTRY_BYTES, 2, 8));
   }
 
-  private static void setTimes(RaftProperties p, RaftSettings settings) {
+  private static void setTimeouts(RaftProperties p, RaftSettings settings) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(p, time(settings.electionMin()));
     RaftServerConfigKeys.Rpc.setTimeoutMax(p, time(settings.electionMax()));
     // After a start, there is no leader to disrupt.
@@ -115,9 +115,9 @@ public final class RatisSettings {
   private static void setTransport(RaftProperties p, RaftSettings settings) {
     RaftConfigKeys.Rpc.setType(p, new PatchedGrpc());
     GrpcConfigKeys.Server.setHost(p, settings.bindHost());
-    GrpcConfigKeys.Server.setPort(p, settings.me().port());
-    GrpcConfigKeys.Client.setPort(p, settings.me().port());
-    GrpcConfigKeys.Admin.setPort(p, settings.me().port());
+    GrpcConfigKeys.Server.setPort(p, settings.localMember().port());
+    GrpcConfigKeys.Client.setPort(p, settings.localMember().port());
+    GrpcConfigKeys.Admin.setPort(p, settings.localMember().port());
     GrpcConfigKeys.setMessageSizeMax(p, SizeInBytes.valueOf(16 * MIB));
     GrpcConfigKeys.Server.setHeartbeatChannel(p, true);
   }

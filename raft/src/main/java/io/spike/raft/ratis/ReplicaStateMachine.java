@@ -6,7 +6,7 @@ import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.PeerName;
 import io.spike.raft.recovery.StoreDamage;
 import io.spike.raft.snapshot.SnapshotDirectory;
-import io.spike.raft.write.Appending;
+import io.spike.raft.write.AppendMessage;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
@@ -52,26 +52,26 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Listener for state machine events. Called with Ratis' locks held, so it must not block. */
   public interface Events {
     /** The replica has advanced. */
-    void applied();
+    void onApplied();
 
     boolean isLeader();
 
-    void notLeader();
+    void onLeadershipLost();
 
     /** A leader, possibly this node, became known; may be called repeatedly for the same leader. Must not block. */
-    void leads(PeerName leader);
+    void onLeaderKnown(PeerName leader);
 
     /** The leader no longer has the entries we need: fetch a snapshot that covers all before {@code index}. */
-    CompletableFuture<RaftPosition> install(long index);
+    CompletableFuture<RaftPosition> fetchSnapshot(long index);
 
     /** The new members; a replacement appears under its predecessor's name. Must not block. */
-    void configured(Collection<Member> now);
+    void onMembersChanged(Collection<Member> members);
 
     /** A fetched snapshot is in place, or the attempt ended. */
-    void installEnded();
+    void onSnapshotInstallEnded();
 
     /** Ratis shut down; the process must exit unless it requested that. */
-    void shutDown(boolean wholeServer);
+    void onShutdown(boolean wholeServer);
   }
 
   private final Replica replica;
@@ -88,8 +88,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private boolean paused;
   /** Guarded by lock. */
   private boolean closed;
-  private volatile boolean broken;
-  private volatile long lastStarted = RaftLog.INVALID_LOG_INDEX;
+  private volatile boolean failed;
+  private volatile long lastStartedIndex = RaftLog.INVALID_LOG_INDEX;
   /** Whether the lack of a leader has been reported. */
   private volatile boolean leaderless;
 
@@ -123,7 +123,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   private void applied() {
-    events.applied();
+    events.onApplied();
     applyListeners.forEach(Runnable::run);
   }
 
@@ -133,8 +133,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /** The index of the newest entry that is applied or being applied; in the latter case it may be acknowledged already. */
-  public long lastStarted() {
-    return Math.max(lastStarted, replica.applied().index());
+  public long lastStartedIndex() {
+    return Math.max(lastStartedIndex, replica.appliedPosition().index());
   }
 
   @Override
@@ -142,13 +142,13 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     super.initialize(server, group, storage);
     getLifeCycle().startAndTransition(() -> {
       RaftPosition newest = snapshots.refresh();
-      if (newest.index() > replica.applied().index()) {
+      if (newest.index() > replica.appliedPosition().index()) {
         // The process exited between fetching this snapshot and installing it.
         replica.replaceWith(snapshots.path(newest));
       }
       // Ratis replays from the newest snapshot, so one that is up to date makes the start quick.
-      snapshots.take(replica);
-      adoptApplied();
+      snapshots.takeSnapshot(replica);
+      syncAppliedPosition();
     }, IOException.class);
   }
 
@@ -170,12 +170,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     lock.lock();
     try {
       // Between pause and reinitialize the snapshot covers the entry; after a restart the replica has it already.
-      if (isActive() && entry.getIndex() > replica.applied().index()) {
-        lastStarted = entry.getIndex();
+      if (isActive() && entry.getIndex() > replica.appliedPosition().index()) {
+        lastStartedIndex = entry.getIndex();
         history.beforeApply(entry);
         byte[] batch = entry.getStateMachineLogEntry().getLogData().toByteArray();
         outcomes = replica.apply(new RaftPosition(entry.getTerm(), entry.getIndex()), batch,
-            decided -> acknowledge(transaction, decided));
+            finalOutcomes -> acknowledge(transaction, finalOutcomes));
         history.afterApply(replica);
         bytesSinceSnapshot.addAndGet(batch.length);
         setLastAppliedTermIndex(TermIndex.valueOf(entry));
@@ -195,7 +195,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    */
   private void acknowledge(TransactionContext transaction, byte[] outcomes) {
     RaftClientRequest request = transaction.getClientRequest();
-    if (request != null && request.getMessage() instanceof Appending entry && events.isLeader()) {
+    if (request != null && request.getMessage() instanceof AppendMessage entry && events.isLeader()) {
       entry.outcomes().complete(outcomes);
     }
   }
@@ -204,8 +204,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public void notifyTermIndexUpdated(long term, long index) {
     lock.lock();
     try {
-      if (isActive() && index > replica.applied().index()) {
-        replica.passed(new RaftPosition(term, index));
+      if (isActive() && index > replica.appliedPosition().index()) {
+        replica.advanceTo(new RaftPosition(term, index));
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
       }
     } catch (Throwable e) {
@@ -224,7 +224,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
         return RaftLog.INVALID_LOG_INDEX;
       }
       long bytes = bytesSinceSnapshot.get();
-      RaftPosition at = snapshots.take(replica);
+      RaftPosition at = snapshots.takeSnapshot(replica);
       bytesSinceSnapshot.addAndGet(-bytes);
       return at.index();
     } catch (Throwable e) {
@@ -252,12 +252,12 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     lock.lock();
     try {
       RaftPosition newest = snapshots.refresh();
-      if (!closed && newest.index() > replica.applied().index()) {
+      if (!closed && newest.index() > replica.appliedPosition().index()) {
         replica.replaceWith(snapshots.path(newest));
         snapshotsInstalled.incrementAndGet();
         LOG.info("installed snapshot {}", snapshots.path(newest));
       }
-      adoptApplied();
+      syncAppliedPosition();
       bytesSinceSnapshot.set(0);
       paused = false;
       getLifeCycle().transition(LifeCycle.State.STARTING);
@@ -267,13 +267,13 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     } finally {
       lock.unlock();
     }
-    events.installEnded();
+    events.onSnapshotInstallEnded();
     applied();
   }
 
-  private void adoptApplied() throws IOException {
+  private void syncAppliedPosition() throws IOException {
     history.afterApply(replica);
-    RaftPosition applied = replica.applied();
+    RaftPosition applied = replica.appliedPosition();
     setLastAppliedTermIndex(applied.index() < 0
         ? TermIndex.INITIAL_VALUE
         : TermIndex.valueOf(applied.term(), applied.index()));
@@ -286,13 +286,13 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   @Override
-  public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstInLog) {
-    return events.install(firstInLog.getIndex()).handle((at, failure) -> {
+  public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstLogEntry) {
+    return events.fetchSnapshot(firstLogEntry.getIndex()).handle((at, failure) -> {
       if (failure != null) {
         // Ratis asks again immediately for as long as it is needed; the partial download is kept.
-        LOG.warn("cannot fetch a snapshot of the entries before Raft index {}: {}", firstInLog.getIndex(),
+        LOG.warn("cannot fetch a snapshot of the entries before Raft index {}: {}", firstLogEntry.getIndex(),
             failure.getMessage());
-        events.installEnded();
+        events.onSnapshotInstallEnded();
         throw new IllegalStateException("snapshot could not be fetched", failure);
       }
       return TermIndex.valueOf(at.term(), at.index());
@@ -301,20 +301,20 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto now) {
-    events.configured(now.getPeersList().stream().map(peer -> new Member(
+    events.onMembersChanged(now.getPeersList().stream().map(peer -> new Member(
         PeerName.parse(peer.getId().toStringUtf8()).name(), peer.getAddress())).toList());
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
-    events.notLeader();
+    events.onLeadershipLost();
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
     leaderless = false;
     LOG.info("leader is {}", leader);
-    events.leads(PeerName.of(leader));
+    events.onLeaderKnown(PeerName.of(leader));
   }
 
   /** Ratis calls this on every failed election; log it only once. */
@@ -333,7 +333,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
-    events.shutDown(wholeServer);
+    events.onShutdown(wholeServer);
   }
 
   /** Sizes only: entries are encrypted, but their bytes still do not belong in a log file. */
@@ -356,17 +356,17 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   /** Call with the lock held. */
   private boolean isActive() {
-    return !paused && !broken && !closed;
+    return !paused && !failed && !closed;
   }
 
   private void halt(String message, Throwable cause) {
-    broken = true;
+    failed = true;
     for (Throwable e = cause; e != null; e = e.getCause()) {
       if (e instanceof DamagedException damage) {
         StoreDamage.halt(settings, damage);
         return;
       }
     }
-    settings.halt().end(message, cause);
+    settings.halt().exit(message, cause);
   }
 }

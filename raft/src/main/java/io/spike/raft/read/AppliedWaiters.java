@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class AppliedWaiters {
 
   /** Callers choose the indexes, so the number of waiters is bounded. */
-  private static final int MAX = 100_000;
-  private static final String CLOSES = "this node is shutting down";
+  private static final int MAX_WAITERS = 100_000;
+  private static final String SHUTDOWN_MESSAGE = "this node is shutting down";
 
   private record Waiter(long index, Deadline deadline, CompletableFuture<@Nullable Void> done) {}
 
@@ -42,16 +42,16 @@ public final class AppliedWaiters {
    * Completes once the replica has applied {@code index}; fails with LAGGING at the deadline. Callbacks must not block.
    */
   public CompletableFuture<@Nullable Void> await(long index, Deadline deadline) {
-    if (replica.applied().index() >= index) {
+    if (replica.appliedPosition().index() >= index) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
     lock.lock();
     try {
       if (closed) {
-        return CompletableFuture.failedFuture(new UnavailableException(Reason.CLOSED, CLOSES));
+        return CompletableFuture.failedFuture(new UnavailableException(Reason.CLOSED, SHUTDOWN_MESSAGE));
       }
-      if (waiting.size() >= MAX) {
+      if (waiting.size() >= MAX_WAITERS) {
         return CompletableFuture
             .failedFuture(
                 new UnavailableException(Reason.OVERLOADED, "too many requests are waiting for this node to catch up"));
@@ -61,19 +61,19 @@ public final class AppliedWaiters {
       lock.unlock();
     }
     // The replica may have reached the index before this waiter was queued.
-    advance();
+    completeReached();
     return done;
   }
 
   /** Wakes those whose index has been reached; called after each apply. */
-  public void advance() {
+  public void completeReached() {
     List<Waiter> ready = new ArrayList<>();
     lock.lock();
     try {
       if (waiting.isEmpty()) {
         return;
       }
-      long applied = replica.applied().index();
+      long applied = replica.appliedPosition().index();
       while (!waiting.isEmpty() && waiting.peek().index <= applied) {
         ready.add(waiting.poll());
       }
@@ -87,21 +87,21 @@ public final class AppliedWaiters {
 
   /** Fails those whose deadline has passed; called at short intervals. */
   public void expire() {
-    List<Waiter> late = new ArrayList<>();
+    List<Waiter> expired = new ArrayList<>();
     lock.lock();
     try {
       for (Iterator<Waiter> all = waiting.iterator(); all.hasNext();) {
         Waiter waiter = all.next();
         if (waiter.deadline.hasPassed()) {
           all.remove();
-          late.add(waiter);
+          expired.add(waiter);
         }
       }
     } finally {
       lock.unlock();
     }
-    long applied = replica.applied().index();
-    late.forEach(waiter -> executor.execute(() -> waiter.done.completeExceptionally(new UnavailableException(
+    long applied = replica.appliedPosition().index();
+    expired.forEach(waiter -> executor.execute(() -> waiter.done.completeExceptionally(new UnavailableException(
         Reason.LAGGING,
         "this node has applied Raft index " + applied + " and has not reached index " + waiter.index))));
   }
@@ -114,11 +114,11 @@ public final class AppliedWaiters {
     } finally {
       lock.unlock();
     }
-    fail(Reason.CLOSED, CLOSES);
+    failAll(Reason.CLOSED, SHUTDOWN_MESSAGE);
   }
 
   /** Fails all current waiters, for example because the replica is about to be replaced. */
-  public void fail(Reason reason, String message) {
+  public void failAll(Reason reason, String message) {
     List<Waiter> all;
     lock.lock();
     try {

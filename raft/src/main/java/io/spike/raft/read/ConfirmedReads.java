@@ -36,7 +36,7 @@ final class ConfirmedReads {
   /** The group state that a round needs. */
   interface Group {
     /** Whether this node is the leader and has applied all entries that earlier leaders committed. */
-    boolean leads();
+    boolean isReadyLeader();
 
     long term();
 
@@ -44,7 +44,7 @@ final class ConfirmedReads {
     Voters voters();
 
     /** Requests another voter's current term. */
-    CompletableFuture<Long> termOf(String peer, Duration timeout);
+    CompletableFuture<Long> fetchPeerTerm(String peer, Duration timeout);
   }
 
   /** One unresponsive peer does not delay a round; without a quorum, the round fails after this time. */
@@ -54,29 +54,29 @@ final class ConfirmedReads {
   /** If one voter's response is enough, only that voter is asked; the others are asked after this delay. */
   private static final Duration HEDGE_DELAY = Duration.ofMillis(10);
   private static final int MAX_WAITING = 100_000;
-  private static final Voters NOBODY = new Voters(Set.of(), Set.of());
+  private static final Voters NO_VOTERS = new Voters(Set.of(), Set.of());
   private static final Logger LOG = LoggerFactory.getLogger(ConfirmedReads.class);
 
   private final String self;
   private final Group group;
-  private final LongSupplier committed;
+  private final LongSupplier commitIndex;
   private final Executor executor;
   private final ScheduledExecutorService timer;
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
   private List<CompletableFuture<Long>> waiting = new ArrayList<>();
-  private boolean running;
+  private boolean roundInFlight;
   /** The peer whose response completed the last round that needed one; initially empty. */
-  private volatile String quickest = "";
+  private volatile String fastestPeer = "";
 
   /**
-   * @param committed the highest Raft index that this node knows to be committed
+   * @param commitIndex the highest Raft index that this node knows to be committed
    * @param executor completes the futures
    */
-  ConfirmedReads(String self, Group group, LongSupplier committed, Executor executor, ScheduledExecutorService timer) {
+  ConfirmedReads(String self, Group group, LongSupplier commitIndex, Executor executor, ScheduledExecutorService timer) {
     this.self = self;
     this.group = group;
-    this.committed = committed;
+    this.commitIndex = commitIndex;
     this.executor = executor;
     this.timer = timer;
   }
@@ -95,8 +95,8 @@ final class ConfirmedReads {
         return CompletableFuture.failedFuture(new UnavailableException(Reason.OVERLOADED, "too many pending reads"));
       }
       waiting.add(readIndex);
-      if (!running) {
-        running = true;
+      if (!roundInFlight) {
+        roundInFlight = true;
         batch = waiting;
         waiting = new ArrayList<>();
       }
@@ -104,12 +104,12 @@ final class ConfirmedReads {
       lock.unlock();
     }
     if (batch != null) {
-      begin(batch);
+      startRound(batch);
     }
     return readIndex;
   }
 
-  private void begin(List<CompletableFuture<Long>> batch) {
+  private void startRound(List<CompletableFuture<Long>> batch) {
     Round round = null;
     try {
       round = new Round(batch, group.voters(), group.term());
@@ -117,7 +117,7 @@ final class ConfirmedReads {
     } catch (RuntimeException e) {
       // The group is shutting down. Fail the waiters; the next caller starts a new round.
       LOG.warn("cannot start a leadership check for pending reads", e);
-      (round == null ? new Round(batch, NOBODY, -1) : round).end(-1, Reason.NOT_LEADER);
+      (round == null ? new Round(batch, NO_VOTERS, -1) : round).end(-1, Reason.NOT_LEADER);
     }
   }
 
@@ -127,9 +127,9 @@ final class ConfirmedReads {
    */
   CompletableFuture<Long> confirm(String voter, long voterTerm) {
     long term = group.term();
-    boolean sufficient = voterTerm == term && !voter.equals(self) && group.leads()
+    boolean sufficient = voterTerm == term && !voter.equals(self) && group.isReadyLeader()
         && group.voters().isMajority(Set.of(self, voter));
-    long readIndex = committed.getAsLong();
+    long readIndex = commitIndex.getAsLong();
     return sufficient && group.term() == term ? CompletableFuture.completedFuture(readIndex) : confirm();
   }
 
@@ -153,12 +153,12 @@ final class ConfirmedReads {
 
     void start() {
       // Read the term before leadership: a node that leads in that term and is still in it afterwards led throughout.
-      if (!group.leads() || group.term() != term) {
+      if (!group.isReadyLeader() || group.term() != term) {
         end(-1, Reason.NOT_LEADER);
         return;
       }
       // Taken at the start, so that followers need not wait for later writes.
-      long readIndex = committed.getAsLong();
+      long readIndex = commitIndex.getAsLong();
       if (recordConfirmation(self, readIndex)) {
         return;
       }
@@ -168,7 +168,7 @@ final class ConfirmedReads {
       Set<String> others = new HashSet<>(voters.current());
       others.addAll(voters.previous());
       others.remove(self);
-      String preferred = quickest;
+      String preferred = fastestPeer;
       if (!others.contains(preferred) || !voters.isMajority(Set.of(self, preferred))) {
         others.forEach(peer -> requestTerm(peer, readIndex));
         return;
@@ -186,16 +186,16 @@ final class ConfirmedReads {
     }
 
     private void requestDeferred(long readIndex) {
-      Set<String> left;
+      Set<String> remainingPeers;
       synchronized (this) {
-        left = ended ? Set.of() : deferred;
+        remainingPeers = ended ? Set.of() : deferred;
         deferred = Set.of();
       }
-      left.forEach(peer -> requestTerm(peer, readIndex));
+      remainingPeers.forEach(peer -> requestTerm(peer, readIndex));
     }
 
     private void requestTerm(String peer, long readIndex) {
-      group.termOf(peer, RPC_TIMEOUT).whenComplete((peerTerm, error) -> {
+      group.fetchPeerTerm(peer, RPC_TIMEOUT).whenComplete((peerTerm, error) -> {
         if (error != null) {
           // Most likely the connection just closed, so retry within this round.
           timer.schedule(() -> retryUnlessEnded(peer, readIndex), RETRY_DELAY.toNanos(), TimeUnit.NANOSECONDS);
@@ -226,11 +226,11 @@ final class ConfirmedReads {
           return false;
         }
         if (!ended && !peer.equals(self)) {
-          quickest = peer;
+          fastestPeer = peer;
         }
       }
-      boolean leads = group.leads() && group.term() == term;
-      end(readIndex, leads ? null : Reason.NOT_LEADER);
+      boolean isReadyLeader = group.isReadyLeader() && group.term() == term;
+      end(readIndex, isReadyLeader ? null : Reason.NOT_LEADER);
       return true;
     }
 
@@ -262,14 +262,14 @@ final class ConfirmedReads {
       lock.lock();
       try {
         next = waiting;
-        running = !next.isEmpty();
+        roundInFlight = !next.isEmpty();
         waiting = new ArrayList<>();
       } finally {
         lock.unlock();
       }
       if (!next.isEmpty()) {
         // Not recursive: a single-node group completes its rounds immediately.
-        executor.execute(() -> begin(next));
+        executor.execute(() -> startRound(next));
       }
       executor.execute(() -> completeReads(readIndex, failure));
     }

@@ -27,7 +27,7 @@ final class FollowerReads {
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
   private List<CompletableFuture<Long>> waiting = new ArrayList<>();
-  private boolean running;
+  private boolean requestInFlight;
 
   /**
    * @param leaderRpc sends the request with a timeout; fails with {@link UnavailableException}
@@ -44,23 +44,23 @@ final class FollowerReads {
     lock.lock();
     try {
       waiting.add(readIndex);
-      if (running) {
+      if (requestInFlight) {
         return readIndex;
       }
-      running = true;
+      requestInFlight = true;
     } finally {
       lock.unlock();
     }
-    next();
+    sendNextRequest();
     return readIndex;
   }
 
-  private void next() {
+  private void sendNextRequest() {
     List<CompletableFuture<Long>> batch;
     lock.lock();
     try {
       batch = waiting;
-      running = !batch.isEmpty();
+      requestInFlight = !batch.isEmpty();
       waiting = new ArrayList<>();
     } finally {
       lock.unlock();
@@ -69,7 +69,7 @@ final class FollowerReads {
       return;
     }
     requestReadIndex().whenComplete((index, error) -> {
-      executor.execute(this::next);
+      executor.execute(this::sendNextRequest);
       executor.execute(() -> completeReads(batch, index, error));
     });
   }

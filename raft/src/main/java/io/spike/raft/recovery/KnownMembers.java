@@ -26,7 +26,7 @@ public final class KnownMembers {
   private final RaftSettings settings;
   private final Path file;
   /** The file's content, as far as this process knows; guarded by this. */
-  private String saved = "";
+  private String savedContent = "";
 
   /** Reads nothing yet. */
   public KnownMembers(RaftSettings settings) {
@@ -50,7 +50,7 @@ public final class KnownMembers {
       }
     }
     Path log = settings.directory().resolve(settings.groupId().toString()).resolve("current");
-    MetaFiles.read(log).map(MetaFiles::members).orElse(List.of())
+    MetaFiles.readConfiguration(log).map(MetaFiles::parseMembers).orElse(List.of())
         .forEach(member -> known.putIfAbsent(member.id(), member));
     return new ArrayList<>(known.values());
   }
@@ -59,10 +59,10 @@ public final class KnownMembers {
   public synchronized void save(Collection<Member> members) throws IOException {
     String lines = members.stream().map(member -> member.id() + " " + member.raftAddress() + "\n")
         .collect(Collectors.joining());
-    if (lines.equals(saved) || members.stream().allMatch(member -> member.id().equals(settings.self()))) {
+    if (lines.equals(savedContent) || members.stream().allMatch(member -> member.id().equals(settings.self()))) {
       return;
     }
     FileTrees.write(file, lines.getBytes(StandardCharsets.UTF_8));
-    saved = lines;
+    savedContent = lines;
   }
 }

@@ -39,11 +39,11 @@ public final class LogCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
   private static final byte[] MAGIC = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
-  private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
-  private static final int SECTOR = 512;
+  private static final Pattern OPEN_SEGMENT = Pattern.compile("log_inprogress_(\\d+)");
+  private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_(\\d+)-(\\d+)");
+  private static final int SECTOR_BYTES = 512;
   /** Ciphertext may end in a few zero bytes by chance; more than this means that the sector was not fully written. */
-  private static final int CHANCE_ZEROS = 8;
+  private static final int MAX_CHANCE_ZEROS = 8;
 
   private LogCheck() {}
 
@@ -56,7 +56,7 @@ public final class LogCheck {
    * @param snapshot the newest snapshot's position, or {@link RaftPosition#NONE}
    * @throws DamagedException with one sentence that names the file
    */
-  public static void beforeStart(Path directory, RaftPosition applied, RaftPosition snapshot) throws IOException {
+  public static void checkAndRepair(Path directory, RaftPosition applied, RaftPosition snapshot) throws IOException {
     boolean formatted = Files.exists(directory.resolve("raft-meta"));
     if (!formatted && applied.index() >= 0) {
       throw new DamagedException("the store has applied Raft entries up to " + applied.index() + ", but " + directory
@@ -67,25 +67,25 @@ public final class LogCheck {
     }
     long end = -1;
     for (Path file : segments(directory)) {
-      Matcher closed = CLOSED.matcher(file.getFileName().toString());
-      Matcher open = OPEN.matcher(file.getFileName().toString());
+      Matcher closed = CLOSED_SEGMENT.matcher(file.getFileName().toString());
+      Matcher open = OPEN_SEGMENT.matcher(file.getFileName().toString());
       if (closed.matches()) {
         end = Math.max(end, Long.parseLong(closed.group(2)));
       } else if (open.matches()) {
-        end = Math.max(end, checkOpen(file, Long.parseLong(open.group(1)), applied.index()));
+        end = Math.max(end, checkOpenSegment(file, Long.parseLong(open.group(1)), applied.index()));
       }
     }
     if (end < applied.index() && snapshot.index() < applied.index()) {
       throw new DamagedException("the store has applied Raft entries up to " + applied.index() + ", but the log in "
           + directory + " ends at " + end + ": log files are missing", null);
     }
-    if (firstIndex(directory) <= snapshot.index() && !holds(directory, snapshot, end)) {
-      remove(directory, snapshot, end);
+    if (firstIndex(directory) <= snapshot.index() && !containsEntry(directory, snapshot, end)) {
+      deleteSupersededLog(directory, snapshot, end);
     }
   }
 
-  private static boolean holds(Path directory, RaftPosition at, long end) throws IOException {
-    Optional<byte[]> entry = at.index() > end ? Optional.empty() : entry(directory, at.index());
+  private static boolean containsEntry(Path directory, RaftPosition at, long end) throws IOException {
+    Optional<byte[]> entry = at.index() > end ? Optional.empty() : readEntry(directory, at.index());
     return entry.isPresent() && LogEntryProto.parseFrom(entry.get()).getTerm() == at.term();
   }
 
@@ -94,14 +94,14 @@ public final class LogCheck {
    * at startup, would reject every entry after the snapshot. A log with a different entry at the snapshot's index
    * continues from uncommitted entries, which would be replicated as if they were committed.
    */
-  private static void remove(Path directory, RaftPosition snapshot, long end) throws IOException {
+  private static void deleteSupersededLog(Path directory, RaftPosition snapshot, long end) throws IOException {
     LOG.warn(
         "the Raft log in {} ends at index {} and lacks the term {} entry of snapshot {}; removing the log files",
         directory, end, snapshot.term(), snapshot.index());
     // The log is the evidence for the group's members; once it is gone, the meta file copy is.
     new MetaFileCopy(directory).save();
     List<Path> newestFirst = new ArrayList<>(segments(directory));
-    newestFirst.sort(Comparator.comparingLong(LogCheck::start).reversed());
+    newestFirst.sort(Comparator.comparingLong(LogCheck::segmentStartIndex).reversed());
     for (Path segment : newestFirst) {
       Files.delete(segment);
     }
@@ -109,11 +109,11 @@ public final class LogCheck {
   }
 
   /**
-   * Checks every byte of Ratis' files without changing any. A torn tail is left to {@link #beforeStart}.
+   * Checks every byte of Ratis' files without changing any. A torn tail is left to {@link #checkAndRepair}.
    *
    * @return one sentence that names the corrupt file; empty if all files are intact or there are none
    */
-  public static Optional<String> damage(Path directory) throws IOException {
+  public static Optional<String> findDamage(Path directory) throws IOException {
     List<Path> segments = segments(directory);
     Path meta = directory.resolve("raft-meta");
     Path configuration = directory.resolve("raft-meta.conf");
@@ -122,25 +122,25 @@ public final class LogCheck {
           ? Optional.empty()
           : Optional.of(meta + " is missing, so this node's vote is lost");
     }
-    if (MetaFiles.vote(meta).isEmpty()) {
+    if (MetaFiles.readVote(meta).isEmpty()) {
       return Optional.of(meta + " does not contain a term and a vote");
     }
-    if (Files.exists(configuration) && MetaFiles.configuration(Files.readAllBytes(configuration)).isEmpty()) {
+    if (Files.exists(configuration) && MetaFiles.configurationIndex(Files.readAllBytes(configuration)).isEmpty()) {
       return Optional.of(configuration + " does not contain the member list");
     }
     if (!Files.exists(configuration) && !segments.isEmpty() && firstIndex(directory) > 0) {
       return Optional.of(configuration + " is missing, so the member list is lost");
     }
-    Optional<String> damage = segmentDamage(segments);
-    return damage.isPresent() ? damage : new MetaFileCopy(directory).contradiction();
+    Optional<String> damage = findSegmentDamage(segments);
+    return damage.isPresent() ? damage : new MetaFileCopy(directory).findContradiction();
   }
 
-  private static Optional<String> segmentDamage(List<Path> segments) throws IOException {
+  private static Optional<String> findSegmentDamage(List<Path> segments) throws IOException {
     List<Path> inOrder = new ArrayList<>(segments);
-    inOrder.sort(Comparator.comparingLong(LogCheck::start));
+    inOrder.sort(Comparator.comparingLong(LogCheck::segmentStartIndex));
     long next = -1;
     for (Path file : inOrder) {
-      long first = start(file);
+      long first = segmentStartIndex(file);
       if (first < 0) {
         continue;
       }
@@ -148,13 +148,13 @@ public final class LogCheck {
         return Optional
             .of("Raft log file " + file + " does not continue from entry " + (next - 1) + ": files are missing");
       }
-      Scan scan = scan(Files.readAllBytes(file));
+      SegmentScan scan = scan(Files.readAllBytes(file));
       if (scan.fault() != null && !scan.isTorn()) {
         return Optional.of("Raft log file " + file + " is damaged at offset " + scan.end() + " (entry "
             + (first + scan.records()) + "): " + scan.fault());
       }
       next = first + scan.records();
-      Matcher closed = CLOSED.matcher(file.getFileName().toString());
+      Matcher closed = CLOSED_SEGMENT.matcher(file.getFileName().toString());
       if (closed.matches() && next != Long.parseLong(closed.group(2)) + 1) {
         return Optional.of("Raft log file " + file + " ends at entry " + (next - 1));
       }
@@ -163,29 +163,29 @@ public final class LogCheck {
   }
 
   /** The first index of a segment; -1 for another file. */
-  private static long start(Path segment) {
+  private static long segmentStartIndex(Path segment) {
     String name = segment.getFileName().toString();
-    Matcher open = OPEN.matcher(name);
-    Matcher closed = CLOSED.matcher(name);
+    Matcher open = OPEN_SEGMENT.matcher(name);
+    Matcher closed = CLOSED_SEGMENT.matcher(name);
     return open.matches() ? Long.parseLong(open.group(1)) : closed.matches() ? Long.parseLong(closed.group(1)) : -1;
   }
 
   /** The stored bytes of the entry at this index; empty if no segment holds it. */
-  public static Optional<byte[]> entry(Path directory, long index) throws IOException {
+  public static Optional<byte[]> readEntry(Path directory, long index) throws IOException {
     for (Path segment : segments(directory)) {
-      long first = start(segment);
-      Matcher closed = CLOSED.matcher(segment.getFileName().toString());
+      long first = segmentStartIndex(segment);
+      Matcher closed = CLOSED_SEGMENT.matcher(segment.getFileName().toString());
       if (first >= 0 && first <= index && (!closed.matches() || index <= Long.parseLong(closed.group(2)))) {
-        return entry(Files.readAllBytes(segment), index - first);
+        return readEntry(Files.readAllBytes(segment), index - first);
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<byte[]> entry(byte[] file, long record) {
+  private static Optional<byte[]> readEntry(byte[] file, long record) {
     int at = MAGIC.length;
     for (long i = 0; at < file.length && file[at] != 0; i++) {
-      Length length = length(file, at);
+      RecordLength length = readRecordLength(file, at);
       if (length == null || length.bytes() <= 0 || length.end() + Integer.BYTES > file.length) {
         return Optional.empty();
       }
@@ -199,24 +199,24 @@ public final class LogCheck {
 
   /** Receives the bytes of an entry. */
   @FunctionalInterface
-  public interface Entry {
-    /** An exception thrown here aborts {@link #entries}. */
+  public interface EntryConsumer {
+    /** An exception thrown here aborts {@link #forEachEntry}. */
     void accept(byte[] entry) throws IOException;
   }
 
   /** Reads all entries in order, stopping at a torn tail; throws {@link DamagedException} for other corruption. */
-  public static void entries(Path directory, Entry each) throws IOException {
-    List<Path> inOrder = segments(directory).stream().sorted(Comparator.comparingLong(LogCheck::start)).toList();
+  public static void forEachEntry(Path directory, EntryConsumer consumer) throws IOException {
+    List<Path> inOrder = segments(directory).stream().sorted(Comparator.comparingLong(LogCheck::segmentStartIndex)).toList();
     for (Path segment : inOrder) {
       byte[] file = Files.readAllBytes(segment);
-      Scan scan = scan(file);
+      SegmentScan scan = scan(file);
       if (scan.fault() != null && !scan.isTorn()) {
         throw new DamagedException("Raft log file " + segment + " is damaged at offset " + scan.end(), null);
       }
       int at = MAGIC.length;
       for (long i = 0; i < scan.records(); i++) {
-        Length length = Objects.requireNonNull(length(file, at));
-        each.accept(Arrays.copyOfRange(file, length.end() - length.bytes(), length.end()));
+        RecordLength length = Objects.requireNonNull(readRecordLength(file, at));
+        consumer.accept(Arrays.copyOfRange(file, length.end() - length.bytes(), length.end()));
         at = length.end() + Integer.BYTES;
       }
     }
@@ -226,7 +226,7 @@ public final class LogCheck {
   public static long firstIndex(Path directory) throws IOException {
     long first = Long.MAX_VALUE;
     for (Path segment : segments(directory)) {
-      long start = start(segment);
+      long start = segmentStartIndex(segment);
       first = start < 0 ? first : Math.min(first, start);
     }
     return first;
@@ -243,9 +243,9 @@ public final class LogCheck {
     return files;
   }
 
-  private static long checkOpen(Path file, long first, long applied) throws IOException {
+  private static long checkOpenSegment(Path file, long first, long applied) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    Scan scan = scan(bytes);
+    SegmentScan scan = scan(bytes);
     long next = first + scan.records();
     if (scan.fault() == null) {
       return next - 1;
@@ -271,37 +271,37 @@ public final class LogCheck {
    * @param fault what is wrong at that offset; null if only zeros follow
    * @param isTorn whether the fault is a record of which whole sectors were never written
    */
-  public record Scan(long records, int end, @Nullable String fault, boolean isTorn) {}
+  public record SegmentScan(long records, int end, @Nullable String fault, boolean isTorn) {}
 
   /** Scans the entries of one Raft log file. */
-  public static Scan scan(byte[] file) {
+  public static SegmentScan scan(byte[] file) {
     for (int i = 0; i < MAGIC.length; i++) {
       if (i >= file.length || file[i] != MAGIC[i]) {
         // Ratis itself drops a segment whose header is cut short or still zeros.
-        return isAllZeros(file, i, file.length) ? new Scan(0, i, null, false) : new Scan(0, i, "missing header", false);
+        return isAllZeros(file, i, file.length) ? new SegmentScan(0, i, null, false) : new SegmentScan(0, i, "missing header", false);
       }
     }
     long records = 0;
     int at = MAGIC.length;
     while (at < file.length && file[at] != 0) {
-      Length length = length(file, at);
+      RecordLength length = readRecordLength(file, at);
       if (length != null && (length.bytes() <= 0 || length.bytes() > RaftSettings.MAX_ENTRY_BYTES)) {
-        return new Scan(records, at, "invalid record length " + length.bytes(), false);
+        return new SegmentScan(records, at, "invalid record length " + length.bytes(), false);
       }
       if (length == null || length.end() + Integer.BYTES > file.length) {
-        boolean full = file[file.length - 1] != 0 && !lengthFlipped(file, at);
-        return new Scan(records, at, "truncated record", full);
+        boolean looksTorn = file[file.length - 1] != 0 && !hasFlippedLengthBit(file, at);
+        return new SegmentScan(records, at, "truncated record", looksTorn);
       }
       int end = length.end() + Integer.BYTES;
       if (!hasValidChecksum(file, at, length.end())) {
-        return new Scan(records, at, "checksum does not match", isTorn(file, at, end) && !lengthFlipped(file, at));
+        return new SegmentScan(records, at, "checksum does not match", isTorn(file, at, end) && !hasFlippedLengthBit(file, at));
       }
       at = end;
       records++;
     }
     return isAllZeros(file, at, file.length)
-        ? new Scan(records, at, null, false)
-        : new Scan(records, at, "unexpected data after the last record", false);
+        ? new SegmentScan(records, at, null, false)
+        : new SegmentScan(records, at, "unexpected data after the last record", false);
   }
 
   /**
@@ -316,13 +316,13 @@ public final class LogCheck {
     while (last > from && file[last] == 0) {
       last--;
     }
-    int boundary = (last / SECTOR + 1) * SECTOR;
-    if (boundary < to - CHANCE_ZEROS) {
+    int boundary = (last / SECTOR_BYTES + 1) * SECTOR_BYTES;
+    if (boundary < to - MAX_CHANCE_ZEROS) {
       // The end is missing, so the written part must fill its sector.
-      return boundary - 1 - last <= CHANCE_ZEROS;
+      return boundary - 1 - last <= MAX_CHANCE_ZEROS;
     }
-    for (int sector = (from / SECTOR + 1) * SECTOR; sector + SECTOR <= to; sector += SECTOR) {
-      if (isAllZeros(file, sector, sector + SECTOR)) {
+    for (int sector = (from / SECTOR_BYTES + 1) * SECTOR_BYTES; sector + SECTOR_BYTES <= to; sector += SECTOR_BYTES) {
+      if (isAllZeros(file, sector, sector + SECTOR_BYTES)) {
         return true;
       }
     }
@@ -333,17 +333,17 @@ public final class LogCheck {
    * Whether flipping one bit of the length yields an intact record at {@code at}, which means bit rot and not a torn
    * write.
    */
-  private static boolean lengthFlipped(byte[] file, int at) {
+  private static boolean hasFlippedLengthBit(byte[] file, int at) {
     for (int bit = 0; bit < 4 * Byte.SIZE; bit++) {
-      int spot = at + bit / Byte.SIZE;
-      if (spot >= file.length) {
+      int byteOffset = at + bit / Byte.SIZE;
+      if (byteOffset >= file.length) {
         return false;
       }
-      file[spot] ^= (byte) (1 << bit % Byte.SIZE);
-      Length length = length(file, at);
+      file[byteOffset] ^= (byte) (1 << bit % Byte.SIZE);
+      RecordLength length = readRecordLength(file, at);
       boolean found = length != null && length.end() + Integer.BYTES <= file.length
           && hasValidChecksum(file, at, length.end());
-      file[spot] ^= (byte) (1 << bit % Byte.SIZE);
+      file[byteOffset] ^= (byte) (1 << bit % Byte.SIZE);
       if (found) {
         return true;
       }
@@ -352,20 +352,20 @@ public final class LogCheck {
   }
 
   /** A record's length and the offset after its entry, where the checksum is. */
-  private record Length(int bytes, long end64) {
+  private record RecordLength(int bytes, long unclampedEnd) {
     int end() {
-      return (int) Math.min(end64, Integer.MAX_VALUE - Integer.BYTES);
+      return (int) Math.min(unclampedEnd, Integer.MAX_VALUE - Integer.BYTES);
     }
   }
 
   /** Reads the varint at {@code at}; null when the file ends inside it. */
-  private static @Nullable Length length(byte[] file, int at) {
+  private static @Nullable RecordLength readRecordLength(byte[] file, int at) {
     int length = 0;
     int body = at;
     for (int shift = 0; shift < 35 && body < file.length; shift += 7) {
       length |= (file[body] & 0x7f) << shift;
       if (file[body++] >= 0) {
-        return new Length(length, (long) body + Math.max(0, length));
+        return new RecordLength(length, (long) body + Math.max(0, length));
       }
     }
     return null;

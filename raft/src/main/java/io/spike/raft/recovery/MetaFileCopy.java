@@ -19,41 +19,41 @@ import java.util.zip.CRC32C;
  */
 public final class MetaFileCopy {
 
-  private static final int LINES = 4;
+  private static final int LINE_COUNT = 4;
 
   /**
    * The current or former content of the files.
    *
-   * @param members Raft index of the configuration, -1 for none
-   * @param membersSum CRC-32C of its file
+   * @param membersIndex Raft index of the configuration, -1 for none
+   * @param membersChecksum CRC-32C of its file
    */
-  private record Values(long term, String vote, long members, long membersSum) {
+  private record MetaValues(long term, String vote, long membersIndex, long membersChecksum) {
 
     String lines() {
-      return "term " + term + "\nvote " + vote + "\nmembers " + members + " "
-          + HexFormat.of().toHexDigits(membersSum, 8)
+      return "term " + term + "\nvote " + vote + "\nmembers " + membersIndex + " "
+          + HexFormat.of().toHexDigits(membersChecksum, 8)
           + "\n";
     }
   }
 
-  private final Path log;
+  private final Path logDirectory;
   private final Path file;
 
-  /** @param log Ratis' {@code current} directory; the copy is stored in its parent */
-  public MetaFileCopy(Path log) {
-    this.log = log;
-    this.file = log.resolveSibling("noted");
+  /** @param logDirectory Ratis' {@code current} directory; the copy is stored in its parent */
+  public MetaFileCopy(Path logDirectory) {
+    this.logDirectory = logDirectory;
+    this.file = logDirectory.resolveSibling("noted");
   }
 
   /** Durably copies Ratis' current values, unless their term and vote cannot have come after the stored copy. */
   public synchronized void save() throws IOException {
-    Optional<Values> now = current();
-    Optional<Values> before = saved();
+    Optional<MetaValues> now = readCurrent();
+    Optional<MetaValues> before = readSavedCopy();
     if (now.isEmpty() || now.equals(before) || before.isPresent() && isOlder(now.get(), before.get())) {
       return;
     }
     byte[] lines = now.get().lines().getBytes(StandardCharsets.UTF_8);
-    FileTrees.write(file, (now.get().lines() + "sum " + HexFormat.of().toHexDigits(sum(lines), 8) + "\n")
+    FileTrees.write(file, (now.get().lines() + "sum " + HexFormat.of().toHexDigits(checksum(lines), 8) + "\n")
         .getBytes(StandardCharsets.UTF_8));
   }
 
@@ -61,68 +61,68 @@ public final class MetaFileCopy {
    * One sentence that names the file, if Ratis' files contradict what this node saw in them earlier. They must be
    * readable.
    */
-  synchronized Optional<String> contradiction() throws IOException {
-    Optional<Values> before = saved();
-    Optional<Values> now = current();
+  synchronized Optional<String> findContradiction() throws IOException {
+    Optional<MetaValues> before = readSavedCopy();
+    Optional<MetaValues> now = readCurrent();
     if (now.isEmpty()) {
       return Optional.empty();
     }
     if (before.isPresent() && isOlder(now.get(), before.get())) {
-      return Optional.of(log.resolve("raft-meta") + " has term " + now.get().term + " and a vote for '" + now.get().vote
+      return Optional.of(logDirectory.resolve("raft-meta") + " has term " + now.get().term + " and a vote for '" + now.get().vote
           + "', but this node was previously in term " + before.get().term + " and had voted for '" + before.get().vote
           + "'");
     }
-    return now.get().members >= 0 && membersDiffer(now.get(), before)
-        ? Optional.of(log.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
+    return now.get().membersIndex >= 0 && membersDiffer(now.get(), before)
+        ? Optional.of(logDirectory.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
         : Optional.empty();
   }
 
-  private static boolean isOlder(Values now, Values before) {
+  private static boolean isOlder(MetaValues now, MetaValues before) {
     return now.term < before.term || now.term == before.term && !before.vote.isEmpty() && !now.vote.equals(before.vote);
   }
 
-  private boolean membersDiffer(Values now, Optional<Values> before) throws IOException {
-    Optional<byte[]> entry = LogCheck.entry(log, now.members);
-    Optional<byte[]> found = MetaFiles.read(log);
+  private boolean membersDiffer(MetaValues now, Optional<MetaValues> before) throws IOException {
+    Optional<byte[]> entry = LogCheck.readEntry(logDirectory, now.membersIndex);
+    Optional<byte[]> found = MetaFiles.readConfiguration(logDirectory);
     if (entry.isPresent() && found.isPresent()) {
-      return !MetaFiles.sameMembers(entry.get(), found.get());
+      return !MetaFiles.haveSameMembers(entry.get(), found.get());
     }
-    if (before.isEmpty() || before.get().members < 0) {
+    if (before.isEmpty() || before.get().membersIndex < 0) {
       return false;
     }
-    if (before.get().members == now.members) {
-      return before.get().membersSum != now.membersSum;
+    if (before.get().membersIndex == now.membersIndex) {
+      return before.get().membersChecksum != now.membersChecksum;
     }
     // Replaying the log revisits older configurations, but only those that the log still holds.
-    long first = LogCheck.firstIndex(log);
-    return now.members < first && before.get().members < first;
+    long first = LogCheck.firstIndex(logDirectory);
+    return now.membersIndex < first && before.get().membersIndex < first;
   }
 
-  private Optional<Values> current() throws IOException {
-    Path meta = log.resolve("raft-meta");
-    Optional<MetaFiles.Vote> vote = Files.exists(meta) ? MetaFiles.vote(meta) : Optional.empty();
+  private Optional<MetaValues> readCurrent() throws IOException {
+    Path meta = logDirectory.resolve("raft-meta");
+    Optional<MetaFiles.Vote> vote = Files.exists(meta) ? MetaFiles.readVote(meta) : Optional.empty();
     if (vote.isEmpty()) {
       return Optional.empty();
     }
-    Optional<byte[]> members = MetaFiles.read(log);
-    long index = members.map(bytes -> MetaFiles.configuration(bytes).orElse(-1)).orElse(-1L);
+    Optional<byte[]> members = MetaFiles.readConfiguration(logDirectory);
+    long index = members.map(bytes -> MetaFiles.configurationIndex(bytes).orElse(-1)).orElse(-1L);
     return Optional
-        .of(new Values(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::sum).orElse(0L)));
+        .of(new MetaValues(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::checksum).orElse(0L)));
   }
 
   /** The stored copy; empty if there is none or it is corrupt, in which case there is nothing to compare with. */
-  private Optional<Values> saved() throws IOException {
+  private Optional<MetaValues> readSavedCopy() throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).lines().toList();
     try {
       String[] members = lines.get(2).split(" ", -1);
-      Values values = new Values(Long.parseLong(lines.getFirst().substring("term ".length())),
+      MetaValues values = new MetaValues(Long.parseLong(lines.getFirst().substring("term ".length())),
           lines.get(1).substring("vote ".length()), Long.parseLong(members[1]),
           HexFormat.fromHexDigitsToLong(members[2]));
       long sum = HexFormat.fromHexDigitsToLong(lines.getLast().substring("sum ".length()));
-      return lines.size() == LINES && sum == sum(values.lines().getBytes(StandardCharsets.UTF_8))
+      return lines.size() == LINE_COUNT && sum == checksum(values.lines().getBytes(StandardCharsets.UTF_8))
           ? Optional.of(values)
           : Optional.empty();
     } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
@@ -130,7 +130,7 @@ public final class MetaFileCopy {
     }
   }
 
-  private static long sum(byte[] bytes) {
+  private static long checksum(byte[] bytes) {
     CRC32C sum = new CRC32C();
     sum.update(bytes);
     return sum.getValue();

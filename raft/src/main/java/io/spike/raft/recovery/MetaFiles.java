@@ -27,7 +27,7 @@ public final class MetaFiles {
   public record Vote(long term, String votedFor) {}
 
   /** Reads a {@code raft-meta} file; empty if it holds no valid term and vote. */
-  public static Optional<Vote> vote(Path file) throws IOException {
+  public static Optional<Vote> readVote(Path file) throws IOException {
     Properties found = new Properties();
     try {
       found.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
@@ -40,7 +40,7 @@ public final class MetaFiles {
   }
 
   /** The Raft index of the configuration that the bytes of a {@code raft-meta.conf} file hold; empty for other bytes. */
-  public static OptionalLong configuration(byte[] bytes) {
+  public static OptionalLong configurationIndex(byte[] bytes) {
     try {
       LogEntryProto entry = LogEntryProto.parseFrom(bytes);
       return entry.hasConfigurationEntry() && entry.getConfigurationEntry().getPeersCount() > 0
@@ -55,7 +55,7 @@ public final class MetaFiles {
    * Whether two configurations, from {@code raft-meta.conf} or a log entry, have the same index and members. One that
    * came with a leader's snapshot is encoded differently.
    */
-  public static boolean sameMembers(byte[] one, byte[] other) {
+  public static boolean haveSameMembers(byte[] one, byte[] other) {
     Optional<Members> members = Members.of(one);
     return members.isPresent() && members.equals(Members.of(other));
   }
@@ -79,7 +79,7 @@ public final class MetaFiles {
   }
 
   /** The voters in the bytes of a {@code raft-meta.conf} file; empty for invalid bytes. */
-  public static List<Member> members(byte[] bytes) {
+  public static List<Member> parseMembers(byte[] bytes) {
     try {
       return LogEntryProto.parseFrom(bytes).getConfigurationEntry().getPeersList().stream()
           .map(peer -> new Member(PeerName.parse(peer.getId().toStringUtf8()).name(), peer.getAddress())).toList();
@@ -89,18 +89,18 @@ public final class MetaFiles {
   }
 
   /** The last committed configuration, as stored in {@code raft-meta.conf}; empty before the first. */
-  public static Optional<byte[]> read(Path log) throws IOException {
-    Path file = log.resolve("raft-meta.conf");
+  public static Optional<byte[]> readConfiguration(Path logDirectory) throws IOException {
+    Path file = logDirectory.resolve("raft-meta.conf");
     return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
   }
 
   /** Adopts a peer's configuration if it is newer than the local one. */
-  static void adopt(Path log, byte[] peerConfiguration) throws IOException {
-    Optional<byte[]> own = read(log);
-    long index = own.map(bytes -> configuration(bytes).orElse(-1)).orElse(-1L);
-    if (configuration(peerConfiguration).orElse(-1) <= index) {
+  static void adoptIfNewer(Path logDirectory, byte[] peerConfiguration) throws IOException {
+    Optional<byte[]> own = readConfiguration(logDirectory);
+    long index = own.map(bytes -> configurationIndex(bytes).orElse(-1)).orElse(-1L);
+    if (configurationIndex(peerConfiguration).orElse(-1) <= index) {
       return;
     }
-    FileTrees.write(log.resolve("raft-meta.conf"), peerConfiguration);
+    FileTrees.write(logDirectory.resolve("raft-meta.conf"), peerConfiguration);
   }
 }

@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.marker.Marker;
+import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.peer.PeerName;
 import io.spike.store.files.FileTrees;
@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * after a replacement, its generation, so that another cluster's directory, or another node's vote, is never mistaken
  * for ours.
  *
- * <p>Layout: {@code owner}, {@code lock}, any {@link Marker}s, and per group {@code <uuid>/current} (Ratis' log and
+ * <p>Layout: {@code owner}, {@code lock}, any {@link MarkerFile}s, and per group {@code <uuid>/current} (Ratis' log and
  * vote), {@code <uuid>/sm} (only snapshots) and {@code <uuid>/tmp} (emptied at start).
  */
 public final class NodeDirectory implements AutoCloseable {
 
-  private static final String GENERATION = "generation ";
+  private static final String GENERATION_PREFIX = "generation ";
 
   private final RaftSettings settings;
   private final Path group;
@@ -72,25 +72,25 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   /** Whether the directory is already ours; throws if it has another owner. */
-  public static boolean refuseForeign(RaftSettings settings) throws IOException {
+  public static boolean checkOwner(RaftSettings settings) throws IOException {
     Path root = settings.directory();
     Path owner = root.resolve("owner");
     if (!Files.exists(owner)) {
       return false;
     }
     List<String> found = Files.readAllLines(owner);
-    List<String> ours = owner(settings, 0);
-    if (found.size() < ours.size() || !found.subList(0, ours.size()).equals(ours)) {
+    List<String> expectedLines = ownerLines(settings, 0);
+    if (found.size() < expectedLines.size() || !found.subList(0, expectedLines.size()).equals(expectedLines)) {
       throw new IOException("Raft directory " + root + " belongs to " + String.join(", ", found) + ", not to "
-          + String.join(", ", ours));
+          + String.join(", ", expectedLines));
     }
     return true;
   }
 
-  private static List<String> owner(RaftSettings settings, int generation) {
+  private static List<String> ownerLines(RaftSettings settings, int generation) {
     List<String> lines = new ArrayList<>(List.of("group " + settings.groupId(), "node " + settings.self()));
     if (generation > 0) {
-      lines.add(GENERATION + generation);
+      lines.add(GENERATION_PREFIX + generation);
     }
     return lines;
   }
@@ -102,7 +102,7 @@ public final class NodeDirectory implements AutoCloseable {
     try {
       return lines.size() < 3
           ? new PeerName(settings.self(), 0)
-          : new PeerName(settings.self(), Integer.parseInt(lines.get(2).substring(GENERATION.length())));
+          : new PeerName(settings.self(), Integer.parseInt(lines.get(2).substring(GENERATION_PREFIX.length())));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IOException(
           "file " + owner + " must end with a generation number, but ends with '" + lines.get(2) + "'", e);
@@ -110,17 +110,17 @@ public final class NodeDirectory implements AutoCloseable {
   }
 
   /** Durably changes the Raft identity stored in this directory. */
-  public void become(PeerName next) throws IOException {
-    write(settings, next.generation());
+  public void saveIdentity(PeerName next) throws IOException {
+    writeOwnerFile(settings, next.generation());
   }
 
-  private static void write(RaftSettings settings, int generation) throws IOException {
-    String lines = String.join("\n", owner(settings, generation)) + "\n";
+  private static void writeOwnerFile(RaftSettings settings, int generation) throws IOException {
+    String lines = String.join("\n", ownerLines(settings, generation)) + "\n";
     FileTrees.write(settings.directory().resolve("owner"), lines.getBytes(StandardCharsets.UTF_8));
   }
 
   private static void claim(RaftSettings settings) throws IOException {
-    if (refuseForeign(settings)) {
+    if (checkOwner(settings)) {
       return;
     }
     Path root = settings.directory();
@@ -130,7 +130,7 @@ public final class NodeDirectory implements AutoCloseable {
             + " but no 'owner' file to identify its node");
       }
     }
-    write(settings, 0);
+    writeOwnerFile(settings, 0);
   }
 
   /** All of the group's files, which a replaced node discards. */

@@ -26,17 +26,17 @@ public final class Quarantine {
   }
 
   /** Quarantines a corrupt directory with {@link #move}; returns the destination. */
-  Path damaged(Path directory, String name) throws IOException {
+  Path moveDamaged(Path directory, String name) throws IOException {
     return move(directory, name + ".damaged");
   }
 
   /** Quarantines a directory that its node discarded with {@link #move}; returns the destination. */
-  public Path replaced(Path directory, String name) throws IOException {
+  public Path moveReplaced(Path directory, String name) throws IOException {
     return move(directory, name + ".replaced");
   }
 
   /** Deletes a directory in one step, as a crash sees it, and leaves quarantined files alone. */
-  public void discard(Path directory) throws IOException {
+  public void deleteAtomically(Path directory) throws IOException {
     FileTrees.delete(move(directory, "discarded"));
   }
 
@@ -60,8 +60,8 @@ public final class Quarantine {
 
   /** Deletes all quarantined files, since they may hold data that must be erased. */
   public void delete() throws IOException {
-    try (DirectoryStream<Path> kept = Files.newDirectoryStream(location, "*.{damaged,replaced}")) {
-      for (Path target : kept) {
+    try (DirectoryStream<Path> quarantined = Files.newDirectoryStream(location, "*.{damaged,replaced}")) {
+      for (Path target : quarantined) {
         LOG.warn("deleting quarantined {} because it may contain destroyed values", target);
         FileTrees.delete(target);
       }

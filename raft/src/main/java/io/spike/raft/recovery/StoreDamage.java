@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.marker.Marker;
+import io.spike.raft.marker.MarkerFile;
 import io.spike.raft.model.RaftSettings;
 import io.spike.store.files.DamagedException;
 import java.io.IOException;
@@ -16,10 +16,10 @@ public final class StoreDamage {
 
   public static void halt(RaftSettings settings, DamagedException damage) {
     try {
-      Marker.rebuildStore(settings).set(String.valueOf(damage.getMessage()));
+      MarkerFile.rebuildStore(settings).set(String.valueOf(damage.getMessage()));
     } catch (IOException e) {
       LOG.error("cannot mark the store for rebuilding in {}", settings.directory(), e);
     }
-    settings.halt().end(damage.getMessage() + "; the next start rebuilds it", damage);
+    settings.halt().exit(damage.getMessage() + "; the next start rebuilds it", damage);
   }
 }

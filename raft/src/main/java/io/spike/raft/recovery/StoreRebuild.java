@@ -1,6 +1,6 @@
 package io.spike.raft.recovery;
 
-import io.spike.raft.marker.Inheritance;
+import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.PeerBroadcast;
@@ -44,33 +44,33 @@ public final class StoreRebuild {
   /** Blocks until the store is gone and the newest snapshot is intact and connects to the log. */
   public void run(String damage) throws IOException {
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.snapshots(), directory.temporary());
-    dropDamaged(snapshots);
+    quarantineDamagedSnapshots(snapshots);
     long first = LogCheck.firstIndex(directory.log());
     // Without any log there is nothing to replay, and any snapshot will do; before the first start none is needed.
-    boolean voted = Files.exists(directory.log().resolve("raft-meta"));
-    long needed = first < Long.MAX_VALUE ? first - 1 : voted ? 0 : -1;
-    boolean own = snapshots.refresh().index() >= needed;
-    if (!own) {
-      fetch(snapshots, needed);
+    boolean hasVoteFile = Files.exists(directory.log().resolve("raft-meta"));
+    long requiredIndex = first < Long.MAX_VALUE ? first - 1 : hasVoteFile ? 0 : -1;
+    boolean hasLocalSnapshot = snapshots.refresh().index() >= requiredIndex;
+    if (!hasLocalSnapshot) {
+      fetch(snapshots, requiredIndex);
     }
-    Path quarantined = new Quarantine(settings).damaged(files.directory(), "store");
+    Path quarantined = new Quarantine(settings).moveDamaged(files.directory(), "store");
     LOG.warn("{}; rebuilding the store from {} and the Raft log; the damaged copy is kept in {}", damage,
         snapshots.refresh().index() < 0
             ? "nothing"
-            : (own ? "this node's snapshot " : "a peer's snapshot ") + snapshots.path(snapshots.newest()),
+            : (hasLocalSnapshot ? "this node's snapshot " : "a peer's snapshot ") + snapshots.path(snapshots.newest()),
         quarantined);
   }
 
   /** Ratis resumes from the newest snapshot, so no corrupt one may remain; the newest corrupt one is quarantined. */
-  private void dropDamaged(SnapshotDirectory snapshots) throws IOException {
-    for (RaftPosition at : snapshots.list()) {
-      Path snapshot = snapshots.path(at);
+  private void quarantineDamagedSnapshots(SnapshotDirectory snapshots) throws IOException {
+    for (RaftPosition position : snapshots.list()) {
+      Path snapshot = snapshots.path(position);
       Path scratch = directory.temporary().resolve("verify");
       try {
         Files.createDirectories(scratch);
         files.verify(snapshot, scratch);
       } catch (DamagedException e) {
-        Path quarantined = new Quarantine(settings).damaged(snapshot, "snapshot");
+        Path quarantined = new Quarantine(settings).moveDamaged(snapshot, "snapshot");
         LOG.warn("ignoring damaged snapshot {}: {}; moved to {}", snapshot, e.getMessage(), quarantined);
       } finally {
         FileTrees.delete(scratch);
@@ -78,32 +78,32 @@ public final class StoreRebuild {
     }
   }
 
-  private void fetch(SnapshotDirectory snapshots, long needed) throws IOException {
+  private void fetch(SnapshotDirectory snapshots, long requiredIndex) throws IOException {
     SnapshotFetcher fetcher = new SnapshotFetcher(snapshots, directory.temporary(), settings.snapshotBytesPerSecond(),
-        new Inheritance(settings), broadcast::connect);
+        new ReceivedFilesTracker(settings), broadcast::connect);
     LOG.warn("no intact local snapshot reaches the first Raft log entry, {}; requesting one from a peer",
-        needed + 1);
+        requiredIndex + 1);
     while (true) {
       try {
-        fetcher.fetch(needed - 1, broadcast.names());
+        fetcher.fetch(requiredIndex - 1, broadcast.peerNames());
         break;
       } catch (IOException e) {
-        LOG.warn("no peer provided a snapshot that covers Raft index {}: {}", needed, e.getMessage());
-        pause();
+        LOG.warn("no peer provided a snapshot that covers Raft index {}: {}", requiredIndex, e.getMessage());
+        sleepBeforeRetry();
       }
     }
     // The snapshot may extend beyond the local log, and so hide a membership change that this node would never see.
     List<PeerBroadcast.Response> responses = broadcast.request(PeerRpc.Kind.VOTERS, new byte[0]);
     for (PeerBroadcast.Response response : responses) {
       if (response.granted()) {
-        MetaFiles.adopt(directory.log(), response.content());
+        MetaFiles.adoptIfNewer(directory.log(), response.content());
       }
     }
     new MetaFileCopy(directory.log()).save();
   }
 
   /** Waits before recovery retries a request to its peers; throws if the thread is interrupted. */
-  public static void pause() throws IOException {
+  public static void sleepBeforeRetry() throws IOException {
     try {
       Thread.sleep(RETRY_DELAY);
     } catch (InterruptedException e) {

@@ -23,16 +23,16 @@ public final class StoredHistory {
     Optional<Content> saved = new HistoryFile(directory.group()).read();
     boolean required = replica.allMembersSendHistory() || saved.map(Content::required).orElse(false);
     Optional<History> history = saved.map(Content::history);
-    Optional<String> origin = replica.origin();
+    Optional<String> origin = replica.historyId();
     if (origin.isPresent()) {
-      return new Content(history.orElse(History.UNIDENTIFIED).withOrigin(origin.get()), required);
+      return new Content(history.orElse(History.UNIDENTIFIED).withHistoryId(origin.get()), required);
     }
     if (history.filter(History::hasData).isPresent()) {
       return new Content(history.get(), required);
     }
     // After a crash the replica can be empty although the Raft log or a snapshot holds acknowledged writes.
-    boolean hasData = !replica.isBlank() || logHasData(directory)
-        || new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest().index() > replica.applied()
+    boolean hasData = !replica.isEmpty() || logHasData(directory)
+        || new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest().index() > replica.appliedPosition()
             .index();
     return new Content(hasData
         ? history.map(History::withData).orElse(History.UNIDENTIFIED)
@@ -46,7 +46,7 @@ public final class StoredHistory {
 
   private static boolean logHasData(NodeDirectory directory) throws IOException {
     boolean[] found = new boolean[1];
-    LogCheck.entries(directory.log(),
+    LogCheck.forEachEntry(directory.log(),
         entry -> found[0] = found[0] || LogEntries.hasData(LogEntryProto.parseFrom(entry)));
     return found[0];
   }

@@ -18,10 +18,10 @@ import java.util.zip.CRC32C;
  * The file list of one snapshot. Wire format: u64 term, u64 index, u32 count, then per file the name (modified UTF-8
  * with u16 length), u64 size and u32 CRC-32C.
  *
- * @param at the position that the snapshot covers
+ * @param position the position that the snapshot covers
  * @param files sorted by name
  */
-public record Manifest(RaftPosition at, List<Entry> files) {
+public record Manifest(RaftPosition position, List<Entry> files) {
 
   private static final int MAX_FILES = 1_000_000;
 
@@ -51,7 +51,7 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     int of(Path file) throws IOException;
   }
 
-  static Manifest of(RaftPosition at, Path directory, Checksum checksum) throws IOException {
+  static Manifest of(RaftPosition position, Path directory, Checksum checksum) throws IOException {
     List<Entry> entries = new ArrayList<>();
     List<Path> files;
     try (Stream<Path> found = Files.walk(directory)) {
@@ -60,7 +60,7 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     for (Path file : files) {
       entries.add(new Entry(directory.relativize(file).toString(), Files.size(file), checksum.of(file)));
     }
-    return new Manifest(at, entries);
+    return new Manifest(position, entries);
   }
 
   static int crc(Path file) throws IOException {
@@ -77,8 +77,8 @@ public record Manifest(RaftPosition at, List<Entry> files) {
   public byte[] encode() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    out.writeLong(at.term());
-    out.writeLong(at.index());
+    out.writeLong(position.term());
+    out.writeLong(position.index());
     out.writeInt(files.size());
     for (Entry entry : files) {
       out.writeUTF(entry.name);
@@ -91,7 +91,7 @@ public record Manifest(RaftPosition at, List<Entry> files) {
   /** Reads what {@link #encode} wrote; throws for anything else. */
   public static Manifest decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-    RaftPosition at = new RaftPosition(in.readLong(), in.readLong());
+    RaftPosition position = new RaftPosition(in.readLong(), in.readLong());
     int count = in.readInt();
     if (count < 0 || count > MAX_FILES) {
       throw new IOException("invalid file count in snapshot manifest: " + count);
@@ -100,6 +100,6 @@ public record Manifest(RaftPosition at, List<Entry> files) {
     for (int i = 0; i < count; i++) {
       entries.add(new Entry(in.readUTF(), in.readLong(), in.readInt()));
     }
-    return new Manifest(at, entries);
+    return new Manifest(position, entries);
   }
 }

@@ -37,7 +37,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
   /** Prefix of snapshots in the scratch directory that are waiting to be deleted. */
-  private static final String RETIRED = "retired.";
+  private static final String RETIRED_PREFIX = "retired.";
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
   /** A snapshot that a peer has read from within this time is not deleted. */
   private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -51,11 +51,11 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private final Path temporary;
   private final LongSupplier nanoTime;
   private final Map<RaftPosition, Long> lastUse = new ConcurrentHashMap<>();
-  private final ReentrantLock deleting = new ReentrantLock();
+  private final ReentrantLock deleteLock = new ReentrantLock();
   private volatile RaftPosition newest = RaftPosition.NONE;
   private volatile boolean hasRetired;
   /** Guarded by this. */
-  private int retirements;
+  private int retiredCount;
 
   /** Scans for existing snapshots; neither directory need exist. */
   public SnapshotDirectory(Path directory, Path temporary) throws IOException {
@@ -82,34 +82,34 @@ public final class SnapshotDirectory implements StateMachineStorage {
   }
 
   /** The path of the snapshot at that position, whether or not it exists. */
-  public Path path(RaftPosition at) {
-    return directory.resolve("snapshot." + at.term() + "_" + at.index());
+  public Path path(RaftPosition position) {
+    return directory.resolve("snapshot." + position.term() + "_" + position.index());
   }
 
   /** Keeps the snapshot from being deleted for a while. */
-  void use(RaftPosition at) {
-    lastUse.put(at, nanoTime.getAsLong());
+  void markInUse(RaftPosition position) {
+    lastUse.put(position, nanoTime.getAsLong());
   }
 
   /** Snapshots the replica's current state, unless the newest snapshot already covers it. */
-  public RaftPosition take(Replica replica) throws IOException {
-    RaftPosition applied = replica.applied();
+  public RaftPosition takeSnapshot(Replica replica) throws IOException {
+    RaftPosition applied = replica.appliedPosition();
     if (applied.index() < 0 || applied.index() <= newest.index()) {
       return newest;
     }
-    Path fresh = temporary.resolve("copy");
+    Path temporaryCopy = temporary.resolve("copy");
     Files.createDirectories(temporary);
-    FileTrees.delete(fresh);
-    RaftPosition covered = replica.copyTo(fresh);
-    FileTrees.forceAll(fresh);
-    adopt(fresh, covered);
+    FileTrees.delete(temporaryCopy);
+    RaftPosition covered = replica.copyTo(temporaryCopy);
+    FileTrees.forceAll(temporaryCopy);
+    moveIntoPlace(temporaryCopy, covered);
     return refresh();
   }
 
-  /** Moves a complete, durable directory in as the snapshot of {@code at}. */
-  void adopt(Path complete, RaftPosition at) throws IOException {
+  /** Moves a complete, durable directory in as the snapshot of {@code position}. */
+  void moveIntoPlace(Path complete, RaftPosition position) throws IOException {
     Files.createDirectories(directory);
-    Path target = path(at);
+    Path target = path(position);
     if (Files.exists(target)) {
       // The same position has the same content on every node.
       FileTrees.delete(complete);
@@ -120,7 +120,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   }
 
   /** Deletes all but the newest snapshot; false if another one remains because a peer is reading it. */
-  boolean keepNewest() throws IOException {
+  boolean deleteAllButNewest() throws IOException {
     retire(1, IN_USE_DURING_ERASURE_NANOS);
     deleteRetired();
     return list().size() <= 1;
@@ -133,18 +133,18 @@ public final class SnapshotDirectory implements StateMachineStorage {
 
   /** Deletes the files of retired snapshots, which may take a while. */
   void deleteRetired() throws IOException {
-    deleting.lock();
+    deleteLock.lock();
     try {
       hasRetired = false;
       if (Files.isDirectory(temporary)) {
-        try (DirectoryStream<Path> old = Files.newDirectoryStream(temporary, RETIRED + "*")) {
+        try (DirectoryStream<Path> old = Files.newDirectoryStream(temporary, RETIRED_PREFIX + "*")) {
           for (Path snapshot : old) {
             FileTrees.delete(snapshot);
           }
         }
       }
     } finally {
-      deleting.unlock();
+      deleteLock.unlock();
     }
   }
 
@@ -178,10 +178,10 @@ public final class SnapshotDirectory implements StateMachineStorage {
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
-    RaftPosition at = newest;
-    return at.index() < 0
+    RaftPosition position = newest;
+    return position.index() < 0
         ? null
-        : new FileListSnapshotInfo(List.of(), TermIndex.valueOf(at.term(), at.index()));
+        : new FileListSnapshotInfo(List.of(), TermIndex.valueOf(position.term(), position.index()));
   }
 
   @Override
@@ -198,14 +198,14 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private synchronized void retire(int kept, long inUseNanos) throws IOException {
     List<RaftPosition> all = list();
     long now = nanoTime.getAsLong();
-    for (RaftPosition at : all.subList(0, Math.max(0, all.size() - kept))) {
-      Long used = lastUse.get(at);
+    for (RaftPosition position : all.subList(0, Math.max(0, all.size() - kept))) {
+      Long used = lastUse.get(position);
       if (used == null || now - used > inUseNanos) {
         Files.createDirectories(temporary);
-        Files.move(path(at), temporary.resolve(RETIRED + retirements++), StandardCopyOption.ATOMIC_MOVE);
-        lastUse.remove(at);
+        Files.move(path(position), temporary.resolve(RETIRED_PREFIX + retiredCount++), StandardCopyOption.ATOMIC_MOVE);
+        lastUse.remove(position);
         hasRetired = true;
-        LOG.debug("retired snapshot {}", path(at));
+        LOG.debug("retired snapshot {}", path(position));
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.spike.raft.snapshot;
 
-import io.spike.raft.marker.Inheritance;
+import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.store.files.FileTrees;
@@ -42,89 +42,89 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotFetcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
-  private static final int ATTEMPTS = 5;
+  private static final int MAX_ATTEMPTS = 5;
   private static final int CHUNK_ATTEMPTS = 5;
   /** Checksumming a large store may take a while; a dead peer is noticed much sooner. */
   private static final Duration MANIFEST_TIMEOUT = Duration.ofMinutes(15);
   private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(20);
   /** Glob for all files that a fetch leaves in the scratch directory. */
-  private static final String LEFTOVERS = "install.*";
+  private static final String LEFTOVER_GLOB = "install.*";
   /** Holds the completed files of the snapshot being fetched. */
-  private static final String COMPLETE = "install.files";
+  private static final String COMPLETED_FILES_DIRECTORY = "install.files";
   /** Name prefix of the one incomplete file; its size and checksum follow. */
-  private static final String PARTIAL = "install.part.";
+  private static final String PARTIAL_FILE_PREFIX = "install.part.";
 
   private final SnapshotDirectory snapshots;
   private final Path temporary;
   private final long bytesPerSecond;
-  private final Inheritance inheritance;
-  private final Function<String, PeerChannel> connect;
+  private final ReceivedFilesTracker receivedFiles;
+  private final Function<String, PeerChannel> channelFactory;
 
   /**
    * @param temporary scratch directory on the same file system as the snapshots
-   * @param inheritance notified before anything is fetched
-   * @param connect opens a separate channel, so that bulk data does not delay RPCs
+   * @param receivedFiles notified before anything is fetched
+   * @param channelFactory opens a separate channel, so that bulk data does not delay RPCs
    */
-  public SnapshotFetcher(SnapshotDirectory snapshots, Path temporary, long bytesPerSecond, Inheritance inheritance,
-      Function<String, PeerChannel> connect) {
+  public SnapshotFetcher(SnapshotDirectory snapshots, Path temporary, long bytesPerSecond, ReceivedFilesTracker receivedFiles,
+      Function<String, PeerChannel> channelFactory) {
     this.snapshots = snapshots;
     this.temporary = temporary;
     this.bytesPerSecond = bytesPerSecond;
-    this.inheritance = inheritance;
-    this.connect = connect;
+    this.receivedFiles = receivedFiles;
+    this.channelFactory = channelFactory;
   }
 
   /**
    * Fetches and stores a snapshot; blocks.
    *
-   * @param moreThan the snapshot must cover a greater Raft index
+   * @param afterIndex the snapshot must cover a greater Raft index
    * @param peers in the order in which to try them, the leader first
    * @return the position that it covers
    */
-  public RaftPosition fetch(long moreThan, List<String> peers) throws IOException {
+  public RaftPosition fetch(long afterIndex, List<String> peers) throws IOException {
     IOException failure = new IOException("no peer is available");
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       for (String peer : peers) {
-        try (PeerChannel channel = connect.apply(peer)) {
-          return fetchFrom(channel, moreThan);
+        try (PeerChannel channel = channelFactory.apply(peer)) {
+          return fetchFrom(channel, afterIndex);
         } catch (IOException | StatusRuntimeException | IllegalArgumentException e) {
           failure = new IOException("node " + peer + ": " + e.getMessage(), e);
-          LOG.info("cannot fetch a snapshot newer than Raft index {}: {}", moreThan, failure.getMessage());
+          LOG.info("cannot fetch a snapshot newer than Raft index {}: {}", afterIndex, failure.getMessage());
         }
         if (Thread.interrupted()) {
           throw new IOException("cancelled because the leader changed or this node is shutting down");
         }
       }
-      if (attempt + 1 < ATTEMPTS) {
+      if (attempt + 1 < MAX_ATTEMPTS) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200L << attempt));
       }
     }
     throw failure;
   }
 
-  private RaftPosition fetchFrom(PeerChannel channel, long moreThan) throws IOException {
-    Manifest manifest = Manifest.decode(ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST,
-        CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.newestRequest(moreThan)));
-    RaftPosition at = manifest.at();
-    if (at.index() <= moreThan) {
-      throw new IOException("the peer's snapshot at index " + at.index() + " is not newer than index " + moreThan);
+  private RaftPosition fetchFrom(PeerChannel channel, long afterIndex) throws IOException {
+    Manifest manifest = Manifest.decode(ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST_METHOD,
+        CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.newestRequest(afterIndex)));
+    RaftPosition position = manifest.position();
+    if (position.index() <= afterIndex) {
+      throw new IOException("the peer's snapshot at index " + position.index() + " is not newer than index " + afterIndex);
     }
-    if (Files.exists(snapshots.path(at))) {
-      return at;
+    if (Files.exists(snapshots.path(position))) {
+      return position;
     }
-    inheritance.begin("a snapshot came from another node and may still contain destroyed values");
-    Path target = temporary.resolve(COMPLETE);
+    receivedFiles.recordTransfer("a snapshot came from another node and may still contain destroyed values");
+    Path target = temporary.resolve(COMPLETED_FILES_DIRECTORY);
     Files.createDirectories(target);
     deleteStaleFiles(manifest, target);
     Throttle throttle = new Throttle(bytesPerSecond);
     for (Manifest.Entry file : manifest.files()) {
-      fetchFile(channel, at, file, target, throttle);
+      fetchFile(channel, position, file, target, throttle);
     }
     FileTrees.forceAll(target);
-    snapshots.adopt(target, at);
-    LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(at), manifest.files().size(),
+    snapshots.moveIntoPlace(target, position);
+    LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(position), manifest.files().size(),
         throttle.bytes);
-    return at;
+    return position;
   }
 
   /** Deletes the leftovers of failed attempts. Do not call during a fetch. */
@@ -154,7 +154,7 @@ public final class SnapshotFetcher {
     if (!Files.isDirectory(temporary)) {
       return;
     }
-    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(temporary, LEFTOVERS)) {
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(temporary, LEFTOVER_GLOB)) {
       for (Path one : leftovers) {
         if (!kept.contains(one)) {
           FileTrees.delete(one);
@@ -168,10 +168,10 @@ public final class SnapshotFetcher {
    * resumed.
    */
   private Path partialFile(Manifest.Entry file) {
-    return temporary.resolve(PARTIAL + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
+    return temporary.resolve(PARTIAL_FILE_PREFIX + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
   }
 
-  private void fetchFile(PeerChannel channel, RaftPosition at, Manifest.Entry file, Path target, Throttle throttle)
+  private void fetchFile(PeerChannel channel, RaftPosition position, Manifest.Entry file, Path target, Throttle throttle)
       throws IOException {
     Path destination = target.resolve(file.name());
     Files.createDirectories(Optional.ofNullable(destination.getParent()).orElse(target));
@@ -179,9 +179,9 @@ public final class SnapshotFetcher {
       return;
     }
     Files.deleteIfExists(destination);
-    for (Path own : ownCopies(file.name())) {
-      if (file.matches(own)) {
-        Files.createLink(destination, own);
+    for (Path local : localCopies(file.name())) {
+      if (file.matches(local)) {
+        Files.createLink(destination, local);
         return;
       }
     }
@@ -194,7 +194,7 @@ public final class SnapshotFetcher {
       long offset = out.size();
       while (offset < file.size()) {
         byte[] chunk = fetchChunk(channel,
-            SnapshotService.readRequest(at, file.name(), offset, SnapshotService.MAX_CHUNK));
+            SnapshotService.readRequest(position, file.name(), offset, SnapshotService.MAX_CHUNK_BYTES));
         if (chunk.length == 0) {
           throw new IOException("snapshot file " + file.name() + " ends at " + offset + " instead of " + file.size());
         }
@@ -212,10 +212,10 @@ public final class SnapshotFetcher {
     Files.move(partialFile, destination, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private List<Path> ownCopies(String name) throws IOException {
+  private List<Path> localCopies(String name) throws IOException {
     List<Path> copies = new ArrayList<>();
-    for (RaftPosition own : snapshots.list()) {
-      copies.add(snapshots.path(own).resolve(name));
+    for (RaftPosition local : snapshots.list()) {
+      copies.add(snapshots.path(local).resolve(name));
     }
     return copies;
   }
@@ -224,7 +224,7 @@ public final class SnapshotFetcher {
   private static byte[] fetchChunk(PeerChannel channel, byte[] request) {
     for (int attempt = 1;; attempt++) {
       try {
-        return ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.READ,
+        return ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.READ_METHOD,
             CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(CHUNK_TIMEOUT), request);
       } catch (StatusRuntimeException e) {
         if (attempt == CHUNK_ATTEMPTS || Thread.currentThread().isInterrupted()

@@ -26,21 +26,21 @@ public final class SnapshotService {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotService.class);
   /** Largest chunk in one response. */
-  static final int MAX_CHUNK = 1 << 20;
+  static final int MAX_CHUNK_BYTES = 1 << 20;
 
   /** Makes a snapshot that covers more than an index, when this node can; may block for seconds. */
   @FunctionalInterface
   public interface Creator {
-    void cover(long index) throws IOException;
+    void takeSnapshotAfter(long index) throws IOException;
   }
 
   private final SnapshotDirectory snapshots;
   private final Creator creator;
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
-  private final Checksums checksums = new Checksums();
+  private final ChecksumCache checksums = new ChecksumCache();
   /** The manifest last served; guarded by lock. */
-  private @Nullable Manifest last;
+  private @Nullable Manifest cachedManifest;
 
   public SnapshotService(SnapshotDirectory snapshots, Creator creator) {
     this.snapshots = snapshots;
@@ -49,10 +49,10 @@ public final class SnapshotService {
 
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
-    return ServerServiceDefinition.builder(Grpc.SNAPSHOTS)
-        .addMethod(Grpc.NEWEST,
-            ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> newest(request))))
-        .addMethod(Grpc.READ, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> read(request))))
+    return ServerServiceDefinition.builder(Grpc.SNAPSHOTS_SERVICE)
+        .addMethod(Grpc.NEWEST_METHOD,
+            ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> handleNewest(request))))
+        .addMethod(Grpc.READ_METHOD, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> handleRead(request))))
         .build();
   }
 
@@ -73,45 +73,45 @@ public final class SnapshotService {
     return bytes.toByteArray();
   }
 
-  private byte[] newest(byte[] request) throws IOException {
-    long moreThan = new DataInputStream(new ByteArrayInputStream(request)).readLong();
-    if (snapshots.newest().index() <= moreThan) {
-      creator.cover(moreThan);
+  private byte[] handleNewest(byte[] request) throws IOException {
+    long afterIndex = new DataInputStream(new ByteArrayInputStream(request)).readLong();
+    if (snapshots.newest().index() <= afterIndex) {
+      creator.takeSnapshotAfter(afterIndex);
     }
     RaftPosition at = snapshots.newest();
-    if (at.index() <= moreThan) {
+    if (at.index() <= afterIndex) {
       throw new IOException(
-          "this node's latest snapshot at index " + at.index() + " is not newer than index " + moreThan);
+          "this node's latest snapshot at index " + at.index() + " is not newer than index " + afterIndex);
     }
-    snapshots.use(at);
+    snapshots.markInUse(at);
     return manifest(at).encode();
   }
 
   private Manifest manifest(RaftPosition at) throws IOException {
     lock.lock();
     try {
-      if (last == null || !last.at().equals(at)) {
+      if (cachedManifest == null || !cachedManifest.position().equals(at)) {
         checksums.nextSnapshot();
-        last = Manifest.of(at, snapshots.path(at), file -> {
+        cachedManifest = Manifest.of(at, snapshots.path(at), file -> {
           // Checksumming a large store takes longer than an unused snapshot is kept.
-          snapshots.use(at);
+          snapshots.markInUse(at);
           return checksums.of(file);
         });
       }
-      return last;
+      return cachedManifest;
     } finally {
       lock.unlock();
     }
   }
 
-  private byte[] read(byte[] request) throws IOException {
+  private byte[] handleRead(byte[] request) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(request));
     RaftPosition at = new RaftPosition(in.readLong(), in.readLong());
     // The constructor rejects names that escape the snapshot directory.
     Manifest.Entry requested = new Manifest.Entry(in.readUTF(), 0, 0);
     long offset = in.readLong();
-    int length = Math.clamp(in.readInt(), 0, MAX_CHUNK);
-    snapshots.use(at);
+    int length = Math.clamp(in.readInt(), 0, MAX_CHUNK_BYTES);
+    snapshots.markInUse(at);
     Path file = snapshots.path(at).resolve(requested.name());
     ByteBuffer chunk = ByteBuffer.allocate(length);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -44,15 +44,15 @@ public final class SnapshotTaker implements AutoCloseable {
     CompletableFuture<Long> snapshot(Duration limit) throws IOException;
 
     /** The index of the newest entry that is applied or being applied. */
-    long lastStarted();
+    long lastStartedIndex();
 
-    boolean leads();
+    boolean isReadyLeader();
 
     /** Appends an empty entry, on the leader. */
-    void nudge();
+    void appendEmptyEntry();
 
     /** Whether the replica is about to be replaced by a peer's snapshot. */
-    boolean installing();
+    boolean isInstallingSnapshot();
   }
 
   private final RaftSettings settings;
@@ -60,29 +60,29 @@ public final class SnapshotTaker implements AutoCloseable {
   private final SnapshotDirectory snapshots;
   private final AppliedWaiters waiters;
   private final Group group;
-  private final LongSupplier bytesSinceLast;
+  private final LongSupplier bytesSinceLastSnapshot;
   private final Executor executor;
   private final ThreadPoolExecutor worker;
   private final AtomicBoolean scheduledInProgress = new AtomicBoolean();
 
   /**
    * @param waiters signal when the replica has advanced
-   * @param bytesSinceLast bytes of proposals applied since the last snapshot
+   * @param bytesSinceLastSnapshot bytes of proposals applied since the last snapshot
    * @param executor completes the futures
    */
   public SnapshotTaker(RaftSettings settings, Replica replica, SnapshotDirectory snapshots, AppliedWaiters waiters,
-      Group group, LongSupplier bytesSinceLast, Executor executor) {
+      Group group, LongSupplier bytesSinceLastSnapshot, Executor executor) {
     this.settings = settings;
     this.replica = replica;
     this.snapshots = snapshots;
     this.waiters = waiters;
     this.group = group;
-    this.bytesSinceLast = bytesSinceLast;
+    this.bytesSinceLastSnapshot = bytesSinceLastSnapshot;
     this.executor = executor;
     worker = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         Thread.ofPlatform().daemon().name("raft-snapshots-" + settings.self()).factory(), (task, _) -> {
           if (task instanceof Request request) {
-            request.closed();
+            request.failAsClosed();
           }
         });
   }
@@ -91,7 +91,7 @@ public final class SnapshotTaker implements AutoCloseable {
    * Snapshots all that this node has applied or acknowledged, unless the newest snapshot covers it; returns the Raft
    * index covered.
    */
-  public CompletableFuture<Long> take() {
+  public CompletableFuture<Long> takeSnapshot() {
     Request request = new Request();
     worker.execute(request);
     return request.index;
@@ -99,8 +99,8 @@ public final class SnapshotTaker implements AutoCloseable {
 
   /** Takes a snapshot if enough was written since the last one, and deletes old ones. Called periodically. */
   public void takeIfDue() {
-    if (isDue() && !group.installing() && scheduledInProgress.compareAndSet(false, true)) {
-      take().whenComplete((_, error) -> {
+    if (isDue() && !group.isInstallingSnapshot() && scheduledInProgress.compareAndSet(false, true)) {
+      takeSnapshot().whenComplete((_, error) -> {
         scheduledInProgress.set(false);
         if (error != null) {
           LOG.warn("scheduled snapshot failed: {}", error.getMessage());
@@ -113,8 +113,8 @@ public final class SnapshotTaker implements AutoCloseable {
   }
 
   private boolean isDue() {
-    return bytesSinceLast.getAsLong() >= settings.snapshotEveryBytes()
-        || replica.applied().index() - snapshots.newest().index() >= settings.snapshotEveryEntries();
+    return bytesSinceLastSnapshot.getAsLong() >= settings.snapshotEveryBytes()
+        || replica.appliedPosition().index() - snapshots.newest().index() >= settings.snapshotEveryEntries();
   }
 
   private void deleteRetired() {
@@ -129,29 +129,29 @@ public final class SnapshotTaker implements AutoCloseable {
    * Snapshots the applied state and deletes all older snapshots. Blocks. Returns false if nothing was applied since the
    * newest, or a peer is reading an older one.
    */
-  public boolean renew() throws IOException {
+  public boolean replaceSnapshots() throws IOException {
     long before = snapshots.newest().index();
     try {
-      if (take().join() <= before) {
+      if (takeSnapshot().join() <= before) {
         return false;
       }
     } catch (CompletionException e) {
       throw new IOException("cannot take a snapshot: " + e.getMessage(), e);
     }
-    return snapshots.keepNewest();
+    return snapshots.deleteAllButNewest();
   }
 
   /** Takes a snapshot for a peer that needs one beyond {@code index}. Blocks. */
-  public void coverMoreThan(long index) throws IOException {
+  public void takeSnapshotAfter(long index) throws IOException {
     try {
       Deadline until = Deadline.in(NEW_ENTRY_TIMEOUT);
-      while (replica.applied().index() <= index && group.leads() && !until.hasPassed()) {
+      while (replica.appliedPosition().index() <= index && group.isReadyLeader() && !until.hasPassed()) {
         // Nothing was written since the entries were purged, so append an entry to cover.
-        long next = replica.applied().index() + 1;
-        group.nudge();
+        long next = replica.appliedPosition().index() + 1;
+        group.appendEmptyEntry();
         waiters.await(next, until).join();
       }
-      take().join();
+      takeSnapshot().join();
     } catch (CompletionException e) {
       throw new IOException("cannot take a new snapshot: " + e.getMessage(), e);
     }
@@ -162,7 +162,7 @@ public final class SnapshotTaker implements AutoCloseable {
   public void close() {
     for (Runnable task : worker.shutdownNow()) {
       if (task instanceof Request request) {
-        request.closed();
+        request.failAsClosed();
       }
     }
     try {
@@ -181,16 +181,16 @@ public final class SnapshotTaker implements AutoCloseable {
     @Override
     public void run() {
       try {
-        long target = group.lastStarted();
+        long target = group.lastStartedIndex();
         if (target > snapshots.newest().index()) {
           prepare();
         }
-        long covered = cover(target);
-        index.completeAsync(() -> covered, executor);
+        long snapshotIndex = snapshotUpTo(target);
+        index.completeAsync(() -> snapshotIndex, executor);
       } catch (ExecutionException e) {
         fail(e.getCause() == null ? e : e.getCause());
       } catch (InterruptedException _) {
-        closed();
+        failAsClosed();
       } catch (IOException | RuntimeException e) {
         fail(e);
       }
@@ -200,17 +200,17 @@ public final class SnapshotTaker implements AutoCloseable {
      * Ratis counts an entry as applied only after writers and readers may have seen it, and until then responds with the
      * previous snapshot. A negative index means that the replica is being replaced or closed, so a retry is pointless.
      */
-    private long cover(long target) throws IOException, InterruptedException, ExecutionException {
+    private long snapshotUpTo(long target) throws IOException, InterruptedException, ExecutionException {
       Deadline deadline = Deadline.in(TIMEOUT);
-      long covered = requestSnapshot(deadline);
-      while (covered >= 0 && covered < target) {
+      long snapshotIndex = requestSnapshot(deadline);
+      while (snapshotIndex >= 0 && snapshotIndex < target) {
         if (deadline.hasPassed()) {
           throw new IOException("Raft entry " + target + " was not applied within " + TIMEOUT.toSeconds() + " s");
         }
         Thread.sleep(RETRY_DELAY);
-        covered = requestSnapshot(deadline);
+        snapshotIndex = requestSnapshot(deadline);
       }
-      return covered;
+      return snapshotIndex;
     }
 
     /** Retries if the stale timer of an earlier, completed request fails this one, as happens with Ratis 3.3.0. */
@@ -234,7 +234,7 @@ public final class SnapshotTaker implements AutoCloseable {
       }
     }
 
-    void closed() {
+    void failAsClosed() {
       fail(new UnavailableException(Reason.CLOSED, "this node is shutting down"));
     }
 

@@ -6,15 +6,15 @@ public final class AppendFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** Whether the entry may have been, or may yet be, applied. */
-  private final boolean unknown;
+  private final boolean outcomeUnknown;
 
   /** Takes the reason for the failure, and whether the entry may have been appended anyway. */
-  public AppendFailure(boolean unknown, String message) {
+  public AppendFailure(boolean outcomeUnknown, String message) {
     super(message, null, false, false);
-    this.unknown = unknown;
+    this.outcomeUnknown = outcomeUnknown;
   }
 
-  boolean unknown() {
-    return unknown;
+  boolean outcomeUnknown() {
+    return outcomeUnknown;
   }
 }

@@ -12,7 +12,7 @@ final class BatchLinger {
 
   /** The number of entries that skip the wait after an unsuccessful one, and how many of them are left. */
   private int backoff;
-  private int left;
+  private int skipsLeft;
 
   /**
    * Computes what to wait for after an entry, just before its callers get their responses.
@@ -21,9 +21,9 @@ final class BatchLinger {
    * @param queued proposals already queued
    * @return the queue size to wait for: 15/16 of their sum, or {@code queued} to not wait
    */
-  int expected(int completed, int queued) {
-    if (left > 0) {
-      left--;
+  int targetQueueSize(int completed, int queued) {
+    if (skipsLeft > 0) {
+      skipsLeft--;
       return queued;
     }
     int all = completed + queued;
@@ -31,8 +31,8 @@ final class BatchLinger {
   }
 
   /** Records whether the expected proposals arrived. */
-  void waited(boolean arrived) {
+  void recordWait(boolean arrived) {
     backoff = arrived ? backoff / 2 : Math.min(2 * backoff + 1, MAX_BACKOFF);
-    left = backoff;
+    skipsLeft = backoff;
   }
 }

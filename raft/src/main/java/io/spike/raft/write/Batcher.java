@@ -35,38 +35,38 @@ public final class Batcher {
   static final long MAX_QUEUED_BYTES = MemoryBudget.PROCESS.heapShare(64 << 20);
   private static final Duration MAX_LINGER = Duration.ofMillis(20);
 
-  private record Item(byte[] proposal, CompletableFuture<byte[]> outcome) {}
+  private record QueuedProposal(byte[] proposal, CompletableFuture<byte[]> outcome) {}
 
   private final Function<byte[], CompletableFuture<byte[]>> append;
-  private final BooleanSupplier leads;
-  private final Supplier<CompletableFuture<Long>> stamps;
+  private final BooleanSupplier isReadyLeader;
+  private final Supplier<CompletableFuture<Long>> timestamps;
   private final BiConsumer<Runnable, Duration> scheduler;
   private final Executor executor;
   private final ReentrantLock lock = new ReentrantLock();
   /** These are guarded by lock. */
-  private final ArrayDeque<Item> queue = new ArrayDeque<>();
+  private final ArrayDeque<QueuedProposal> queue = new ArrayDeque<>();
   private final BatchLinger linger = new BatchLinger();
   private int queuedBytes;
   private boolean inFlight;
   /** How many proposals the next entry is waiting for, 0 if it is not waiting. {@code inFlight} stays set meanwhile. */
-  private int awaited;
+  private int targetQueueSize;
   /** Incremented whenever a wait may have ended, so that a stale timer can be recognized. */
-  private long turn;
-  private boolean held;
+  private long waitSequence;
+  private boolean paused;
   private @Nullable CompletableFuture<@Nullable Void> idle;
 
   /**
    * @param append appends one entry; fails with {@link AppendFailure}
-   * @param leads whether this node is the leader and ready
-   * @param stamps supplies an entry's timestamp, nanoseconds since 1970; never fails, but may complete later
+   * @param isReadyLeader whether this node is the leader and ready
+   * @param timestamps supplies an entry's timestamp, nanoseconds since 1970; never fails, but may complete later
    * @param scheduler runs a task after a delay, on another thread
    * @param executor sends responses, so that callers never delay apply; must start tasks roughly in submission order
    */
-  public Batcher(Function<byte[], CompletableFuture<byte[]>> append, BooleanSupplier leads,
-      Supplier<CompletableFuture<Long>> stamps, BiConsumer<Runnable, Duration> scheduler, Executor executor) {
+  public Batcher(Function<byte[], CompletableFuture<byte[]>> append, BooleanSupplier isReadyLeader,
+      Supplier<CompletableFuture<Long>> timestamps, BiConsumer<Runnable, Duration> scheduler, Executor executor) {
     this.append = append;
-    this.leads = leads;
-    this.stamps = stamps;
+    this.isReadyLeader = isReadyLeader;
+    this.timestamps = timestamps;
     this.scheduler = scheduler;
     this.executor = executor;
   }
@@ -80,11 +80,11 @@ public final class Batcher {
       return CompletableFuture.failedFuture(new UnavailableException(Reason.TOO_LARGE,
           "a proposal of " + proposal.length + " bytes is larger than " + MAX_PROPOSAL_BYTES));
     }
-    Item item = new Item(proposal, new CompletableFuture<>());
-    List<Item> batch = null;
+    QueuedProposal item = new QueuedProposal(proposal, new CompletableFuture<>());
+    List<QueuedProposal> batch = null;
     lock.lock();
     try {
-      if (!held && !leads.getAsBoolean()) {
+      if (!paused && !isReadyLeader.getAsBoolean()) {
         return CompletableFuture.failedFuture(notLeader());
       }
       if (queue.size() >= MAX_QUEUED || queuedBytes > MAX_QUEUED_BYTES) {
@@ -93,8 +93,8 @@ public final class Batcher {
       }
       queue.add(item);
       queuedBytes += proposal.length;
-      if (!held && (!inFlight || awaited > 0 && isBatchReady())) {
-        batch = take();
+      if (!paused && (!inFlight || targetQueueSize > 0 && isBatchReady())) {
+        batch = takeBatch();
       }
     } finally {
       lock.unlock();
@@ -108,15 +108,15 @@ public final class Batcher {
   /**
    * Sends an entry, even an empty one, unless one is in flight; the append carries the commit index to the followers.
    */
-  public void nudge() {
-    List<Item> batch;
+  public void flush() {
+    List<QueuedProposal> batch;
     lock.lock();
     try {
-      if (inFlight && awaited == 0 || held || !leads.getAsBoolean()) {
+      if (inFlight && targetQueueSize == 0 || paused || !isReadyLeader.getAsBoolean()) {
         return;
       }
-      awaited = 0;
-      batch = take();
+      targetQueueSize = 0;
+      batch = takeBatch();
       inFlight = true;
     } finally {
       lock.unlock();
@@ -125,14 +125,14 @@ public final class Batcher {
   }
 
   /** Stops sending entries but keeps queueing; completes when none is in flight. */
-  public CompletableFuture<@Nullable Void> hold() {
+  public CompletableFuture<@Nullable Void> pause() {
     lock.lock();
     try {
-      held = true;
-      if (awaited > 0) {
-        awaited = 0;
+      paused = true;
+      if (targetQueueSize > 0) {
+        targetQueueSize = 0;
         inFlight = false;
-        turn++;
+        waitSequence++;
       }
       if (!inFlight) {
         return CompletableFuture.completedFuture(null);
@@ -150,13 +150,13 @@ public final class Batcher {
    * Resumes. Queued proposals are sent if this node is the leader; otherwise they are definitely refused, so that they
    * are retried elsewhere.
    */
-  public void release() {
-    List<Item> batch = null;
+  public void resume() {
+    List<QueuedProposal> batch = null;
     lock.lock();
     try {
-      held = false;
+      paused = false;
       if (!inFlight && !queue.isEmpty()) {
-        batch = take();
+        batch = takeBatch();
       }
     } finally {
       lock.unlock();
@@ -168,10 +168,10 @@ public final class Batcher {
 
   /** Definitely refuses all queued proposals; the entry in flight gets its own result. */
   public void refuseQueued(Reason reason, String message) {
-    List<Item> all;
+    List<QueuedProposal> all;
     lock.lock();
     try {
-      if (held) {
+      if (paused) {
         // The leadership transfer that holds them decides where they go.
         return;
       }
@@ -185,17 +185,17 @@ public final class Batcher {
   }
 
   private boolean isBatchReady() {
-    return queue.size() >= awaited || queuedBytes >= MAX_BATCH_BYTES;
+    return queue.size() >= targetQueueSize || queuedBytes >= MAX_BATCH_BYTES;
   }
 
   /** The proposals for the next entry; empty if nothing is queued, in which case no entry is in flight. */
-  private List<Item> take() {
-    turn++;
-    if (awaited > 0) {
-      linger.waited(isBatchReady());
-      awaited = 0;
+  private List<QueuedProposal> takeBatch() {
+    waitSequence++;
+    if (targetQueueSize > 0) {
+      linger.recordWait(isBatchReady());
+      targetQueueSize = 0;
     }
-    List<Item> batch = new ArrayList<>();
+    List<QueuedProposal> batch = new ArrayList<>();
     int bytes = 0;
     while (!queue.isEmpty() && batch.size() < MAX_PROPOSALS) {
       int next = queue.peek().proposal.length;
@@ -210,31 +210,31 @@ public final class Batcher {
     return batch;
   }
 
-  private void send(List<Item> batch) {
-    long began = System.nanoTime();
-    if (!leads.getAsBoolean()) {
-      next(0, 0);
+  private void send(List<QueuedProposal> batch) {
+    long startNanos = System.nanoTime();
+    if (!isReadyLeader.getAsBoolean()) {
+      lingerOrSendNext(0, 0);
       refuse(batch, notLeader());
       return;
     }
-    stamps.get()
-        .thenCompose(stamp -> append.apply(BatchFrame.encode(stamp, batch.stream().map(Item::proposal).toList())))
+    timestamps.get()
+        .thenCompose(timestamp -> append.apply(BatchFrame.encode(timestamp, batch.stream().map(QueuedProposal::proposal).toList())))
         .whenComplete((reply, failure) -> executor.execute(() -> {
-          long took = System.nanoTime() - began;
-          int expected = expected(reply == null ? 0 : batch.size());
+          long elapsedNanos = System.nanoTime() - startNanos;
+          int expected = computeTargetQueueSize(reply == null ? 0 : batch.size());
           try {
             complete(batch, reply, failure);
           } finally {
             // Queued after the responses, since some of those callers resubmit immediately.
-            executor.execute(() -> next(expected, took));
+            executor.execute(() -> lingerOrSendNext(expected, elapsedNanos));
           }
         }));
   }
 
-  private int expected(int completed) {
+  private int computeTargetQueueSize(int completed) {
     lock.lock();
     try {
-      return Math.min(linger.expected(completed, queue.size()), MAX_PROPOSALS);
+      return Math.min(linger.targetQueueSize(completed, queue.size()), MAX_PROPOSALS);
     } finally {
       lock.unlock();
     }
@@ -243,47 +243,47 @@ public final class Batcher {
   /**
    * After an entry, starts the next one or waits for {@code expected} proposals, at most as long as that entry took.
    */
-  private void next(int expected, long nanos) {
-    long after;
-    boolean waits;
+  private void lingerOrSendNext(int expected, long nanos) {
+    long expectedSequence;
+    boolean shouldLinger;
     lock.lock();
     try {
-      after = turn;
+      expectedSequence = waitSequence;
       // With nothing in flight, the first proposal to arrive is sent immediately anyway.
-      waits = !held && expected > Math.max(queue.size(), 1) && queuedBytes < MAX_BATCH_BYTES;
-      awaited = waits ? expected : 0;
+      shouldLinger = !paused && expected > Math.max(queue.size(), 1) && queuedBytes < MAX_BATCH_BYTES;
+      targetQueueSize = shouldLinger ? expected : 0;
     } finally {
       lock.unlock();
     }
-    if (waits) {
-      scheduler.accept(() -> start(after), Duration.ofNanos(Math.min(nanos, MAX_LINGER.toNanos())));
+    if (shouldLinger) {
+      scheduler.accept(() -> sendNextBatch(expectedSequence), Duration.ofNanos(Math.min(nanos, MAX_LINGER.toNanos())));
     } else {
-      start(after);
+      sendNextBatch(expectedSequence);
     }
   }
 
-  /** Starts the next entry unless there has been one since {@code after}. */
-  private void start(long after) {
-    List<Item> batch = List.of();
+  /** Starts the next entry unless there has been one since {@code expectedSequence}. */
+  private void sendNextBatch(long expectedSequence) {
+    List<QueuedProposal> batch = List.of();
     CompletableFuture<@Nullable Void> waiting = null;
     lock.lock();
     try {
-      if (turn != after) {
+      if (waitSequence != expectedSequence) {
         return;
       }
-      if (held) {
+      if (paused) {
         inFlight = false;
         waiting = idle;
         idle = null;
       } else {
-        batch = take();
+        batch = takeBatch();
       }
     } finally {
       lock.unlock();
     }
     if (!batch.isEmpty()) {
-      List<Item> next = batch;
-      if (leads.getAsBoolean()) {
+      List<QueuedProposal> next = batch;
+      if (isReadyLeader.getAsBoolean()) {
         send(next);
       } else {
         // Not recursive: there may be many batches to refuse.
@@ -291,21 +291,21 @@ public final class Batcher {
       }
     }
     if (waiting != null) {
-      CompletableFuture<@Nullable Void> holder = waiting;
-      executor.execute(() -> holder.complete(null));
+      CompletableFuture<@Nullable Void> pauseCompleted = waiting;
+      executor.execute(() -> pauseCompleted.complete(null));
     }
   }
 
-  private void complete(List<Item> batch, byte @Nullable [] reply, @Nullable Throwable error) {
+  private void complete(List<QueuedProposal> batch, byte @Nullable [] reply, @Nullable Throwable error) {
     if (reply == null) {
       Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
-      boolean unknown = !(cause instanceof AppendFailure failure) || failure.unknown();
+      boolean unknown = !(cause instanceof AppendFailure failure) || failure.outcomeUnknown();
       String why = String.valueOf(cause == null ? null : cause.getMessage());
       refuse(batch, new UnavailableException(unknown ? Reason.UNKNOWN_OUTCOME : Reason.NOT_LEADER, unknown,
           "the leader could not commit the entry: " + why));
       return;
     }
-    List<byte[]> outcomes = BatchFrame.outcomes(reply);
+    List<byte[]> outcomes = BatchFrame.decodeOutcomes(reply);
     if (outcomes.size() != batch.size()) {
       // This is the reply of a node that is about to halt or close.
       refuse(batch, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "this node's store has failed"));
@@ -316,7 +316,7 @@ public final class Batcher {
     }
   }
 
-  private void refuse(List<Item> batch, UnavailableException why) {
+  private void refuse(List<QueuedProposal> batch, UnavailableException why) {
     executor.execute(() -> batch.forEach(item -> item.outcome.completeExceptionally(why)));
   }
 

@@ -29,7 +29,7 @@ public record Deadline(long nanos) {
   }
 
   /** The shorter of the remaining time and {@code limit}. */
-  public Duration within(Duration limit) {
+  public Duration remainingAtMost(Duration limit) {
     Duration left = Duration.ofNanos(Math.max(0, remainingNanos()));
     return left.compareTo(limit) < 0 ? left : limit;
   }

@@ -18,51 +18,51 @@ import java.util.function.Supplier;
 public final class LogPadding {
 
   private static final int MAX_FILLER_BYTES = 1 << 20;
-  private static final int IN_FLIGHT = 8;
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final int MAX_IN_FLIGHT = 8;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private final long segmentBytes;
   private final long keptEntries;
   private final Function<byte[], CompletableFuture<byte[]>> append;
-  private final Supplier<Long> stamp;
+  private final Supplier<Long> timestamps;
 
   /**
    * @param append appends one entry; its future fails where it could not be committed
-   * @param stamp the leader's clock, nanoseconds since 1970
+   * @param timestamps the leader's clock, nanoseconds since 1970
    */
-  public LogPadding(RaftSettings settings, Function<byte[], CompletableFuture<byte[]>> append, Supplier<Long> stamp) {
+  public LogPadding(RaftSettings settings, Function<byte[], CompletableFuture<byte[]>> append, Supplier<Long> timestamps) {
     this.segmentBytes = settings.segmentBytes();
     this.keptEntries = settings.keptEntries();
     this.append = append;
-    this.stamp = stamp;
+    this.timestamps = timestamps;
   }
 
   /** Appends and waits; throws {@link java.util.concurrent.CompletionException} with the first failure. */
-  public void fill() {
+  public void appendPadding() {
     int bytes = (int) Math.min(MAX_FILLER_BYTES, segmentBytes / 2);
-    long large = segmentBytes / bytes + 2;
+    long largeEntryCount = segmentBytes / bytes + 2;
     // One at a time, because writes and heartbeats queue behind them on the same connections.
-    for (long i = 0; i < large; i++) {
-      append.apply(BatchFrame.filler(stamp.get(), bytes)).join();
+    for (long i = 0; i < largeEntryCount; i++) {
+      append.apply(BatchFrame.encodePadding(timestamps.get(), bytes)).join();
     }
     Deque<CompletableFuture<byte[]>> inFlight = new ArrayDeque<>();
     for (long i = 0; i < keptEntries + 1; i++) {
-      if (inFlight.size() == IN_FLIGHT) {
+      if (inFlight.size() == MAX_IN_FLIGHT) {
         inFlight.remove().join();
       }
-      inFlight.add(append.apply(BatchFrame.filler(stamp.get(), 0)));
+      inFlight.add(append.apply(BatchFrame.encodePadding(timestamps.get(), 0)));
     }
     inFlight.forEach(CompletableFuture::join);
   }
 
   /**
-   * Waits until {@code followersHaveIt}, or for {@code limit}. Only a quorum acknowledges the padding. If the leader purged
+   * Waits until {@code followersCaughtUp}, or for {@code limit}. Only a quorum acknowledges the padding. If the leader purged
    * its log right away, any slower follower would need a snapshot, and would not serve until it had repeated its erasure.
    */
-  public static void awaitFollowers(BooleanSupplier followersHaveIt, Duration limit) throws InterruptedException {
+  public static void awaitFollowers(BooleanSupplier followersCaughtUp, Duration limit) throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
-    while (!followersHaveIt.getAsBoolean() && !deadline.hasPassed()) {
-      Thread.sleep(POLL);
+    while (!followersCaughtUp.getAsBoolean() && !deadline.hasPassed()) {
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 }

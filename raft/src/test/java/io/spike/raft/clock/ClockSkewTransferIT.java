@@ -33,8 +33,8 @@ class ClockSkewTransferIT {
   private static final String SKEWED = "node-2";
   private static final Duration SLACK = Duration.ofSeconds(5);
 
-  private static final long OWN = ClockGuard.nanos(Instant.EPOCH.plus(Duration.ofDays(2)));
-  private static final long OTHERS = ClockGuard.nanos(Instant.EPOCH.plus(Duration.ofDays(1)));
+  private static final long OWN = ClockGuard.toEpochNanos(Instant.EPOCH.plus(Duration.ofDays(2)));
+  private static final long OTHERS = ClockGuard.toEpochNanos(Instant.EPOCH.plus(Duration.ofDays(1)));
   private static final List<PeerReport> PEERS = List.of(
       new PeerReport("a", true, 0, Role.LEADER, 1, 9, OWN, 0, new byte[0], ""),
       new PeerReport("b", true, 0, Role.FOLLOWER, 1, 7, OTHERS, 0, new byte[0], ""),
@@ -64,7 +64,7 @@ class ClockSkewTransferIT {
       cluster.write(leader, "before");
       cluster.node(leader).transferLeadership(SKEWED, Duration.ofSeconds(5)).exceptionally(_ -> null).join();
     }
-    return cluster.node(SKEWED).status().ready();
+    return cluster.node(SKEWED).status().readyLeader();
   }
 
   @ParameterizedTest

@@ -3,8 +3,8 @@ package io.spike.raft.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.membership.DeadLeader.Finding;
-import io.spike.raft.membership.DeadLeader.Suspicion;
+import io.spike.raft.membership.DeadLeaderProtocol.ProbeResult;
+import io.spike.raft.membership.DeadLeaderProtocol.Suspicion;
 import io.spike.raft.model.UnavailableException;
 import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
@@ -19,47 +19,47 @@ class DeadLeaderTest {
 
   private static final long TERM = 7;
 
-  private static Finding finding(String node, long term, boolean gone, boolean eligible, long index) {
-    return new Finding(PeerName.parse(node), term, gone, eligible, TermIndex.valueOf(TERM, index));
+  private static ProbeResult finding(String node, long term, boolean gone, boolean eligible, long index) {
+    return new ProbeResult(PeerName.parse(node), term, gone, eligible, TermIndex.valueOf(TERM, index));
   }
 
-  private static Finding gone(String node) {
+  private static ProbeResult gone(String node) {
     return finding(node, TERM, true, true, 10);
   }
 
   @Test
   void leaderIsDeclaredDeadOnlyIfMajoritySuspectsIt() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a")))).isFalse();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10)))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10)))).isFalse();
   }
 
   @Test
   void reportsFromOtherTermsDuplicatesAndNonVotersDoNotCount() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
   }
 
   @Test
   void jointConsensusRequiresBothMajorities() {
     Voters voters = new Voters(Set.of("a", "b", "d"), Set.of("a", "b", "c"));
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
-    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
   }
 
   @Test
   void electionCandidatesRankByLogLengthThenEligibilityThenName() {
-    Finding mine = finding("b", TERM, true, true, 10);
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, false, true, 99))))
+    ProbeResult mine = finding("b", TERM, true, true, 10);
+    assertThat(DeadLeaderProtocol.countHigherPriority(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
+    assertThat(DeadLeaderProtocol.countHigherPriority(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
+    assertThat(DeadLeaderProtocol.countHigherPriority(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
+    assertThat(DeadLeaderProtocol.countHigherPriority(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
+    assertThat(DeadLeaderProtocol.countHigherPriority(mine, List.of(finding("a", TERM, false, true, 99))))
         .as("a node that does not suspect the leader").isZero();
   }
 
@@ -67,12 +67,12 @@ class DeadLeaderTest {
   void electionCandidatesNeverTieInRank() {
     Random random = new Random(41);
     for (int round = 0; round < 10_000; round++) {
-      List<Finding> all = new ArrayList<>();
+      List<ProbeResult> all = new ArrayList<>();
       for (String node : List.of("nexus-1", "nexus-2", "nexus-2.1", "nexus-3")) {
-        all.add(new Finding(PeerName.parse(node), TERM, true, random.nextBoolean(),
+        all.add(new ProbeResult(PeerName.parse(node), TERM, true, random.nextBoolean(),
             TermIndex.valueOf(random.nextInt(2), random.nextInt(3))));
       }
-      assertThat(all.stream().map(mine -> DeadLeader.countAhead(mine, all))).as("%s", all)
+      assertThat(all.stream().map(mine -> DeadLeaderProtocol.countHigherPriority(mine, all))).as("%s", all)
           .containsExactlyInAnyOrder(0, 1, 2, 3);
     }
   }
@@ -81,15 +81,15 @@ class DeadLeaderTest {
   void messagesRoundTrip() throws UnavailableException {
     Suspicion suspicion = new Suspicion(PeerName.parse("nexus-3.2"), 1L << 40);
     assertThat(Suspicion.decode(suspicion.encode())).isEqualTo(suspicion);
-    Finding finding = finding("nexus-1.7", 12, true, false, 1L << 50);
-    assertThat(Finding.decode(finding.encode())).isEqualTo(finding);
-    assertThat(Finding.decode(finding("nexus-1", 0, false, true, 0).encode()))
+    ProbeResult finding = finding("nexus-1.7", 12, true, false, 1L << 50);
+    assertThat(ProbeResult.decode(finding.encode())).isEqualTo(finding);
+    assertThat(ProbeResult.decode(finding("nexus-1", 0, false, true, 0).encode()))
         .isEqualTo(finding("nexus-1", 0, false, true, 0));
   }
 
   @Test
   void truncatedMessagesAreRejected() {
     assertThatThrownBy(() -> Suspicion.decode(new byte[7])).isInstanceOf(UnavailableException.class);
-    assertThatThrownBy(() -> Finding.decode(new byte[26])).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> ProbeResult.decode(new byte[26])).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -23,9 +23,9 @@ class FollowerAppenderIT {
         cluster.write(leader, "write-" + writes);
         cluster.awaitEqual(writes);
       }
-      long committed = cluster.node(leader).status().committed();
+      long committed = cluster.node(leader).status().commitIndex();
       assertThat(cluster.read(cluster.follower())).isEqualTo(20);
-      assertThat(cluster.node(leader).status().committed()).isEqualTo(committed);
+      assertThat(cluster.node(leader).status().commitIndex()).isEqualTo(committed);
     }
   }
 

@@ -22,7 +22,7 @@ class RatisMetersTest {
       log.getRegistry().gauge("follower_meter-3.1_match_index", () -> () -> 7L);
       RaftMeters meters = RatisMeters.of("meter-4");
       assertThat(meters.syncs()).isEqualTo(1);
-      assertThat(meters.followers()).isEqualTo(Map.of("meter-3", 7L));
+      assertThat(meters.followerMatchIndexes()).isEqualTo(Map.of("meter-3", 7L));
       assertThat(RatisMeters.of("meter").syncs()).as("another node").isZero();
     } finally {
       log.unregister();

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class StuckFollowerTest {
 
-  private final StuckFollower stuck = new StuckFollower();
+  private final StuckFollowerDetector stuck = new StuckFollowerDetector();
 
   @Test
   void followerIsStuckAfterConsecutiveFailedChecks() {
-    for (int i = 1; i < StuckFollower.CHECKS; i++) {
+    for (int i = 1; i < StuckFollowerDetector.REQUIRED_CHECKS; i++) {
       assertThat(stuck.check(follower(1, 60_000))).as("check %d", i).isFalse();
     }
     assertThat(stuck.check(follower(1, 60_000))).isTrue();
@@ -24,7 +24,7 @@ class StuckFollowerTest {
   void healthyCheckResetsFailureCount() {
     for (RoleInfoProto healthy : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
         RoleInfoProto.newBuilder().setLeaderInfo(LeaderInfoProto.getDefaultInstance()).build()}) {
-      for (int i = 1; i < StuckFollower.CHECKS; i++) {
+      for (int i = 1; i < StuckFollowerDetector.REQUIRED_CHECKS; i++) {
         assertThat(stuck.check(follower(1, 60_000))).isFalse();
       }
       assertThat(stuck.check(healthy)).isFalse();

@@ -2,7 +2,7 @@ package io.spike.raft.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.marker.InheritanceTest;
+import io.spike.raft.marker.ReceivedFilesMarkerTest;
 import io.spike.raft.model.Member;
 import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
@@ -16,8 +16,8 @@ class KnownMembersTest {
 
   @Test
   void combinesSavedRaftMembersWithConfiguredOnes(@TempDir Path directory) throws IOException {
-    RaftSettings settings = InheritanceTest.settings(directory);
-    Member self = settings.me();
+    RaftSettings settings = ReceivedFilesMarkerTest.settings(directory);
+    Member self = settings.localMember();
     Member moved = new Member("a", "127.0.0.1:9");
     Member other = new Member("b", "127.0.0.1:2");
     KnownMembers known = new KnownMembers(settings);

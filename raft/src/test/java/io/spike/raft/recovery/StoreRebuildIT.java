@@ -132,7 +132,7 @@ class StoreRebuildIT {
 
   private static void awaitCatchUp(Running node, RaftNode reference) {
     Awaitility.await().atMost(Duration.ofSeconds(60))
-        .until(() -> node.store().applied().index() >= reference.status().applied() - 1);
+        .until(() -> node.store().appliedPosition().index() >= reference.status().appliedIndex() - 1);
     node.node().confirmRead(TestCluster.soon()).join();
   }
 
@@ -157,7 +157,7 @@ class StoreRebuildIT {
         third.node().files().triggerSnapshot().join();
         fill(first.node(), 20);
         awaitCatchUp(third, first.node());
-        before = third.store().applied().index();
+        before = third.store().appliedPosition().index();
       }
       List<Path> tables = tables(own.resolve("store"));
       assertThat(tables).isNotEmpty();
@@ -167,8 +167,8 @@ class StoreRebuildIT {
       try (Running third = start(cluster, directory, "node-3")) {
         fill(first.node(), 5);
         awaitCatchUp(third, first.node());
-        assertThat(third.store().applied().index()).isGreaterThan(before);
-        assertThat(third.node().files().lastInheritance() != 0).as("inherited a peer's files")
+        assertThat(third.store().appliedPosition().index()).isGreaterThan(before);
+        assertThat(third.node().files().lastFileTransferId() != 0).as("inherited a peer's files")
             .isEqualTo(damage.affectsSnapshots);
         assertThat(third.node().voters().current()).containsExactlyInAnyOrder("node-1", "node-2", "node-3");
         assertThat(third.store().state().root()).isEqualTo(first.store().state().root());
@@ -210,11 +210,11 @@ class StoreRebuildIT {
 
   private static void makeLeader(Running candidate, Running... others) {
     for (Running other : others) {
-      if (other.node().status().ready()) {
+      if (other.node().status().readyLeader()) {
         other.node().transferLeadership(candidate.node().status().self(), Duration.ofSeconds(30)).join();
       }
     }
-    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> candidate.node().status().ready());
+    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> candidate.node().status().readyLeader());
   }
 
   @Test
@@ -227,7 +227,7 @@ class StoreRebuildIT {
         awaitCatchUp(third, second.node());
         fill(first.node(), 30);
         awaitCatchUp(third, second.node());
-        RaftNode.storeDamaged(settings, new DamagedException("store x cannot be read: block checksum mismatch", null));
+        RaftNode.haltOnStoreDamage(settings, new DamagedException("store x cannot be read: block checksum mismatch", null));
         assertThat(cluster.halts()).singleElement().asString().contains("block checksum mismatch");
       }
       assertThat(directory.resolve("node-3/raft/rebuild-store")).content().contains("block checksum mismatch");

@@ -3,8 +3,8 @@ package io.spike.raft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.marker.Inheritance;
-import io.spike.raft.marker.InheritanceTest;
+import io.spike.raft.marker.ReceivedFilesTracker;
+import io.spike.raft.marker.ReceivedFilesMarkerTest;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.store.log.Replica.RaftPosition;
@@ -42,7 +42,7 @@ class SnapshotFetcherTest {
   private Path directory;
   private SnapshotDirectory source;
   private SnapshotDirectory own;
-  private Inheritance inheritance;
+  private ReceivedFilesTracker inheritance;
   private SnapshotFetcher fetcher;
   private Server server;
   private final AtomicInteger lists = new AtomicInteger();
@@ -54,7 +54,7 @@ class SnapshotFetcherTest {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
         ServerCallHandler<Q, A> next) {
-      boolean list = call.getMethodDescriptor().getFullMethodName().equals(Grpc.NEWEST.getFullMethodName());
+      boolean list = call.getMethodDescriptor().getFullMethodName().equals(Grpc.NEWEST_METHOD.getFullMethodName());
       if ((list ? lists : chunks).getAndIncrement() == failingChunk && !list) {
         call.close(Status.UNAVAILABLE.withDescription("not now"), new Metadata());
         return new ServerCall.Listener<>() {};
@@ -67,9 +67,9 @@ class SnapshotFetcherTest {
   void start() throws IOException {
     source = new SnapshotDirectory(directory.resolve("a/sm"), directory.resolve("a/tmp"));
     own = new SnapshotDirectory(directory.resolve("b/sm"), directory.resolve("b/tmp"));
-    inheritance = new Inheritance(InheritanceTest.settings(Files.createDirectories(directory.resolve("b"))));
+    inheritance = new ReceivedFilesTracker(ReceivedFilesMarkerTest.settings(Files.createDirectories(directory.resolve("b"))));
     server = NettyServerBuilder.forPort(0).addService(ServerInterceptors.intercept(
-        new SnapshotService(source, _ -> {}).definition(), interceptor, Grpc.onlyFor(GROUP, "a"))).build().start();
+        new SnapshotService(source, _ -> {}).definition(), interceptor, Grpc.requireTarget(GROUP, "a"))).build().start();
     fetcher = new SnapshotFetcher(own, directory.resolve("b/tmp"), 100 << 20, inheritance,
         peer -> new PeerChannel("127.0.0.1:" + server.getPort(), null, Grpc.addressedTo(GROUP, peer), () -> null));
   }
@@ -86,7 +86,7 @@ class SnapshotFetcherTest {
     Path file = files.resolve(name);
     Files.createDirectories(file.getParent());
     Files.write(file, content);
-    snapshots.adopt(files, at);
+    snapshots.moveIntoPlace(files, at);
     snapshots.refresh();
     return snapshots.path(at).resolve(name);
   }
@@ -111,11 +111,11 @@ class SnapshotFetcherTest {
     RaftPosition served = new RaftPosition(1, 100);
     adopt(snapshots, served, "file", random(10));
     adopt(snapshots, AT, "file", random(20));
-    snapshots.use(served);
+    snapshots.markInUse(served);
 
-    assertThat(snapshots.keepNewest()).isFalse();
+    assertThat(snapshots.deleteAllButNewest()).isFalse();
     now.set(TimeUnit.SECONDS.toNanos(6));
-    assertThat(snapshots.keepNewest()).isTrue();
+    assertThat(snapshots.deleteAllButNewest()).isTrue();
   }
 
   @Test
@@ -134,7 +134,7 @@ class SnapshotFetcherTest {
     assertThat(own.path(AT).resolve("other")).doesNotExist();
     assertThat(chunks).as("half a MiB was missing").hasValue(1);
     assertThat(scratch()).isEmpty();
-    assertThat(inheritance.newest()).isNotZero();
+    assertThat(inheritance.lastTransferId()).isNotZero();
 
     Files.write(scratch.resolve("install.part.77.00000001"), new byte[50]);
     Files.createDirectories(scratch.resolve("install.files"));

@@ -62,9 +62,9 @@ class SnapshotInstallIT {
       cluster.kill(lagging);
       cluster.start(lagging);
       assertThat(cluster.replica(lagging).size()).isGreaterThanOrEqualTo(2000);
-      assertThat(cluster.node(lagging).files().lastInheritance()).as("remembers that files came from a peer")
+      assertThat(cluster.node(lagging).files().lastFileTransferId()).as("remembers that files came from a peer")
           .isNotZero();
-      assertThat(cluster.node(cluster.leader()).files().lastInheritance()).isZero();
+      assertThat(cluster.node(cluster.leader()).files().lastFileTransferId()).isZero();
       assertThat(cluster.write(lagging, "last")).isEqualTo(2001);
       assertThat(cluster.read(lagging)).isEqualTo(2001);
       assertThat(cluster.halts()).isEmpty();

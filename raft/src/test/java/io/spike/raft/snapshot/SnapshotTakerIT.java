@@ -103,7 +103,7 @@ class SnapshotTakerIT {
       return CompletableFuture.supplyAsync(() -> {
         permits.acquireUninterruptibly();
         try {
-          return snapshots.take(replica).index();
+          return snapshots.takeSnapshot(replica).index();
         } catch (IOException e) {
           throw new CompletionException(e);
         }
@@ -111,22 +111,22 @@ class SnapshotTakerIT {
     }
 
     @Override
-    public long lastStarted() {
-      return replica.applied().index();
+    public long lastStartedIndex() {
+      return replica.appliedPosition().index();
     }
 
     @Override
-    public boolean leads() {
+    public boolean isReadyLeader() {
       return true;
     }
 
     @Override
-    public void nudge() {
+    public void appendEmptyEntry() {
       apply(1);
     }
 
     @Override
-    public boolean installing() {
+    public boolean isInstallingSnapshot() {
       return installing;
     }
 
@@ -147,7 +147,7 @@ class SnapshotTakerIT {
       node.permits.release();
       // Entries applied during preparation are included in the snapshot.
       node.replica.onPrepare(() -> node.apply(2));
-      assertThat(node.taker.take().join()).isEqualTo(2);
+      assertThat(node.taker.takeSnapshot().join()).isEqualTo(2);
       assertThat(node.snapshots.newest().index()).isEqualTo(2);
       assertThat(node.replica.checkpointSteps()).containsExactly("prepare on raft-snapshots-a",
           "checkpoint on applies");
@@ -166,7 +166,7 @@ class SnapshotTakerIT {
         }
         throw new IllegalStateException("closed");
       });
-      assertThat(node.taker.take().join()).isEqualTo(2);
+      assertThat(node.taker.takeSnapshot().join()).isEqualTo(2);
     }
   }
 
@@ -175,8 +175,8 @@ class SnapshotTakerIT {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
       node.permits.release(2);
-      node.taker.take().join();
-      assertThat(node.taker.take().join()).isZero();
+      node.taker.takeSnapshot().join();
+      assertThat(node.taker.takeSnapshot().join()).isZero();
       assertThat(node.replica.checkpointSteps()).hasSize(2);
     }
   }
@@ -185,8 +185,8 @@ class SnapshotTakerIT {
   void concurrentRequestsGetSeparateSequentialSnapshots(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      CompletableFuture<Long> first = node.taker.take();
-      CompletableFuture<Long> second = node.taker.take();
+      CompletableFuture<Long> first = node.taker.takeSnapshot();
+      CompletableFuture<Long> second = node.taker.takeSnapshot();
       Awaitility.await().atMost(TIMEOUT).until(() -> node.requests.get() == 1);
       node.replica.onPrepare(() -> node.apply(1));
       CompletableFuture<Void> more = node.applyAsync(1);
@@ -219,7 +219,7 @@ class SnapshotTakerIT {
       Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
       // Requests are served in order, so a duplicate would have been counted by now.
       node.permits.release();
-      node.taker.take().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+      node.taker.takeSnapshot().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
       assertThat(node.requests.get()).isEqualTo(2);
 
       node.bytes.set(EVERY_BYTES);
@@ -239,7 +239,7 @@ class SnapshotTakerIT {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
       node.permits.release();
-      node.taker.coverMoreThan(3);
+      node.taker.takeSnapshotAfter(3);
       assertThat(node.snapshots.newest().index()).isGreaterThan(3);
       assertThat(node.replica.checkpointSteps()).first().asString().startsWith("prepare on ");
     }
@@ -251,7 +251,7 @@ class SnapshotTakerIT {
       node.apply(3);
       node.permits.release();
       node.earlierTimerFires = true;
-      assertThat(node.taker.take()).succeedsWithin(TIMEOUT).isEqualTo(2L);
+      assertThat(node.taker.takeSnapshot()).succeedsWithin(TIMEOUT).isEqualTo(2L);
       assertThat(node.requests).hasValue(2);
     }
   }
@@ -260,15 +260,15 @@ class SnapshotTakerIT {
   void closeFailsPendingRequests(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      List<CompletableFuture<Long>> waiting = List.of(node.taker.take(), node.taker.take(), node.taker.take());
+      List<CompletableFuture<Long>> waiting = List.of(node.taker.takeSnapshot(), node.taker.takeSnapshot(), node.taker.takeSnapshot());
       Awaitility.await().atMost(TIMEOUT).until(() -> node.requests.get() == 1);
       node.taker.close();
       for (CompletableFuture<Long> request : waiting) {
         assertThatThrownBy(request::join).hasCauseInstanceOf(UnavailableException.class)
             .hasMessageContaining("this node is shutting down");
       }
-      assertThatThrownBy(() -> node.taker.take().join()).hasMessageContaining("this node is shutting down");
-      assertThatThrownBy(node.taker::renew).isInstanceOf(IOException.class)
+      assertThatThrownBy(() -> node.taker.takeSnapshot().join()).hasMessageContaining("this node is shutting down");
+      assertThatThrownBy(node.taker::replaceSnapshots).isInstanceOf(IOException.class)
           .hasMessageContaining("this node is shutting down");
     }
   }
@@ -279,7 +279,7 @@ class SnapshotTakerIT {
       node.permits.release(3);
       for (int i = 0; i < 3; i++) {
         node.apply(1);
-        node.taker.take().join();
+        node.taker.takeSnapshot().join();
       }
       Path scratch = directory.resolve("tmp");
       node.snapshots.cleanupOldSnapshots(keep(2));
@@ -287,7 +287,7 @@ class SnapshotTakerIT {
       assertThat(scratch).isDirectoryContaining("glob:**retired.*");
       node.taker.takeIfDue();
       Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(scratch).isEmptyDirectory());
-      assertThat(node.snapshots.keepNewest()).isTrue();
+      assertThat(node.snapshots.deleteAllButNewest()).isTrue();
       assertThat(node.snapshots.list()).singleElement().extracting(RaftPosition::index).isEqualTo(2L);
       assertThat(scratch).isEmptyDirectory();
     }
@@ -299,7 +299,7 @@ class SnapshotTakerIT {
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp"));
     assertThat(snapshots.getLatestSnapshot()).isNull();
     Path complete = Files.createDirectories(directory.resolve("complete"));
-    snapshots.adopt(complete, new RaftPosition(2, 7));
+    snapshots.moveIntoPlace(complete, new RaftPosition(2, 7));
     snapshots.refresh();
     Files.delete(snapshots.path(new RaftPosition(2, 7)));
     SnapshotInfo newest = Objects.requireNonNull(snapshots.getLatestSnapshot());
@@ -322,7 +322,7 @@ class SnapshotTakerIT {
       cluster.write(name, "something to cover");
       int before = cluster.replica(name).checkpointSteps().size();
       long covered = cluster.node(name).files().triggerSnapshot().join();
-      assertThat(covered).isEqualTo(cluster.node(name).status().applied());
+      assertThat(covered).isEqualTo(cluster.node(name).status().appliedIndex());
       List<String> steps = cluster.replica(name).checkpointSteps();
       assertThat(steps.subList(before, steps.size())).hasSize(2).first().asString()
           .isEqualTo("prepare on raft-snapshots-" + name);

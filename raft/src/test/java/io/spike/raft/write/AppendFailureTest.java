@@ -20,7 +20,7 @@ class AppendFailureTest {
       RaftGroupId.randomId());
 
   private static boolean isOutcomeUnknown(Exception ratisError) {
-    return RatisGroup.failure(new CompletionException(ratisError)).unknown();
+    return RatisGroup.toAppendFailure(new CompletionException(ratisError)).outcomeUnknown();
   }
 
   @Test

@@ -10,19 +10,19 @@ class BatchLingerTest {
 
   @Test
   void expectedBatchSizeAssumesMostAcknowledgedClientsWriteAgain() {
-    assertThat(linger.expected(1, 0)).isEqualTo(1);
-    assertThat(linger.expected(1, 1)).isEqualTo(2);
-    assertThat(linger.expected(40, 24)).isEqualTo(60);
-    assertThat(linger.expected(0, 5)).isEqualTo(5);
+    assertThat(linger.targetQueueSize(1, 0)).isEqualTo(1);
+    assertThat(linger.targetQueueSize(1, 1)).isEqualTo(2);
+    assertThat(linger.targetQueueSize(40, 24)).isEqualTo(60);
+    assertThat(linger.targetQueueSize(0, 5)).isEqualTo(5);
   }
 
   @Test
   void lingersOnlyOnceIn64BatchesIfClientsDoNotWriteAgain() {
     int waits = 0;
     for (int entry = 0; entry < 6400; entry++) {
-      if (linger.expected(8, 8) > 8) {
+      if (linger.targetQueueSize(8, 8) > 8) {
         waits++;
-        linger.waited(false);
+        linger.recordWait(false);
       }
     }
     assertThat(waits).isBetween(100, 110);
@@ -45,10 +45,10 @@ class BatchLingerTest {
   /** Advances until an entry waits, and returns the number of entries. */
   private int waitOnce(boolean returned) {
     int entries = 1;
-    while (linger.expected(8, 8) == 8) {
+    while (linger.targetQueueSize(8, 8) == 8) {
       entries++;
     }
-    linger.waited(returned);
+    linger.recordWait(returned);
     return entries;
   }
 }

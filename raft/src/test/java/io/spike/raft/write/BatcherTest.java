@@ -50,7 +50,7 @@ class BatcherTest {
     void commitNext() {
       List<byte[]> outcomes = entries.get(entries.size() - inFlight.size()).stream()
           .map(p -> ("ok " + p).getBytes(StandardCharsets.UTF_8)).toList();
-      inFlight.remove().complete(BatchFrame.reply(outcomes));
+      inFlight.remove().complete(BatchFrame.encodeReply(outcomes));
     }
   }
 
@@ -157,7 +157,7 @@ class BatcherTest {
       batcher.submit(bytes("p" + i));
     }
     log.commitNext();
-    batcher.nudge();
+    batcher.flush();
     log.commitNext();
     assertThat(log.entries).as("the next one waits for seven").hasSize(2);
     batcher.submit(new byte[Batcher.MAX_BATCH_BYTES]);
@@ -168,7 +168,7 @@ class BatcherTest {
   void inFlightEmptyBatchDelaysNextBatch() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, IMMEDIATELY);
-    batcher.nudge();
+    batcher.flush();
     batcher.submit(bytes("p"));
     assertThat(log.entries).containsExactly(List.of());
     log.commitNext();
@@ -184,14 +184,14 @@ class BatcherTest {
     batcher.submit(bytes("b1"));
     log.commitNext();
     assertThat(log.entries).hasSize(1);
-    assertThat(batcher.hold()).as("nothing is in flight").isCompleted();
-    batcher.release();
+    assertThat(batcher.pause()).as("nothing is in flight").isCompleted();
+    batcher.resume();
     assertThat(log.entries).containsExactly(List.of("a1"), List.of("b1"));
 
     batcher.submit(bytes("a2"));
     log.commitNext();
     assertThat(log.entries).hasSize(2);
-    batcher.nudge();
+    batcher.flush();
     assertThat(log.entries).last().isEqualTo(List.of("a2"));
     assertThat(log.maxInFlight).as("entries in flight").isEqualTo(1);
   }
@@ -228,14 +228,14 @@ class BatcherTest {
     Batcher batcher = new Batcher(log::append, leads::get, () -> CompletableFuture.completedFuture(1L), IMMEDIATELY,
         Runnable::run);
     batcher.submit(bytes("first"));
-    CompletableFuture<?> idle = batcher.hold();
+    CompletableFuture<?> idle = batcher.pause();
     CompletableFuture<byte[]> waiting = batcher.submit(bytes("second"));
     assertThat(idle).isNotCompleted();
     log.commitNext();
     assertThat(idle).isCompleted();
     assertThat(log.entries).hasSize(1);
     leads.set(false);
-    batcher.release();
+    batcher.resume();
     assertThatThrownBy(waiting::join).cause().isInstanceOfSatisfying(UnavailableException.class,
         e -> assertThat(e.outcomeUnknown()).isFalse());
     leads.set(true);

@@ -36,15 +36,15 @@ class LogPaddingIT {
       for (String name : cluster.names()) {
         assertThat(logContainsMarker(cluster, directory, name)).as("before, %s", name).isTrue();
       }
-      long index = cluster.node(cluster.leader()).status().applied();
+      long index = cluster.node(cluster.leader()).status().appliedIndex();
       // Padding fails if leadership changes meanwhile, as it may on a busy machine. The erasure task then retries on the new leader.
       Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreException(UnavailableException.class)
           .untilAsserted(() -> cluster.node(cluster.leader()).padLog());
       for (String name : cluster.names()) {
         RaftNode node = cluster.node(name);
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
-          node.files().renewSnapshots();
-          return node.files().firstInLog() > index;
+          node.files().replaceSnapshots();
+          return node.files().firstLogIndex() > index;
         });
         assertThat(logContainsMarker(cluster, directory, name)).as("afterwards, %s", name).isFalse();
         assertThat(snapshots(cluster, directory, name)).hasSize(1);
@@ -58,12 +58,12 @@ class LogPaddingIT {
   void leaderWaitsOnlyForResponsiveFollowers(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       Awaitility.await("followers that respond lack a future entry").atMost(Duration.ofSeconds(30))
-          .until(() -> !leader(cluster).responsiveFollowersHave(Long.MAX_VALUE));
+          .until(() -> !leader(cluster).haveResponsiveFollowersCommitted(Long.MAX_VALUE));
       cluster.crash(cluster.follower());
       cluster.write(cluster.leader(), "after the crash");
-      long committed = leader(cluster).committed();
+      long committed = leader(cluster).commitIndex();
       Awaitility.await("the crashed follower is ignored").atMost(Duration.ofSeconds(30))
-          .until(() -> leader(cluster).responsiveFollowersHave(committed));
+          .until(() -> leader(cluster).haveResponsiveFollowersCommitted(committed));
     }
   }
 

@@ -14,16 +14,16 @@ import java.util.Optional;
  */
 final class AccessDecider {
 
-  private static final long DAY = 24L * 60 * 60 * 1_000_000_000;
+  private static final long DAY_NANOS = 24L * 60 * 60 * 1_000_000_000;
 
   private AccessDecider() {}
 
   static Decision decide(AuditEvent event, LogView log) {
-    AccessHead head = AccessHead.find(log.head());
+    AccessRecordProgress head = AccessRecordProgress.decodeOrEmpty(log.head());
     return switch (event) {
       // Under the name of a node's records or of the retention stream, it would overwrite that head and records would
       // be accepted twice.
-      case AuditEvent.AccessDenied e -> head.equals(AccessHead.EMPTY) && !RetentionHead.is(log.head())
+      case AuditEvent.AccessDenied e -> head.equals(AccessRecordProgress.EMPTY) && !RetentionState.isRetentionState(log.head())
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.Malformed());
       case AuditEvent.AccessRecorded e -> log.stream().equals(NodeErasure.stream(e.node()))
@@ -32,7 +32,7 @@ final class AccessDecider {
       case AuditEvent.RetentionChanged e -> isValidRetention(e.accessDays()) && isValidRetention(e.denialDays())
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.Malformed());
-      case AuditEvent.RecordsRemoved e -> remove(RetentionHead.find(log.head()), e, log);
+      case AuditEvent.RecordsRemoved e -> decideRemoval(RetentionState.decodeOrEmpty(log.head()), e, log);
     };
   }
 
@@ -41,18 +41,18 @@ final class AccessDecider {
   }
 
   /** All or nothing: each entry must be of this tenant and kind, old enough, and after those already removed. */
-  private static Decision remove(RetentionHead head, AuditEvent.RecordsRemoved event, LogView log) {
-    if (event.entries().isEmpty() || event.entries().size() > RetentionHead.MAX_REMOVED) {
+  private static Decision decideRemoval(RetentionState head, AuditEvent.RecordsRemoved event, LogView log) {
+    if (event.entries().isEmpty() || event.entries().size() > RetentionState.MAX_ENTRIES_PER_REMOVAL) {
       return Decision.refuse(new Refusal.Malformed());
     }
     int days = head.days(event.records());
-    long before = head.removed(event.records());
+    long before = head.removedUpTo(event.records());
     for (long sequence : event.entries()) {
       Optional<Header> entry = sequence <= before ? Optional.empty() : log.entry(sequence).map(Entry::header);
-      if (days == 0 || entry.isEmpty() || log.logTime() - entry.get().logTime() < days * DAY) {
+      if (days == 0 || entry.isEmpty() || log.logTime() - entry.get().logTime() < days * DAY_NANOS) {
         return Decision.refuse(new Refusal.NothingNew());
       }
-      if (entry.get().tenant() != log.tenant() || !event.records().areIn(entry.get().kind())) {
+      if (entry.get().tenant() != log.tenant() || !event.records().isStoredIn(entry.get().kind())) {
         return Decision.refuse(new Refusal.Malformed());
       }
       before = sequence;
@@ -61,7 +61,7 @@ final class AccessDecider {
   }
 
   /** Accepts the records if none is in the log yet. A gap before the first is allowed and stays visible in the log. */
-  private static Decision decide(AccessHead head, AuditEvent.AccessRecorded event) {
+  private static Decision decide(AccessRecordProgress head, AuditEvent.AccessRecorded event) {
     return head.covers(event.start(), event.first())
         ? Decision.refuse(new Refusal.NothingNew())
         : Decision.accept(event);

@@ -19,42 +19,42 @@ import java.util.Map;
  * A batch of access records (audit records of served requests), stored in one log entry. The entry publishes the Merkle
  * root of their salted hashes, so one record can be disclosed and proven without the others.
  *
- * @param first number of the first record; the others are consecutive
+ * @param firstNumber number of the first record; the others are consecutive
  * @param seed 32 random bytes from which the salts are derived, not copied
  * @param records at least one, from {@link AccessRecord#encode}, not copied; a record is empty if it was folded into an
  *     earlier one
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
+public record AccessFrame(long firstNumber, byte[] seed, List<byte[]> records) {
 
-  private static final int SEED = 32;
-  private static final byte[] LABEL = "spike/v1/record".getBytes(US_ASCII);
+  private static final int SEED_BYTES = 32;
+  private static final byte[] SALT_LABEL = "spike/v1/record".getBytes(US_ASCII);
   /** The same prefix as for any value: docs/verify.md, "Parts". */
-  private static final byte[] COMMITTED = {2, 2};
+  private static final byte[] COMMITMENT_PREFIX = {2, 2};
 
   /** With fresh salts. */
-  public static AccessFrame of(long first, List<byte[]> records) {
-    return new AccessFrame(first, Crypto.random(SEED), records);
+  public static AccessFrame of(long firstNumber, List<byte[]> records) {
+    return new AccessFrame(firstNumber, Crypto.random(SEED_BYTES), records);
   }
 
-  public long last() {
-    return first + records.size() - 1;
+  public long lastNumber() {
+    return firstNumber + records.size() - 1;
   }
 
   /** Whether the record at this 0-based index is empty because an equivalent earlier record in this entry counts it. */
-  public boolean isFolded(int index) {
+  public boolean isMerged(int index) {
     return records.get(index).length == 0;
   }
 
   /** The 32-byte salt of this record; reveals nothing about the other salts. */
   public byte[] salt(long number) {
-    return Crypto.sha256(LABEL, seed, ByteBuffer.allocate(8).putLong(number).array());
+    return Crypto.sha256(SALT_LABEL, seed, ByteBuffer.allocate(8).putLong(number).array());
   }
 
   /** SHA-256(0x02 ‖ 0x02 ‖ salt ‖ u32 length ‖ record): a leaf of the tree is the hash of this. */
   public byte[] commitment(long number) {
-    byte[] record = records.get(Math.toIntExact(number - first));
-    return Crypto.sha256(COMMITTED, salt(number), ByteBuffer.allocate(4).putInt(record.length).array(), record);
+    byte[] record = records.get(Math.toIntExact(number - firstNumber));
+    return Crypto.sha256(COMMITMENT_PREFIX, salt(number), ByteBuffer.allocate(4).putInt(record.length).array(), record);
   }
 
   /** The tree over the commitments, for its root and for proofs. */
@@ -62,7 +62,7 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
     Map<Long, byte[]> nodes = new HashMap<>();
     MerkleTree tree = new MerkleTree((level, index) -> nodes.get(nodeKey(level, index)));
     for (int i = 0; i < records.size(); i++) {
-      tree.append(i, TreeHash.leaf(commitment(first + i)))
+      tree.append(i, TreeHash.leaf(commitment(firstNumber + i)))
           .forEach(node -> nodes.put(nodeKey(node.level(), node.index()), node.hash()));
     }
     return tree;
@@ -83,10 +83,10 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
         .addAllRecords(records.stream().map(UnsafeByteOperations::unsafeWrap).toList()).build().toByteArray();
   }
 
-  public static AccessFrame decode(long first, byte[] content) throws DecryptionException {
+  public static AccessFrame decode(long firstNumber, byte[] content) throws DecryptionException {
     try {
       Accesses in = Accesses.parseFrom(content);
-      return new AccessFrame(first, in.getSeed().toByteArray(),
+      return new AccessFrame(firstNumber, in.getSeed().toByteArray(),
           in.getRecordsList().stream().map(ByteString::toByteArray).toList());
     } catch (InvalidProtocolBufferException _) {
       throw new DecryptionException("malformed access records");
@@ -96,6 +96,6 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
   /** Shows the count, never the contents. */
   @Override
   public String toString() {
-    return "AccessFrame[" + first + " to " + last() + "]";
+    return "AccessFrame[" + firstNumber + " to " + lastNumber() + "]";
   }
 }

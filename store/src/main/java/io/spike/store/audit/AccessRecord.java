@@ -18,16 +18,16 @@ import io.spike.store.proto.Access;
  * @param outcome stable error code; empty on success
  * @param version the secret version read or written, 0 for none
  * @param count number of responses represented, which differ only in time and request ID; the ID is the first one's
- * @param last arrival time of the last of them
+ * @param lastTime arrival time of the last of them
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
  */
 public record AccessRecord(String actor, String operation, String path, String policy, String address, String request,
-    long time, String outcome, long version, int count, long last, String presenter, String login) {
+    long time, String outcome, long version, int count, long lastTime, String presenter, String login) {
 
   public AccessRecord(String actor, String operation, String path, String policy, String address, String request,
-      long time, String outcome, long version, int count, long last) {
-    this(actor, operation, path, policy, address, request, time, outcome, version, count, last, "", "");
+      long time, String outcome, long version, int count, long lastTime) {
+    this(actor, operation, path, policy, address, request, time, outcome, version, count, lastTime, "", "");
   }
 
   /** A single response that involves no version. */
@@ -41,7 +41,7 @@ public record AccessRecord(String actor, String operation, String path, String p
     Access.Builder out = Access.newBuilder().setActor(actor).setOperation(operation).setPath(path).setPolicy(policy)
         .setClientAddress(address).setRequest(request).setTime(time).setOutcome(outcome).setVersion(version)
         .setPresenter(presenter).setLogin(login);
-    return (count == 1 ? out : out.setCount(count).setLast(last)).build().toByteArray();
+    return (count == 1 ? out : out.setCount(count).setLast(lastTime)).build().toByteArray();
   }
 
   public static AccessRecord decode(byte[] record) throws DecryptionException {
@@ -56,14 +56,14 @@ public record AccessRecord(String actor, String operation, String path, String p
   }
 
   /** The fields that equivalent records share: all except time and request ID. */
-  public AccessRecord kind() {
+  public AccessRecord mergeKey() {
     return new AccessRecord(actor, operation, path, policy, address, "", 0, outcome, version, 1, 0, presenter, login);
   }
 
-  /** Merges two records of the same {@link #kind}, keeping this one's request ID. */
+  /** Merges two records of the same {@link #mergeKey}, keeping this one's request ID. */
   public AccessRecord merge(AccessRecord other) {
     return new AccessRecord(actor, operation, path, policy, address, request, Math.min(time, other.time), outcome,
-        version, count + other.count, Math.max(last, other.last), presenter, login);
+        version, count + other.count, Math.max(lastTime, other.lastTime), presenter, login);
   }
 
   /** Whether this identity made the request: as the actor, or by presenting the actor's token. */

@@ -1,20 +1,20 @@
 package io.spike.store.audit;
 
-import static io.spike.store.proposal.ProtoFields.exactly;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
 import static io.spike.store.proposal.ProtoFields.wrap;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.LogView;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -38,20 +38,20 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
-      return kind().since() > log.featureLevel() ? new AccessDenied("", count, first, last) : this;
+    public Command resolve(String path, EncryptionContext log) {
+      return kind().minFeatureLevel() > log.featureLevel() ? new AccessDenied("", count, first, last) : this;
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] name = node.getBytes(US_ASCII);
       ByteBuffer out = ByteBuffer.allocate(20 + (name.length == 0 ? 0 : 2 + name.length));
       out.putInt(count).putLong(first).putLong(last);
-      return (name.length == 0 ? out : Fields.putName(out, name)).array();
+      return (name.length == 0 ? out : Fields.putNodeName(out, name)).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getDenyAccessBuilder().setNode(node).setCount(count).setFirst(first).setLast(last);
     }
   }
@@ -74,14 +74,14 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] name = node.getBytes(US_ASCII);
       ByteBuffer out = ByteBuffer.allocate(8 * 3 + 32 + 2 + name.length).putLong(start).putLong(first);
-      return Fields.putName(out.putLong(last).put(root), name).array();
+      return Fields.putNodeName(out.putLong(last).put(root), name).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRecordAccessBuilder().setNode(node).setStart(start).setFirst(first).setLast(last).setRoot(wrap(root));
     }
   }
@@ -103,8 +103,8 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public Optional<Blinded> onlyStream() {
-      return Optional.of(RetentionHead.STREAM);
+    public Optional<BlindedName> fixedStream() {
+      return Optional.of(RetentionState.STREAM);
     }
 
     @Override
@@ -113,12 +113,12 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 4).putInt(accessDays).putInt(denialDays).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getChangeRetentionBuilder().setAnswers(accessDays).setDenials(denialDays);
     }
   }
@@ -129,7 +129,7 @@ public sealed interface AuditEvent extends Event, Command {
    * @param records the kind of all these records
    * @param entries sequences, ascending, at least one
    */
-  record RecordsRemoved(RetentionHead.Records records, List<Long> entries) implements AuditEvent {
+  record RecordsRemoved(RetentionState.RecordKind records, List<Long> entries) implements AuditEvent {
 
     @Override
     public EntryKind kind() {
@@ -137,18 +137,18 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public Optional<Blinded> onlyStream() {
-      return Optional.of(RetentionHead.STREAM);
+    public Optional<BlindedName> fixedStream() {
+      return Optional.of(RetentionState.STREAM);
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return Fields.putNumbers(ByteBuffer.allocate(1 + Fields.size(entries)).put((byte) records.code()), entries)
           .array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRemoveRecordsBuilder().setWhich(records.code()).addAllEntries(entries);
     }
   }
@@ -159,25 +159,25 @@ public sealed interface AuditEvent extends Event, Command {
   }
 
   @Override
-  default long last(byte[] head) {
-    if (RetentionHead.is(head)) {
-      return RetentionHead.decode(head).last();
+  default long lastSequence(byte[] head) {
+    if (RetentionState.isRetentionState(head)) {
+      return RetentionState.decode(head).lastSequence();
     }
-    AccessHead records = AccessHead.find(head);
-    return records.equals(AccessHead.EMPTY) ? AuditHeadCodec.decode(head) : records.last();
+    AccessRecordProgress records = AccessRecordProgress.decodeOrEmpty(head);
+    return records.equals(AccessRecordProgress.EMPTY) ? AuditHeadCodec.decode(head) : records.lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
-    fold.put(switch (this) {
+  default void evolve(Header header, MutableState fold) {
+    fold.putHead(switch (this) {
       case AccessDenied _ -> AuditHeadCodec.encode(header.sequence());
-      case AccessRecorded e -> AccessHead.evolve(header, e).encode();
-      case RetentionChanged e -> RetentionHead.find(fold.head()).after(header.sequence(), e).encode();
-      case RecordsRemoved e -> RetentionHead.find(fold.head()).after(header.sequence(), e).encode();
+      case AccessRecorded e -> AccessRecordProgress.evolve(header, e).encode();
+      case RetentionChanged e -> RetentionState.decodeOrEmpty(fold.head()).apply(header.sequence(), e).encode();
+      case RecordsRemoved e -> RetentionState.decodeOrEmpty(fold.head()).apply(header.sequence(), e).encode();
     });
     if (this instanceof RecordsRemoved removed) {
       removed.entries().forEach(entry -> {
-        if (removed.records() == RetentionHead.Records.ANSWERS) {
+        if (removed.records() == RetentionState.RecordKind.ANSWERS) {
           fold.removeValue(entry);
         } else {
           fold.removeDescriptor(entry);
@@ -194,17 +194,17 @@ public sealed interface AuditEvent extends Event, Command {
         int count = in.getInt();
         long first = in.getLong();
         long last = in.getLong();
-        yield new AccessDenied(Fields.name(in), count, first, last);
+        yield new AccessDenied(Fields.readNodeName(in), count, first, last);
       }
       case ACCESS_RECORDED -> {
         long start = in.getLong();
         long first = in.getLong();
         long last = in.getLong();
-        byte[] root = Fields.bytes(in, 32);
-        yield new AccessRecorded(Fields.name(in), start, first, last, root);
+        byte[] root = Fields.readBytes(in, 32);
+        yield new AccessRecorded(Fields.readNodeName(in), start, first, last, root);
       }
       case RETENTION_CHANGED -> new RetentionChanged(in.getInt(), in.getInt());
-      case RECORDS_REMOVED -> new RecordsRemoved(RetentionHead.Records.of(in.get()), Fields.numbers(in));
+      case RECORDS_REMOVED -> new RecordsRemoved(RetentionState.RecordKind.of(in.get()), Fields.readNumbers(in));
       default -> throw new IllegalArgumentException("kind " + kind + " is not an audit event");
     };
   }
@@ -213,19 +213,19 @@ public sealed interface AuditEvent extends Event, Command {
     return switch (in.getBodyCase()) {
       case DENY_ACCESS -> {
         var body = in.getDenyAccess();
-        require(body.getNode().isEmpty() || NodeErasure.isName(body.getNode()));
+        require(body.getNode().isEmpty() || NodeErasure.isValidNodeName(body.getNode()));
         yield new AccessDenied(body.getNode(), body.getCount(), body.getFirst(), body.getLast());
       }
       case RECORD_ACCESS -> {
         var body = in.getRecordAccess();
-        require(NodeErasure.isName(body.getNode()) && body.getStart() > 0);
+        require(NodeErasure.isValidNodeName(body.getNode()) && body.getStart() > 0);
         require(body.getFirst() > 0 && body.getLast() >= body.getFirst());
         yield new AccessRecorded(body.getNode(), body.getStart(), body.getFirst(), body.getLast(),
-            exactly(body.getRoot(), 32));
+            requireLength(body.getRoot(), 32));
       }
       case CHANGE_RETENTION ->
         new RetentionChanged(in.getChangeRetention().getAnswers(), in.getChangeRetention().getDenials());
-      case REMOVE_RECORDS -> new RecordsRemoved(RetentionHead.Records.of(in.getRemoveRecords().getWhich()),
+      case REMOVE_RECORDS -> new RecordsRemoved(RetentionState.RecordKind.of(in.getRemoveRecords().getWhich()),
           List.copyOf(in.getRemoveRecords().getEntriesList()));
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not an audit command");
     };

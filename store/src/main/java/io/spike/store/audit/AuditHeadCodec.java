@@ -14,8 +14,8 @@ public final class AuditHeadCodec {
   private AuditHeadCodec() {}
 
   /** The stored form, as specified in docs/verify.md. */
-  public static byte[] encode(long last) {
-    return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(last).array();
+  public static byte[] encode(long lastSequence) {
+    return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(lastSequence).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */

@@ -20,6 +20,6 @@ public record Backup(Cluster cluster, LogPosition position, long time, boolean s
 
   /** The public key that signed it, as {@code spike audit key} prints it. */
   public String key() {
-    return LogKey.vkey(Checkpoint.origin(cluster), cluster.logPublicKey());
+    return LogKey.verifierKey(Checkpoint.origin(cluster), cluster.logPublicKey());
   }
 }

@@ -35,13 +35,13 @@ public final class BackupFile {
   private static final byte[] MAGIC = "spike backup 1\n".getBytes(UTF_8);
   /** Maximum chunk size: a row holds a value of at most 1 MiB plus overhead. */
   private static final int MAX_CHUNK_BYTES = 4 << 20;
-  private static final int MAX_HEAD_BYTES = 4096;
-  private static final int HASH = 32;
+  private static final int MAX_CHECKPOINT_BYTES = 4096;
+  private static final int HASH_BYTES = 32;
 
   /** Signs with the log key. */
   public interface Signer {
     /** Signs the tree head. */
-    SignedCheckpoint sign(io.spike.store.checkpoint.Checkpoint head);
+    SignedCheckpoint sign(io.spike.store.checkpoint.Checkpoint signedCheckpoint);
 
     /** Signs a text, which must be distinguishable from everything else this key signs. */
     byte[] sign(byte[] text);
@@ -64,29 +64,29 @@ public final class BackupFile {
   public static Backup write(LogCopy log, Optional<Signer> signer, OutputStream file) throws IOException {
     MessageDigest digest = Crypto.sha256();
     DataOutputStream out = new DataOutputStream(new DigestOutputStream(file, digest));
-    ChunkVerifier check = new ChunkVerifier();
+    ChunkVerifier verifier = new ChunkVerifier();
     out.write(MAGIC);
-    log.writeChunks(Crypto.random(LogChunk.ID), chunk -> {
-      check.accept(chunk);
+    log.writeChunks(Crypto.random(LogChunk.ID_BYTES), chunk -> {
+      verifier.accept(chunk);
       byte[] bytes = chunk.encode();
       out.writeInt(bytes.length);
       out.write(bytes);
     });
     out.writeInt(0);
-    byte[] head = signer.map(key -> sign(key, check)).orElse("").getBytes(UTF_8);
-    out.writeInt(head.length);
-    out.write(head);
+    byte[] signedCheckpoint = signer.map(key -> sign(key, verifier)).orElse("").getBytes(UTF_8);
+    out.writeInt(signedCheckpoint.length);
+    out.write(signedCheckpoint);
     byte[] text = signedText(digest);
-    out.write(signer.map(key -> key.sign(text)).orElse(new byte[Ed25519.SIGNATURE]));
+    out.write(signer.map(key -> key.sign(text)).orElse(new byte[Ed25519.SIGNATURE_BYTES]));
     out.flush();
     byte[] hash = copy(digest).digest();
     file.write(hash);
-    return backup(check, signer.isPresent(), hash);
+    return summarize(verifier, signer.isPresent(), hash);
   }
 
-  private static String sign(Signer key, ChunkVerifier check) {
+  private static String sign(Signer key, ChunkVerifier verifier) {
     try {
-      return key.sign(check.checkpoint()).note();
+      return key.sign(verifier.checkpoint()).note();
     } catch (DamagedException e) {
       throw new IllegalStateException("the log copy has no final chunk", e);
     }
@@ -103,26 +103,26 @@ public final class BackupFile {
   public static Backup read(InputStream file, Reader reader) throws IOException {
     MessageDigest digest = Crypto.sha256();
     DataInputStream in = new DataInputStream(new DigestInputStream(file, digest));
-    ChunkVerifier check = new ChunkVerifier();
+    ChunkVerifier verifier = new ChunkVerifier();
     try {
       if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
         throw new DamagedException("the file is not a backup", null);
       }
-      for (int length = length(in, MAX_CHUNK_BYTES); length > 0; length = length(in, MAX_CHUNK_BYTES)) {
+      for (int length = readLength(in, MAX_CHUNK_BYTES); length > 0; length = readLength(in, MAX_CHUNK_BYTES)) {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
         LogChunk chunk = LogChunk.decode(bytes)
             .orElseThrow(() -> new DamagedException("the backup contains a malformed chunk", null));
-        check.accept(chunk);
+        verifier.accept(chunk);
         reader.accept(chunk, bytes);
       }
-      byte[] head = new byte[length(in, MAX_HEAD_BYTES)];
-      in.readFully(head);
+      byte[] signedCheckpoint = new byte[readLength(in, MAX_CHECKPOINT_BYTES)];
+      in.readFully(signedCheckpoint);
       byte[] text = signedText(digest);
-      byte[] signature = new byte[Ed25519.SIGNATURE];
+      byte[] signature = new byte[Ed25519.SIGNATURE_BYTES];
       in.readFully(signature);
       byte[] expected = copy(digest).digest();
-      byte[] hash = new byte[HASH];
+      byte[] hash = new byte[HASH_BYTES];
       in.readFully(hash);
       if (!Arrays.equals(expected, hash)) {
         throw new DamagedException("the backup's checksum does not match", null);
@@ -130,16 +130,16 @@ public final class BackupFile {
       if (in.read() >= 0) {
         throw new DamagedException("the backup has trailing data", null);
       }
-      if (head.length > 0) {
-        requireSigned(check, new String(head, UTF_8), text, signature);
+      if (signedCheckpoint.length > 0) {
+        requireSigned(verifier, new String(signedCheckpoint, UTF_8), text, signature);
       }
-      return backup(check, head.length > 0, hash);
+      return summarize(verifier, signedCheckpoint.length > 0, hash);
     } catch (EOFException e) {
       throw new DamagedException("the backup is truncated", e);
     }
   }
 
-  private static int length(DataInputStream in, int max) throws IOException {
+  private static int readLength(DataInputStream in, int max) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > max) {
       throw new DamagedException("the backup contains a chunk with an invalid length", null);
@@ -147,13 +147,13 @@ public final class BackupFile {
     return length;
   }
 
-  private static void requireSigned(ChunkVerifier check, String head, byte[] text, byte[] signature)
+  private static void requireSigned(ChunkVerifier verifier, String signedCheckpoint, byte[] text, byte[] signature)
       throws DamagedException {
-    byte[] key = check.state().initialized().logPublicKey();
-    boolean good = SignedCheckpoint.parse(head)
+    byte[] key = verifier.state().requireCluster().logPublicKey();
+    boolean checkpointMatches = SignedCheckpoint.parse(signedCheckpoint)
         .filter(note -> note.isSignedBy(key)).map(SignedCheckpoint::checkpoint)
-        .map(signed -> signed.text()).equals(Optional.of(check.checkpoint().text()));
-    if (!good || !Ed25519.verify(key, text, signature)) {
+        .map(signed -> signed.text()).equals(Optional.of(verifier.checkpoint().text()));
+    if (!checkpointMatches || !Ed25519.verify(key, text, signature)) {
       throw new DamagedException("the backup's signature does not match its log key", null);
     }
   }
@@ -174,9 +174,9 @@ public final class BackupFile {
     }
   }
 
-  private static Backup backup(ChunkVerifier check, boolean signed, byte[] hash) throws DamagedException {
-    LogState state = check.state();
-    Cluster cluster = state.initialized();
-    return new Backup(cluster, state.position(), state.logTime(), signed, check.signedUpTo(), hash);
+  private static Backup summarize(ChunkVerifier verifier, boolean signed, byte[] hash) throws DamagedException {
+    LogState state = verifier.state();
+    Cluster cluster = state.requireCluster();
+    return new Backup(cluster, state.position(), state.logTime(), signed, verifier.signedUpTo(), hash);
   }
 }

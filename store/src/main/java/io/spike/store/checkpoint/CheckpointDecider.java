@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 public final class CheckpointDecider {
 
   /** Minimum log time between two checkpoints, in nanoseconds. */
-  public static final long INTERVAL = 1_000_000_000;
+  public static final long MIN_INTERVAL_NANOS = 1_000_000_000;
 
   private CheckpointDecider() {}
 
@@ -35,26 +35,26 @@ public final class CheckpointDecider {
     if (!isDue(checkpoint.size(), log)) {
       return Decision.refuse(new Refusal.CheckpointNotDue());
     }
-    boolean right = Arrays.equals(checkpoint.root(), log.tree().root(checkpoint.size()))
+    boolean valid = Arrays.equals(checkpoint.root(), log.tree().root(checkpoint.size()))
         && signed.get().isSignedBy(cluster.logPublicKey());
-    return right ? Decision.accept(event) : Decision.refuse(new Refusal.CheckpointWrong());
+    return valid ? Decision.accept(event) : Decision.refuse(new Refusal.CheckpointWrong());
   }
 
   private static boolean isDue(long size, LogView log) {
     byte[] stored = log.head();
-    LogHead head = stored == null ? LogHead.EMPTY : LogHead.decode(stored);
-    boolean inTime = head.size() == 0 || log.logTime() - head.time() >= INTERVAL;
-    return size > head.size() && inTime && coversMore(head.size(), size, sequence -> isOfLogItself(log, sequence));
+    CheckpointState head = stored == null ? CheckpointState.EMPTY : CheckpointState.decode(stored);
+    boolean intervalElapsed = head.treeSize() == 0 || log.logTime() - head.time() >= MIN_INTERVAL_NANOS;
+    return size > head.treeSize() && intervalElapsed && hasOtherEntries(head.treeSize(), size, sequence -> isBookkeepingEntry(log, sequence));
   }
 
-  static boolean isOfLogItself(LogView log, long sequence) {
+  static boolean isBookkeepingEntry(LogView log, long sequence) {
     return log.entry(sequence).orElseThrow().header().kind().subject() == Subject.LOG;
   }
 
   /** Whether any entry after {@code covered} up to {@code end} is not of the log's own stream. */
-  public static boolean coversMore(long covered, long end, LongPredicate ofLogItself) {
+  public static boolean hasOtherEntries(long covered, long end, LongPredicate isBookkeeping) {
     for (long sequence = covered + 1; sequence <= end; sequence++) {
-      if (!ofLogItself.test(sequence)) {
+      if (!isBookkeeping.test(sequence)) {
         return true;
       }
     }

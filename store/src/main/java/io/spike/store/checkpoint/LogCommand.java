@@ -3,7 +3,7 @@ package io.spike.store.checkpoint;
 import static io.spike.store.proposal.ProtoFields.require;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.proposal.Command;
@@ -28,7 +28,7 @@ public sealed interface LogCommand extends Command permits LogEvent.Checkpointed
     }
 
     @Override
-    public Optional<Blinded> onlyStream() {
+    public Optional<BlindedName> fixedStream() {
       return Optional.of(StateRootHead.STREAM);
     }
 
@@ -38,7 +38,7 @@ public sealed interface LogCommand extends Command permits LogEvent.Checkpointed
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       var body = out.getRecordStateRootBuilder();
       scrub.ifPresent(
           range -> body.setFamily(range.family()).setFrom(wrap(range.from())).setLimit(range.limit()));

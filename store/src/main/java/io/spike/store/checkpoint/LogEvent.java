@@ -2,11 +2,11 @@ package io.spike.store.checkpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.proposal.Decision;
@@ -33,8 +33,8 @@ public sealed interface LogEvent extends Event {
     }
 
     @Override
-    public Optional<Blinded> onlyStream() {
-      return Optional.of(Blinded.NONE);
+    public Optional<BlindedName> fixedStream() {
+      return Optional.of(BlindedName.NONE);
     }
 
     @Override
@@ -43,19 +43,19 @@ public sealed interface LogEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] text = checkpoint.getBytes(UTF_8);
       return ByteBuffer.allocate(4 + text.length).putInt(text.length).put(text).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRecordCheckpointBuilder().setCheckpoint(checkpoint);
     }
 
     @Override
-    public long last(byte[] head) {
-      return LogHead.decode(head).last();
+    public long lastSequence(byte[] head) {
+      return CheckpointState.decode(head).lastSequence();
     }
   }
 
@@ -74,42 +74,42 @@ public sealed interface LogEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] range = ScrubRangeCodec.encode(scrub);
       return ByteBuffer.allocate(8 + 32 + range.length).putLong(sequence).put(root).put(range).array();
     }
 
     @Override
-    public long last(byte[] head) {
-      return StateRootHead.decode(head).last();
+    public long lastSequence(byte[] head) {
+      return StateRootHead.decode(head).lastSequence();
     }
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     byte[] head = fold.head();
     switch (this) {
       case Checkpointed e -> {
-        LogHead old = head == null ? LogHead.EMPTY : LogHead.decode(head);
-        fold.put(old.evolve(header, e).encode());
+        CheckpointState old = head == null ? CheckpointState.EMPTY : CheckpointState.decode(head);
+        fold.putHead(old.evolve(header, e).encode());
       }
       case StateRootRecorded e -> {
         // Apply takes the root from this same state, so a mismatch can only show up in a replay of the event log.
-        if (e.sequence() != fold.sequence() || !Arrays.equals(e.root(), fold.root())) {
+        if (e.sequence() != fold.sequence() || !Arrays.equals(e.root(), fold.stateRoot())) {
           throw new IllegalStateException("entry " + header.sequence() + " records a state root for sequence "
               + e.sequence() + " that does not match the preceding entries");
         }
         StateRootHead old = head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);
-        fold.put(old.evolve(header, e).encode());
+        fold.putHead(old.evolve(header, e).encode());
       }
     }
   }
 
   static LogEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
-      case CHECKPOINTED -> new Checkpointed(Fields.text(in));
+      case CHECKPOINTED -> new Checkpointed(Fields.readText(in));
       case STATE_ROOT_RECORDED ->
-        new StateRootRecorded(in.getLong(), Fields.bytes(in, 32), ScrubRangeCodec.decode(in));
+        new StateRootRecorded(in.getLong(), Fields.readBytes(in, 32), ScrubRangeCodec.decode(in));
       default -> throw new IllegalArgumentException("kind " + kind + " is not a log event");
     };
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class LogKey {
 
   /** Bytes of a key hash. */
-  public static final int HASH = 4;
+  public static final int HASH_BYTES = 4;
   private static final byte[] TYPE = {1};
   private static final byte[] NEW_LINE = {'\n'};
 
@@ -27,7 +27,7 @@ public final class LogKey {
    * @param publicKey raw, 32 bytes
    */
   public static byte[] hash(String name, byte[] publicKey) {
-    return Arrays.copyOf(Crypto.sha256(name.getBytes(UTF_8), NEW_LINE, TYPE, publicKey), HASH);
+    return Arrays.copyOf(Crypto.sha256(name.getBytes(UTF_8), NEW_LINE, TYPE, publicKey), HASH_BYTES);
   }
 
   /** Name and hash, without the key: {@code <name>+<hash, 8 hex digits>}. */
@@ -36,23 +36,23 @@ public final class LogKey {
   }
 
   /**
-   * The raw public key in a {@link #vkey}; empty if {@code vkey} is not a verifier key for this log name. Never throws.
+   * The raw public key in a {@link #verifierKey}; empty if {@code vkey} is not a verifier key for this log name. Never throws.
    */
   public static Optional<byte[]> publicKey(String name, String vkey) {
     try {
-      byte[] typed = Base64.getDecoder().decode(vkey.substring(name.length() + 1 + 2 * HASH + 1));
-      byte[] key = Arrays.copyOfRange(typed, TYPE.length, typed.length);
-      return vkey(name, key).equals(vkey) ? Optional.of(key) : Optional.empty();
+      byte[] typedKey = Base64.getDecoder().decode(vkey.substring(name.length() + 1 + 2 * HASH_BYTES + 1));
+      byte[] key = Arrays.copyOfRange(typedKey, TYPE.length, typedKey.length);
+      return verifierKey(name, key).equals(vkey) ? Optional.of(key) : Optional.empty();
     } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
       return Optional.empty();
     }
   }
 
   /** The verifier key: {@code <name>+<hash, 8 hex digits>+<base64 of 0x01 ‖ public key>}. */
-  public static String vkey(String name, byte[] publicKey) {
-    byte[] typed = new byte[TYPE.length + publicKey.length];
-    typed[0] = TYPE[0];
-    System.arraycopy(publicKey, 0, typed, TYPE.length, publicKey.length);
-    return id(name, publicKey) + "+" + Base64.getEncoder().encodeToString(typed);
+  public static String verifierKey(String name, byte[] publicKey) {
+    byte[] typedKey = new byte[TYPE.length + publicKey.length];
+    typedKey[0] = TYPE[0];
+    System.arraycopy(publicKey, 0, typedKey, TYPE.length, publicKey.length);
+    return id(name, publicKey) + "+" + Base64.getEncoder().encodeToString(typedKey);
   }
 }

@@ -11,7 +11,7 @@ import io.spike.store.proposal.Refusal;
 public final class StateRootDecider {
 
   /** Minimum log time between two state roots, in nanoseconds. */
-  public static final long INTERVAL = 1_000_000_000;
+  public static final long MIN_INTERVAL_NANOS = 1_000_000_000;
 
   private StateRootDecider() {}
 
@@ -25,11 +25,11 @@ public final class StateRootDecider {
   static Decision decide(LogCommand.RecordStateRoot command, LogView log) {
     byte[] stored = log.head();
     StateRootHead head = stored == null ? StateRootHead.EMPTY : StateRootHead.decode(stored);
-    boolean inTime = head.last() == 0 || log.logTime() - head.time() >= INTERVAL;
-    boolean due = inTime && (command.scrub().isPresent() || CheckpointDecider.coversMore(head.last(), log.sequence(),
-        sequence -> CheckpointDecider.isOfLogItself(log, sequence)));
+    boolean intervalElapsed = head.lastSequence() == 0 || log.logTime() - head.time() >= MIN_INTERVAL_NANOS;
+    boolean due = intervalElapsed && (command.scrub().isPresent() || CheckpointDecider.hasOtherEntries(head.lastSequence(), log.sequence(),
+        sequence -> CheckpointDecider.isBookkeepingEntry(log, sequence)));
     return due
-        ? Decision.accept(new LogEvent.StateRootRecorded(log.sequence(), log.root().clone(), command.scrub()))
+        ? Decision.accept(new LogEvent.StateRootRecorded(log.sequence(), log.stateRoot().clone(), command.scrub()))
         : Decision.refuse(new Refusal.StateRootNotDue());
   }
 }

@@ -33,15 +33,15 @@ final class ClusterDecider {
 
   private static Decision distribute(Cluster cluster, ClusterEvent.ShardsDistributed event) {
     Rotation rotation = cluster.rotation();
-    boolean known = rotation == null ? cluster.distributed() : rotation.distributed();
+    boolean alreadyDistributed = rotation == null ? cluster.shardsDistributed() : rotation.shardsDistributed();
     return event.rootEpoch() != cluster.rootEpoch()
         ? Decision.refuse(new Refusal.StaleEpoch())
-        : known ? Decision.refuse(new Refusal.AlreadyInitialized()) : Decision.accept(event);
+        : alreadyDistributed ? Decision.refuse(new Refusal.AlreadyInitialized()) : Decision.accept(event);
   }
 
   /** A cluster sealed before all Keepers hold their shards might never be unsealed again. */
   private static Decision seal(Cluster cluster, ClusterEvent.Sealed event) {
-    return !cluster.distributed()
+    return !cluster.shardsDistributed()
         ? Decision.refuse(new Refusal.NotReady())
         : cluster.sealed() ? Decision.refuse(new Refusal.NothingNew()) : Decision.accept(event);
   }
@@ -54,13 +54,13 @@ final class ClusterDecider {
   }
 
   /** One level at a time, so that a proposal cannot raise the log beyond what any version supports. */
-  private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event, int newest) {
+  private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event, int maxFeatureLevel) {
     if (event.level() != cluster.featureLevel() + 1) {
       return Decision.refuse(new Refusal.NothingNew());
     }
-    if (event.level() > newest) {
+    if (event.level() > maxFeatureLevel) {
       throw new NewerLogException("the log was raised to feature level " + event.level()
-          + ", but this version supports only up to " + newest + "; upgrade this node");
+          + ", but this version supports only up to " + maxFeatureLevel + "; upgrade this node");
     }
     return Decision.accept(event);
   }

@@ -1,15 +1,15 @@
 package io.spike.store.cluster;
 
-import static io.spike.store.proposal.ProtoFields.exactly;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
 import com.google.protobuf.ByteString;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
 import io.spike.store.proposal.Command;
@@ -44,7 +44,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer.allocate(16 + 1 + 1 + 32 + 32 * shares + 32 + 32 + 2);
       out.put(clusterId).put((byte) shares).put((byte) threshold).put(keyCheck);
       shardCommitments.forEach(out::put);
@@ -52,7 +52,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getInitializeClusterBuilder().setClusterId(wrap(clusterId)).setShares(shares).setThreshold(threshold)
           .setKeyCheck(wrap(keyCheck)).addAllShardCommitments(wrap(shardCommitments))
           .setLogPublicKey(wrap(logPublicKey)).setSealPublicKey(wrap(sealPublicKey));
@@ -68,12 +68,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4).putInt(rootEpoch).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getDistributeShardsBuilder().setRootEpoch(rootEpoch);
     }
   }
@@ -87,12 +87,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(2).putShort((short) level).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRaiseFeatureLevelBuilder().setLevel(level);
     }
   }
@@ -106,12 +106,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return new byte[0];
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.setSeal(out.getSeal());
     }
   }
@@ -125,12 +125,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return new byte[]{(byte) source.code()};
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getUnsealBuilder().setSource(source.code());
     }
   }
@@ -144,12 +144,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4).putInt(rootEpoch).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getGiveRecoveryShardsBuilder().setRootEpoch(rootEpoch);
     }
   }
@@ -174,7 +174,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer.allocate(4 + 1 + 1 + 32 + 32 * shares + 1).putInt(rootEpoch);
       out.put((byte) shares).put((byte) threshold).put(keyCheck);
       shardCommitments.forEach(out::put);
@@ -182,7 +182,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getStartRootRotationBuilder().setRootEpoch(rootEpoch).setShares(shares).setThreshold(threshold)
           .setKeyCheck(wrap(keyCheck)).addAllShardCommitments(wrap(shardCommitments))
           .setDropsOldRecovery(dropsOldRecovery);
@@ -203,12 +203,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return Fields.putNumbers(ByteBuffer.allocate(4 + Fields.size(entries)).putInt(rootEpoch), entries).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRewrapKeysBuilder().setRootEpoch(rootEpoch).addAllEntries(entries);
     }
   }
@@ -228,12 +228,12 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 1).putInt(rootEpoch).put((byte) (dropsOldRecovery ? 1 : 0)).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getCloseRootRotationBuilder().setRootEpoch(rootEpoch).setDropsOldRecovery(dropsOldRecovery);
     }
   }
@@ -254,13 +254,13 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] name = node.getBytes(StandardCharsets.US_ASCII);
       return ByteBuffer.allocate(2 + name.length).put((byte) (joins ? 1 : 2)).put((byte) name.length).put(name).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getChangeMemberBuilder().setJoins(joins).setNode(node);
     }
   }
@@ -280,7 +280,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(8 + 8).putLong(epoch).putLong(lastKept).array();
     }
 
@@ -290,7 +290,7 @@ public sealed interface ClusterEvent extends Event, Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getStartEpochBuilder().setEpoch(epoch).setLastKept(lastKept);
     }
   }
@@ -301,8 +301,8 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   @Override
-  default Optional<Blinded> onlyStream() {
-    return Optional.of(Blinded.NONE);
+  default Optional<BlindedName> fixedStream() {
+    return Optional.of(BlindedName.NONE);
   }
 
   @Override
@@ -311,24 +311,24 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   @Override
-  default long last(byte[] head) {
-    return Cluster.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return Cluster.decode(head).lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     byte[] head = fold.head();
     Cluster old = head == null ? null : Cluster.decode(head);
-    fold.put(Cluster.evolve(old, header, this, fold.keyRows()).encode());
+    fold.putHead(Cluster.evolve(old, header, this, fold.keyRowCount()).encode());
     switch (this) {
       case Initialized _ -> fold.createSystemTenant();
       // The seal is an input to every authorization, so earlier decisions must be made again.
-      case Sealed _,Unsealed _ -> fold.changePermissions(0);
+      case Sealed _,Unsealed _ -> fold.markPermissionsChanged(0);
       case KeysRewrapped e -> e.entries().forEach(fold::removeKeys);
-      case RootRotationClosed _ -> fold.removeKeys(Cluster.existing(old).root().since());
+      case RootRotationClosed _ -> fold.removeKeys(Cluster.requireInitialized(old).root().startSequence());
       case FeatureLevelRaised e -> {
-        if (e.level() == FeatureLevel.USE) {
-          fold.countUsage();
+        if (e.level() == FeatureLevel.USAGE_TRACKING) {
+          fold.recountUsage();
         }
       }
       case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _ -> {
@@ -339,11 +339,11 @@ public sealed interface ClusterEvent extends Event, Command {
   static ClusterEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case INITIALIZED -> {
-        byte[] clusterId = Fields.bytes(in, 16);
+        byte[] clusterId = Fields.readBytes(in, 16);
         int shares = Byte.toUnsignedInt(in.get());
         int threshold = Byte.toUnsignedInt(in.get());
-        yield new Initialized(clusterId, shares, threshold, Fields.bytes(in, 32), Fields.hashes(in, shares),
-            Fields.bytes(in, 32), Fields.bytes(in, 32), Short.toUnsignedInt(in.getShort()));
+        yield new Initialized(clusterId, shares, threshold, Fields.readBytes(in, 32), Fields.readHashes(in, shares),
+            Fields.readBytes(in, 32), Fields.readBytes(in, 32), Short.toUnsignedInt(in.getShort()));
       }
       case SHARDS_DISTRIBUTED -> new ShardsDistributed(in.getInt());
       case FEATURE_LEVEL_RAISED -> new FeatureLevelRaised(Short.toUnsignedInt(in.getShort()));
@@ -354,13 +354,13 @@ public sealed interface ClusterEvent extends Event, Command {
         int rootEpoch = in.getInt();
         int shares = Byte.toUnsignedInt(in.get());
         int threshold = Byte.toUnsignedInt(in.get());
-        yield new RootRotationStarted(rootEpoch, shares, threshold, Fields.bytes(in, 32), Fields.hashes(in, shares),
+        yield new RootRotationStarted(rootEpoch, shares, threshold, Fields.readBytes(in, 32), Fields.readHashes(in, shares),
             in.get() == 1);
       }
-      case KEYS_REWRAPPED -> new KeysRewrapped(in.getInt(), Fields.numbers(in));
+      case KEYS_REWRAPPED -> new KeysRewrapped(in.getInt(), Fields.readNumbers(in));
       case ROOT_ROTATION_CLOSED -> new RootRotationClosed(in.getInt(), in.get() == 1);
       case MEMBER_CHANGED -> new MemberChanged(in.get() == 1,
-          new String(Fields.bytes(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII));
+          new String(Fields.readBytes(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII));
       case EPOCH_STARTED -> new EpochStarted(in.getLong(), in.getLong());
       default -> throw new IllegalArgumentException("kind " + kind + " is not a cluster event");
     };
@@ -370,14 +370,14 @@ public sealed interface ClusterEvent extends Event, Command {
     return switch (in.getBodyCase()) {
       case INITIALIZE_CLUSTER -> {
         var body = in.getInitializeCluster();
-        yield new Initialized(exactly(body.getClusterId(), 16), body.getShares(), body.getThreshold(),
-            exactly(body.getKeyCheck(), 32),
+        yield new Initialized(requireLength(body.getClusterId(), 16), body.getShares(), body.getThreshold(),
+            requireLength(body.getKeyCheck(), 32),
             shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
-            exactly(body.getLogPublicKey(), 32), exactly(body.getSealPublicKey(), 32), FeatureLevel.FIRST);
+            requireLength(body.getLogPublicKey(), 32), requireLength(body.getSealPublicKey(), 32), FeatureLevel.FIRST);
       }
       case DISTRIBUTE_SHARDS -> new ShardsDistributed(in.getDistributeShards().getRootEpoch());
       case RAISE_FEATURE_LEVEL -> {
-        require(in.getRaiseFeatureLevel().getLevel() <= FeatureLevel.LARGEST);
+        require(in.getRaiseFeatureLevel().getLevel() <= FeatureLevel.MAX_ENCODABLE);
         yield new FeatureLevelRaised(in.getRaiseFeatureLevel().getLevel());
       }
       case SEAL -> new Sealed();
@@ -386,7 +386,7 @@ public sealed interface ClusterEvent extends Event, Command {
       case START_ROOT_ROTATION -> {
         var body = in.getStartRootRotation();
         yield new RootRotationStarted(body.getRootEpoch(), body.getShares(), body.getThreshold(),
-            exactly(body.getKeyCheck(), 32),
+            requireLength(body.getKeyCheck(), 32),
             shareSet(body.getShares(), body.getThreshold(), body.getShardCommitmentsList()),
             body.getDropsOldRecovery());
       }
@@ -408,6 +408,6 @@ public sealed interface ClusterEvent extends Event, Command {
   private static List<byte[]> shareSet(int shares, int threshold, List<ByteString> commitments) {
     require(shares >= 1 && shares <= 255 && commitments.size() == shares);
     require(threshold >= 1 && threshold <= shares);
-    return commitments.stream().map(c -> exactly(c, 32)).toList();
+    return commitments.stream().map(c -> requireLength(c, 32)).toList();
   }
 }

@@ -6,7 +6,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.proposal.ControlProposalBuilder;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -19,7 +19,7 @@ import java.util.List;
 public final class ClusterProposals {
 
   private static final int FIRST_EPOCH = 1;
-  private static final int RAW_KEY = 32;
+  private static final int RAW_KEY_BYTES = 32;
 
   private ClusterProposals() {}
 
@@ -47,9 +47,9 @@ public final class ClusterProposals {
           root.wrap(WrappedKey.Type.NAME, 0, 0, nameKey), wrapPrivate(root, WrappedKey.Type.LOG, log),
           wrapPrivate(root, WrappedKey.Type.SEAL_TIME, sealTime), root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, shareSet));
       ClusterEvent initialized = new ClusterEvent.Initialized(root.clusterId(), shardCommitments.size(), threshold,
-          RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, raw(log), raw(sealTime),
+          RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, rawPublicKey(log), rawPublicKey(sealTime),
           FeatureLevel.FIRST);
-      return new ControlEncrypter(root, keys, caller, initialized).keys(wrapped).encrypt();
+      return new ControlProposalBuilder(root, keys, caller, initialized).keys(wrapped).encrypt();
     }
   }
 
@@ -62,16 +62,16 @@ public final class ClusterProposals {
    * @param shardCommitments commitments of shards 1..n of the new share set
    * @param coefficients of the new share set, as for {@link #initialize}; the caller closes them
    * @param currentCoefficients the same for the share set being replaced
-   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
+   * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId identifies the request when it is retried
    */
   public static byte[] startRootRotation(RootKey current, RootKey next, TenantKeys system, Caller caller, int threshold,
       List<byte[]> shardCommitments, SecretBytes coefficients, SecretBytes currentCoefficients,
-      boolean dropsOldRecovery, String requestId) {
+      boolean skipsRecoveryShards, String requestId) {
     ClusterEvent started = new ClusterEvent.RootRotationStarted(next.epoch(), shardCommitments.size(), threshold,
-        RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments, dropsOldRecovery);
-    return new ControlEncrypter(current, system, caller, started).request(requestId)
-        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.link(next), next.link(current),
+        RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments, skipsRecoveryShards);
+    return new ControlProposalBuilder(current, system, caller, started).requestId(requestId)
+        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.wrapRootKey(next), next.wrapRootKey(current),
             current.wrap(WrappedKey.Type.SHARE_SET, 0, 0, currentCoefficients)))
         .encrypt();
   }
@@ -86,9 +86,9 @@ public final class ClusterProposals {
   }
 
   /** Both curves' SubjectPublicKeyInfo ends with the 32 raw bytes (RFC 8410). */
-  private static byte[] raw(KeyPair pair) {
+  private static byte[] rawPublicKey(KeyPair pair) {
     byte[] spki = pair.getPublic().getEncoded();
-    return Arrays.copyOfRange(spki, spki.length - RAW_KEY, spki.length);
+    return Arrays.copyOfRange(spki, spki.length - RAW_KEY_BYTES, spki.length);
   }
 
   private static KeyPair keyPair(String algorithm) {

@@ -14,9 +14,9 @@ public final class FeatureLevel {
 
   public static final int FIRST = 1;
   /** From this level on, deciders reject proposals that older versions accepted but no node ever submitted. */
-  public static final int OWN_KEYS = 3;
+  public static final int STRICT_VALIDATION = 3;
   /** From this level on, every secret operation can expect a current version. */
-  public static final int EXPECTATIONS = 3;
+  public static final int EXPECTED_VERSIONS = 3;
   /** From this level on, a policy can grant {@code put}. */
   public static final int PUT_PERMISSION = 4;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
@@ -28,14 +28,14 @@ public final class FeatureLevel {
   /** From this level on, a proposal can require revisions of secrets and metadata records to be current. */
   public static final int PRECONDITIONS = 5;
   /** From this level on, the state tracks tenant usage. */
-  public static final int USE = 3;
+  public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */
-  public static final int EPOCHS = 3;
+  public static final int CLUSTER_EPOCHS = 3;
   /** The highest level that this version reads and writes. */
   public static final int NEWEST = 5;
 
   /** The largest level that an entry can encode. */
-  static final int LARGEST = 0xffff;
+  static final int MAX_ENCODABLE = 0xffff;
 
   private FeatureLevel() {}
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param threshold k of its share set
  * @param keyCheck the root key's key-check value
  * @param shardCommitments commitments of shards 1..n
- * @param since sequence of the entry that introduced it
+ * @param startSequence sequence of the entry that introduced it
  */
 public record RootEpoch(int number, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,
-    long since) {}
+    long startSequence) {}

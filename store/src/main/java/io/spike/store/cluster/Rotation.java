@@ -3,18 +3,18 @@ package io.spike.store.cluster;
 /**
  * A root key rotation in progress. Either root key unseals the store until it is closed. Immutable.
  *
- * @param from the epoch being replaced
- * @param distributed whether every Keeper is known to have held its shard of the new share set
- * @param remaining number of wrapped-key rows still under the old root key
- * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
+ * @param previousEpoch the epoch being replaced
+ * @param shardsDistributed whether every Keeper is known to have held its shard of the new share set
+ * @param remainingKeyRows number of wrapped-key rows still under the old root key
+ * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
  */
-public record Rotation(RootEpoch from, boolean distributed, long remaining, boolean dropsOldRecovery) {
+public record Rotation(RootEpoch previousEpoch, boolean shardsDistributed, long remainingKeyRows, boolean skipsRecoveryShards) {
 
   Rotation withDistributed() {
-    return new Rotation(from, true, remaining, dropsOldRecovery);
+    return new Rotation(previousEpoch, true, remainingKeyRows, skipsRecoveryShards);
   }
 
   Rotation withRewrapped(int rows) {
-    return new Rotation(from, distributed, remaining - rows, dropsOldRecovery);
+    return new Rotation(previousEpoch, shardsDistributed, remainingKeyRows - rows, skipsRecoveryShards);
   }
 }

@@ -21,9 +21,9 @@ final class RotationDecider {
   private RotationDecider() {}
 
   /** Starts a rotation; only one can be in progress. */
-  static Decision start(Cluster cluster, ClusterEvent.RootRotationStarted event, int encryptedUnder,
+  static Decision start(Cluster cluster, ClusterEvent.RootRotationStarted event, int proposalRootEpoch,
       List<WrappedKey> keys) {
-    if (!cluster.distributed()) {
+    if (!cluster.shardsDistributed()) {
       return Decision.refuse(new Refusal.NotReady());
     }
     if (cluster.sealed()) {
@@ -34,13 +34,13 @@ final class RotationDecider {
     }
     int old = cluster.rootEpoch();
     int next = event.rootEpoch();
-    if (encryptedUnder != old || next != old + 1) {
+    if (proposalRootEpoch != old || next != old + 1) {
       return Decision.refuse(new Refusal.StaleEpoch());
     }
-    List<Identity> expected = List.of(new Identity(WrappedKey.Type.SHARE_SET, 0, 0, next),
-        new Identity(WrappedKey.Type.ROOT, 0, next, old), new Identity(WrappedKey.Type.ROOT, 0, old, next),
-        new Identity(WrappedKey.Type.SHARE_SET, 0, 0, old));
-    return identities(keys).equals(expected)
+    List<KeyId> expected = List.of(new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, next),
+        new KeyId(WrappedKey.Type.ROOT, 0, next, old), new KeyId(WrappedKey.Type.ROOT, 0, old, next),
+        new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, old));
+    return keyIds(keys).equals(expected)
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }
@@ -52,14 +52,14 @@ final class RotationDecider {
    */
   static Decision rewrap(Cluster cluster, ClusterEvent.KeysRewrapped event, List<WrappedKey> keys,
       LongFunction<Optional<List<WrappedKey>>> rows) {
-    Refusal notReady = notReady(cluster, event.rootEpoch());
+    Refusal notReady = checkReady(cluster, event.rootEpoch());
     if (notReady != null) {
       return Decision.refuse(notReady);
     }
-    List<Identity> expected = new ArrayList<>();
+    List<KeyId> expected = new ArrayList<>();
     long last = 0;
     for (long entry : event.entries()) {
-      Optional<List<WrappedKey>> row = entry > last && entry < cluster.root().since()
+      Optional<List<WrappedKey>> row = entry > last && entry < cluster.root().startSequence()
           ? rows.apply(entry)
           : Optional.empty();
       if (row.isEmpty()) {
@@ -67,31 +67,31 @@ final class RotationDecider {
       }
       last = entry;
       row.get().stream().filter(key -> key.type() != WrappedKey.Type.SHARE_SET)
-          .forEach(key -> expected.add(Identity.of(key, event.rootEpoch())));
+          .forEach(key -> expected.add(KeyId.of(key, event.rootEpoch())));
     }
-    return last > 0 && identities(keys).equals(expected)
+    return last > 0 && keyIds(keys).equals(expected)
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }
 
   /** Closes the rotation once every Keeper and every key uses the new root key and its recovery shards were issued. */
   static Decision close(Cluster cluster, ClusterEvent.RootRotationClosed event, List<WrappedKey> keys) {
-    Refusal notReady = notReady(cluster, event.rootEpoch());
+    Refusal notReady = checkReady(cluster, event.rootEpoch());
     if (notReady != null) {
       return Decision.refuse(notReady);
     }
     Rotation rotation = cluster.rotation();
-    boolean recoverable = cluster.recoverable() == cluster.rootEpoch() || event.dropsOldRecovery()
-        || rotation != null && rotation.dropsOldRecovery();
-    if (rotation == null || rotation.remaining() > 0 || !recoverable) {
+    boolean recoverable = cluster.recoveryShardsEpoch() == cluster.rootEpoch() || event.dropsOldRecovery()
+        || rotation != null && rotation.skipsRecoveryShards();
+    if (rotation == null || rotation.remainingKeyRows() > 0 || !recoverable) {
       return Decision.refuse(new Refusal.NotReady());
     }
-    return identities(keys).equals(List.of(new Identity(WrappedKey.Type.SHARE_SET, 0, 0, event.rootEpoch())))
+    return keyIds(keys).equals(List.of(new KeyId(WrappedKey.Type.SHARE_SET, 0, 0, event.rootEpoch())))
         ? Decision.accept(event)
         : Decision.refuse(new Refusal.Malformed());
   }
 
-  private static @Nullable Refusal notReady(Cluster cluster, int rootEpoch) {
+  private static @Nullable Refusal checkReady(Cluster cluster, int rootEpoch) {
     Rotation rotation = cluster.rotation();
     if (rotation == null) {
       return new Refusal.NothingNew();
@@ -99,18 +99,18 @@ final class RotationDecider {
     if (rootEpoch != cluster.rootEpoch()) {
       return new Refusal.StaleEpoch();
     }
-    return rotation.distributed() ? null : new Refusal.NotReady();
+    return rotation.shardsDistributed() ? null : new Refusal.NotReady();
   }
 
-  private static List<Identity> identities(List<WrappedKey> keys) {
-    return keys.stream().map(key -> Identity.of(key, key.rootEpoch())).toList();
+  private static List<KeyId> keyIds(List<WrappedKey> keys) {
+    return keys.stream().map(key -> KeyId.of(key, key.rootEpoch())).toList();
   }
 
   /** Identifies a key and the root epoch that wraps it. */
-  private record Identity(WrappedKey.Type type, int tenant, int keyEpoch, int rootEpoch) {
+  private record KeyId(WrappedKey.Type type, int tenant, int keyEpoch, int rootEpoch) {
 
-    static Identity of(WrappedKey key, int rootEpoch) {
-      return new Identity(key.type(), key.tenant(), key.keyEpoch(), rootEpoch);
+    static KeyId of(WrappedKey key, int rootEpoch) {
+      return new KeyId(key.type(), key.tenant(), key.keyEpoch(), rootEpoch);
     }
   }
 }

@@ -13,10 +13,10 @@ public final class EntryCodec {
 
   /** The stored bytes: header, u32 length of the facts, facts. */
   public static byte[] encode(Entry entry) {
-    byte[] facts = entry.event().facts();
-    ByteBuffer out = ByteBuffer.allocate(HeaderCodec.size(entry.header()) + 4 + facts.length);
+    byte[] eventData = entry.event().encodeData();
+    ByteBuffer out = ByteBuffer.allocate(HeaderCodec.size(entry.header()) + 4 + eventData.length);
     HeaderCodec.write(entry.header(), out);
-    return out.putInt(facts.length).put(facts).array();
+    return out.putInt(eventData.length).put(eventData).array();
   }
 
   /** The log time of a stored entry, nanoseconds since 1970, without reading the rest. */
@@ -29,7 +29,7 @@ public final class EntryCodec {
     try {
       return HeaderCodec.read(ByteBuffer.wrap(stored));
     } catch (BufferUnderflowException _) {
-      throw endsEarly(stored);
+      throw truncatedError(stored);
     }
   }
 
@@ -43,18 +43,18 @@ public final class EntryCodec {
         throw new IllegalArgumentException(
             "entry declares " + length + " bytes of event data but has " + in.remaining());
       }
-      Event event = Subjects.event(header.kind(), in);
+      Event event = SubjectDecoders.decodeEvent(header.kind(), in);
       if (in.hasRemaining()) {
         throw new IllegalArgumentException(
             "event data of kind " + header.kind() + " has " + in.remaining() + " trailing bytes");
       }
       return new Entry(header, event);
     } catch (BufferUnderflowException _) {
-      throw endsEarly(stored);
+      throw truncatedError(stored);
     }
   }
 
-  private static IllegalArgumentException endsEarly(byte[] stored) {
+  private static IllegalArgumentException truncatedError(byte[] stored) {
     return new IllegalArgumentException("entry is truncated after " + stored.length + " bytes");
   }
 }

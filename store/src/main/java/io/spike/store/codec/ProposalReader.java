@@ -1,12 +1,12 @@
 package io.spike.store.codec;
 
-import static io.spike.store.proposal.ProtoFields.exactly;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.Payload;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.Subject;
@@ -51,7 +51,7 @@ public final class ProposalReader {
   }
 
   private static EncryptedCommand decode(io.spike.store.proto.Command in) {
-    Command command = Subjects.command(Subject.of(in.getSubject()), in);
+    Command command = SubjectDecoders.decodeCommand(Subject.of(in.getSubject()), in);
     require(in.getKind() == command.kind().code());
     require(in.getScopesCount() <= 255);
     List<EncryptedPayload> payloads = new ArrayList<>();
@@ -63,14 +63,14 @@ public final class ProposalReader {
       require(Payload.isWellFormed(stored, payload.getSize()));
       payloads.add(new EncryptedPayload(
           new PayloadInfo(PayloadType.of(last), payload.getSize(),
-              exactly(payload.getCommitment(), PayloadInfo.COMMITMENT)),
+              requireLength(payload.getCommitment(), PayloadInfo.COMMITMENT_BYTES)),
           stored));
     }
     return new EncryptedCommand(command, blinded(in.getStream()), in.getKeyEpoch(), List.copyOf(in.getScopesList()),
         List.copyOf(payloads));
   }
 
-  private static Blinded blinded(ByteString bytes) {
-    return Blinded.of(exactly(bytes, Blinded.BYTES));
+  private static BlindedName blinded(ByteString bytes) {
+    return BlindedName.of(requireLength(bytes, BlindedName.BYTES));
   }
 }

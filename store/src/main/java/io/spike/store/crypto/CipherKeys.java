@@ -22,14 +22,14 @@ public final class CipherKeys implements AutoCloseable {
 
   private static final byte[] NO_AAD = {};
 
-  private final SortedMap<Integer, SecretBytes> own = new ConcurrentSkipListMap<>(
+  private final SortedMap<Integer, SecretBytes> ownKeys = new ConcurrentSkipListMap<>(
       (a, b) -> Integer.compareUnsigned(b, a));
   /** Newest first. */
-  private final List<SecretBytes> imported = new CopyOnWriteArrayList<>();
+  private final List<SecretBytes> importedKeys = new CopyOnWriteArrayList<>();
 
   /** Adds the key of an epoch and takes ownership of it; an existing key is kept. */
   public void addOwn(int epoch, SecretBytes key) {
-    if (own.putIfAbsent(epoch, key) != null) {
+    if (ownKeys.putIfAbsent(epoch, key) != null) {
       key.close();
     }
   }
@@ -39,18 +39,18 @@ public final class CipherKeys implements AutoCloseable {
     if (key.use(this::hasImported)) {
       key.close();
     } else {
-      imported.addFirst(key);
+      importedKeys.addFirst(key);
     }
   }
 
   /** Whether this key was imported. Timing does not depend on the key's bytes. */
   public boolean hasImported(byte[] key) {
-    return imported.stream().filter(known -> known.matches(key)).count() > 0;
+    return importedKeys.stream().filter(known -> known.matches(key)).count() > 0;
   }
 
   /** AES-256-GCM without AAD under the tenant's newest own key: fresh random nonce, ciphertext, tag. */
   public byte[] encrypt(byte[] plaintext) {
-    return Crypto.encrypt(own.values().iterator().next(), NO_AAD, plaintext);
+    return Crypto.encrypt(ownKeys.values().iterator().next(), NO_AAD, plaintext);
   }
 
   /**
@@ -60,18 +60,18 @@ public final class CipherKeys implements AutoCloseable {
    * @return empty if no key decrypts it
    */
   public Optional<byte[]> decrypt(byte[] encrypted, int offset) {
-    return Stream.concat(own.values().stream(), imported.stream())
+    return Stream.concat(ownKeys.values().stream(), importedKeys.stream())
         .flatMap(key -> decrypt(key, encrypted, offset).stream()).findFirst();
   }
 
   /** As {@link #encrypt(byte[])}, of any length; closes neither stream. */
   public void encrypt(InputStream plaintext, OutputStream encrypted) throws IOException {
-    GcmStream.encrypt(own.values().iterator().next(), plaintext, encrypted);
+    GcmStream.encrypt(ownKeys.values().iterator().next(), plaintext, encrypted);
   }
 
   /** A nonce, ciphertext and tag that can be read repeatedly. */
   @FunctionalInterface
-  public interface Encrypted {
+  public interface CiphertextSource {
     /** Opens a stream from the start of the nonce. */
     InputStream open() throws IOException;
   }
@@ -82,8 +82,8 @@ public final class CipherKeys implements AutoCloseable {
    * @param length length of {@code encrypted}, at least that of nonce and tag
    * @return the plaintext, which the caller closes; empty if no key decrypts it
    */
-  public Optional<InputStream> decrypt(Encrypted encrypted, long length) throws IOException {
-    for (SecretBytes key : Stream.concat(own.values().stream(), imported.stream()).toList()) {
+  public Optional<InputStream> decrypt(CiphertextSource encrypted, long length) throws IOException {
+    for (SecretBytes key : Stream.concat(ownKeys.values().stream(), importedKeys.stream()).toList()) {
       boolean authentic;
       try (InputStream first = encrypted.open()) {
         authentic = GcmStream.isAuthentic(key, first, length);
@@ -105,7 +105,7 @@ public final class CipherKeys implements AutoCloseable {
 
   @Override
   public void close() {
-    own.values().forEach(SecretBytes::close);
-    imported.forEach(SecretBytes::close);
+    ownKeys.values().forEach(SecretBytes::close);
+    importedKeys.forEach(SecretBytes::close);
   }
 }

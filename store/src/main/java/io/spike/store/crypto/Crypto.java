@@ -21,21 +21,21 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Crypto {
 
   /** Bytes of a GCM nonce. */
-  public static final int NONCE = 12;
+  public static final int NONCE_BYTES = 12;
   /** Bytes of a GCM tag. */
-  public static final int TAG = 16;
+  public static final int TAG_BYTES = 16;
   /** Bytes of every symmetric key. */
-  public static final int KEY = 32;
+  public static final int KEY_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private static final String AES = "AES/GCM/NoPadding";
   private static final String SHA = "SHA-256";
   private static final String HMAC = "HmacSHA256";
   /** Cached: searching all providers costs as much as encrypting a small payload. */
-  private static final Provider AES_PROVIDER = usable(() -> Cipher.getInstance(AES).getProvider());
+  private static final Provider AES_PROVIDER = requireAlgorithm(() -> Cipher.getInstance(AES).getProvider());
   /** This and the next field are prototypes that never get a key or data: cloning them avoids the algorithm lookup. */
-  private static final Mac EMPTY_HMAC = usable(() -> (Mac) Mac.getInstance(HMAC).clone());
-  private static final MessageDigest EMPTY_SHA = usable(() -> MessageDigest.getInstance(SHA));
+  private static final Mac EMPTY_HMAC = requireAlgorithm(() -> (Mac) Mac.getInstance(HMAC).clone());
+  private static final MessageDigest EMPTY_SHA = requireAlgorithm(() -> MessageDigest.getInstance(SHA));
 
   private Crypto() {}
 
@@ -47,7 +47,7 @@ public final class Crypto {
   }
 
   public static SecretBytes randomKey() {
-    return SecretBytes.random(KEY, RANDOM);
+    return SecretBytes.random(KEY_BYTES, RANDOM);
   }
 
   /** HKDF-SHA-256, extract and expand, to 32 bytes; the caller closes the result. */
@@ -65,7 +65,7 @@ public final class Crypto {
   private static byte[] hkdf(byte[] key, byte[] salt, Labels info) {
     try {
       return KDF.getInstance("HKDF-SHA256")
-          .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).addSalt(salt).thenExpand(info.bytes(), KEY));
+          .deriveData(HKDFParameterSpec.ofExtract().addIKM(key).addSalt(salt).thenExpand(info.bytes(), KEY_BYTES));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("HKDF-SHA256 is not available in this JVM", e);
     }
@@ -116,11 +116,11 @@ public final class Crypto {
     }
 
     byte[] encrypt(byte[] aad, byte[] plaintext) {
-      byte[] encrypted = new byte[NONCE + plaintext.length + TAG];
-      System.arraycopy(random(NONCE), 0, encrypted, 0, NONCE);
+      byte[] encrypted = new byte[NONCE_BYTES + plaintext.length + TAG_BYTES];
+      System.arraycopy(random(NONCE_BYTES), 0, encrypted, 0, NONCE_BYTES);
       try {
         init(cipher, Cipher.ENCRYPT_MODE, key, encrypted, 0, aad);
-        cipher.doFinal(plaintext, 0, plaintext.length, encrypted, NONCE);
+        cipher.doFinal(plaintext, 0, plaintext.length, encrypted, NONCE_BYTES);
         return encrypted;
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
@@ -128,12 +128,12 @@ public final class Crypto {
     }
 
     byte[] decrypt(byte[] aad, byte[] encrypted, int offset) throws DecryptionException {
-      if (encrypted.length - offset < NONCE + TAG) {
+      if (encrypted.length - offset < NONCE_BYTES + TAG_BYTES) {
         throw new DecryptionException("ciphertext is shorter than nonce and tag");
       }
       try {
         init(cipher, Cipher.DECRYPT_MODE, key, encrypted, offset, aad);
-        return cipher.doFinal(encrypted, offset + NONCE, encrypted.length - offset - NONCE);
+        return cipher.doFinal(encrypted, offset + NONCE_BYTES, encrypted.length - offset - NONCE_BYTES);
       } catch (AEADBadTagException _) {
         throw new DecryptionException("ciphertext cannot be decrypted with this key");
       } catch (GeneralSecurityException e) {
@@ -142,9 +142,9 @@ public final class Crypto {
     }
   }
 
-  private static <T> T usable(Callable<T> found) {
+  private static <T> T requireAlgorithm(Callable<T> lookup) {
     try {
-      return found.call();
+      return lookup.call();
     } catch (Exception e) {
       throw new IllegalStateException("this JVM lacks an algorithm that the storage format requires: " + e.getMessage(),
           e);
@@ -161,7 +161,7 @@ public final class Crypto {
 
   private static void init(Cipher cipher, int mode, SecretKeySpec key, byte[] nonce, int offset, byte[] aad)
       throws GeneralSecurityException {
-    cipher.init(mode, key, new GCMParameterSpec(TAG * 8, nonce, offset, NONCE));
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * 8, nonce, offset, NONCE_BYTES));
     cipher.updateAAD(aad);
   }
 

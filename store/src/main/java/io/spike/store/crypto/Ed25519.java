@@ -13,9 +13,9 @@ import java.util.HexFormat;
 public final class Ed25519 {
 
   /** Bytes of a raw public key. */
-  public static final int PUBLIC_KEY = 32;
+  public static final int PUBLIC_KEY_BYTES = 32;
   /** Bytes of a signature. */
-  public static final int SIGNATURE = 64;
+  public static final int SIGNATURE_BYTES = 64;
   private static final String NAME = "Ed25519";
   /** SubjectPublicKeyInfo of RFC 8410 up to the raw key. */
   private static final byte[] SPKI = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -44,12 +44,12 @@ public final class Ed25519 {
 
   /** Whether the signature is valid; false for a malformed key or signature. */
   public static boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
-    if (publicKey.length != PUBLIC_KEY || signature.length != SIGNATURE) {
+    if (publicKey.length != PUBLIC_KEY_BYTES || signature.length != SIGNATURE_BYTES) {
       return false;
     }
-    byte[] spki = new byte[SPKI.length + PUBLIC_KEY];
+    byte[] spki = new byte[SPKI.length + PUBLIC_KEY_BYTES];
     System.arraycopy(SPKI, 0, spki, 0, SPKI.length);
-    System.arraycopy(publicKey, 0, spki, SPKI.length, PUBLIC_KEY);
+    System.arraycopy(publicKey, 0, spki, SPKI.length, PUBLIC_KEY_BYTES);
     try {
       PublicKey key = KeyFactory.getInstance(NAME).generatePublic(new X509EncodedKeySpec(spki));
       Signature verifier = Signature.getInstance(NAME);

@@ -23,18 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class GcmStream {
 
-  private static final int CHUNK = 16 * 1024;
+  private static final int CHUNK_BYTES = 16 * 1024;
   private static final int FIRST_BLOCK = 2;
-  private static final int YIELD = (1 << 20) - 1;
+  private static final int YIELD_MASK = (1 << 20) - 1;
 
   private GcmStream() {}
 
   /** Writes a fresh random nonce, the ciphertext and the tag; closes neither stream. */
   static void encrypt(SecretBytes key, InputStream plaintext, OutputStream encrypted) throws IOException {
-    byte[] nonce = Crypto.random(Crypto.NONCE);
+    byte[] nonce = Crypto.random(Crypto.NONCE_BYTES);
     Cipher gcm = gcm(key, nonce);
     encrypted.write(nonce);
-    byte[] chunk = new byte[CHUNK];
+    byte[] chunk = new byte[CHUNK_BYTES];
     try {
       for (int n; (n = plaintext.read(chunk)) >= 0;) {
         write(gcm.update(chunk, 0, n), encrypted);
@@ -58,26 +58,26 @@ final class GcmStream {
     byte[] nonce = nonce(encrypted);
     Cipher counter = counter(key, nonce);
     Cipher gcm = gcm(key, nonce);
-    byte[] chunk = new byte[CHUNK];
-    byte[] plain = new byte[CHUNK];
+    byte[] chunk = new byte[CHUNK_BYTES];
+    byte[] plain = new byte[CHUNK_BYTES];
     try {
-      for (long left = textLength(length); left > 0;) {
-        int n = encrypted.read(chunk, 0, (int) Math.min(CHUNK, left));
+      for (long remaining = textLength(length); remaining > 0;) {
+        int n = encrypted.read(chunk, 0, (int) Math.min(CHUNK_BYTES, remaining));
         if (n < 0) {
           throw new EOFException("the ciphertext was truncated while being read");
         }
-        if ((left & YIELD) < n) {
+        if ((remaining & YIELD_MASK) < n) {
           // This can take seconds; on a virtual thread it would otherwise block others throughout.
           Thread.yield();
         }
         int decrypted = counter.update(chunk, 0, n, plain);
         gcm.update(plain, 0, decrypted);
-        left -= n;
+        remaining -= n;
       }
       byte[] end = gcm.doFinal();
-      byte[] tag = new byte[Crypto.TAG];
-      System.arraycopy(end, end.length - Crypto.TAG, tag, 0, Crypto.TAG);
-      return MessageDigest.isEqual(tag, encrypted.readNBytes(Crypto.TAG));
+      byte[] tag = new byte[Crypto.TAG_BYTES];
+      System.arraycopy(end, end.length - Crypto.TAG_BYTES, tag, 0, Crypto.TAG_BYTES);
+      return MessageDigest.isEqual(tag, encrypted.readNBytes(Crypto.TAG_BYTES));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES-256 is not available in this JVM", e);
     } finally {
@@ -91,12 +91,12 @@ final class GcmStream {
   }
 
   private static long textLength(long encryptedLength) {
-    return encryptedLength - Crypto.NONCE - Crypto.TAG;
+    return encryptedLength - Crypto.NONCE_BYTES - Crypto.TAG_BYTES;
   }
 
   private static byte[] nonce(InputStream encrypted) throws IOException {
-    byte[] nonce = encrypted.readNBytes(Crypto.NONCE);
-    if (nonce.length < Crypto.NONCE) {
+    byte[] nonce = encrypted.readNBytes(Crypto.NONCE_BYTES);
+    if (nonce.length < Crypto.NONCE_BYTES) {
       throw new EOFException("the ciphertext is shorter than its nonce");
     }
     return nonce;
@@ -106,7 +106,7 @@ final class GcmStream {
     return key.use(bytes -> {
       try {
         Cipher gcm = Cipher.getInstance("AES/GCM/NoPadding");
-        gcm.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"), new GCMParameterSpec(Crypto.TAG * 8, nonce));
+        gcm.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"), new GCMParameterSpec(Crypto.TAG_BYTES * 8, nonce));
         return gcm;
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
@@ -115,7 +115,7 @@ final class GcmStream {
   }
 
   private static Cipher counter(SecretBytes key, byte[] nonce) {
-    byte[] start = ByteBuffer.allocate(Crypto.NONCE + 4).put(nonce).putInt(FIRST_BLOCK).array();
+    byte[] start = ByteBuffer.allocate(Crypto.NONCE_BYTES + 4).put(nonce).putInt(FIRST_BLOCK).array();
     return key.use(bytes -> {
       try {
         Cipher counter = Cipher.getInstance("AES/CTR/NoPadding");
@@ -132,12 +132,12 @@ final class GcmStream {
 
     private final InputStream encrypted;
     private final Cipher counter;
-    private long left;
+    private long remaining;
 
-    Plaintext(InputStream encrypted, Cipher counter, long left) {
+    Plaintext(InputStream encrypted, Cipher counter, long remaining) {
       this.encrypted = encrypted;
       this.counter = counter;
-      this.left = left;
+      this.remaining = remaining;
     }
 
     @Override
@@ -148,10 +148,10 @@ final class GcmStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      if (left == 0) {
+      if (remaining == 0) {
         return -1;
       }
-      int n = encrypted.read(into, offset, (int) Math.min(length, left));
+      int n = encrypted.read(into, offset, (int) Math.min(length, remaining));
       if (n < 0) {
         throw new EOFException("the ciphertext was truncated while being read");
       }
@@ -160,7 +160,7 @@ final class GcmStream {
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-256-CTR is not available in this JVM", e);
       }
-      left -= n;
+      remaining -= n;
       return n;
     }
 

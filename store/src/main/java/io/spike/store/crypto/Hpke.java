@@ -27,7 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Hpke {
 
   /** Bytes of a raw public key, and of the encapsulated key that a message begins with. */
-  public static final int PUBLIC_KEY = 32;
+  public static final int PUBLIC_KEY_BYTES = 32;
 
   private static final String CURVE = "X25519";
   private static final String AES = "AES/GCM/NoPadding";
@@ -50,9 +50,9 @@ public final class Hpke {
    */
   public static byte[] encrypt(byte[] publicKey, byte[] info, byte[] plaintext) {
     try {
-      PublicKey key = KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(joined(SPKI, publicKey)));
+      PublicKey key = KeyFactory.getInstance(CURVE).generatePublic(new X509EncodedKeySpec(concat(SPKI, publicKey)));
       KEM.Encapsulated shared = KEM.getInstance("DHKEM").newEncapsulator(key).encapsulate();
-      return joined(shared.encapsulation(), cipher(Cipher.ENCRYPT_MODE, shared.key(), info).doFinal(plaintext));
+      return concat(shared.encapsulation(), cipher(Cipher.ENCRYPT_MODE, shared.key(), info).doFinal(plaintext));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt to this X25519 public key", e);
     }
@@ -60,15 +60,15 @@ public final class Hpke {
 
   /** Reverses {@link #encrypt}; the caller keeps ownership of the private key {@code pkcs8}. */
   public static byte[] decrypt(SecretBytes pkcs8, byte[] info, byte[] encrypted) throws DecryptionException {
-    if (encrypted.length < PUBLIC_KEY + Crypto.TAG) {
+    if (encrypted.length < PUBLIC_KEY_BYTES + Crypto.TAG_BYTES) {
       throw new DecryptionException("ciphertext is shorter than key and tag");
     }
     byte[] encoded = pkcs8.copy();
     try {
       PrivateKey key = KeyFactory.getInstance(CURVE).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       SecretKey shared = KEM.getInstance("DHKEM").newDecapsulator(key)
-          .decapsulate(Arrays.copyOf(encrypted, PUBLIC_KEY));
-      return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY, encrypted.length - PUBLIC_KEY);
+          .decapsulate(Arrays.copyOf(encrypted, PUBLIC_KEY_BYTES));
+      return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY_BYTES, encrypted.length - PUBLIC_KEY_BYTES);
     } catch (AEADBadTagException _) {
       throw new DecryptionException("ciphertext cannot be decrypted with this key");
     } catch (GeneralSecurityException e) {
@@ -80,15 +80,15 @@ public final class Hpke {
 
   /** The key schedule of section 5.1; the first message's nonce is the base nonce. */
   private static Cipher cipher(int mode, SecretKey shared, byte[] info) throws GeneralSecurityException {
-    byte[] context = joined(new byte[]{BASE_MODE}, extract(NONE, "psk_id_hash", NONE),
+    byte[] context = concat(new byte[]{BASE_MODE}, extract(NONE, "psk_id_hash", NONE),
         extract(NONE, "info_hash", info));
     byte[] sharedBytes = shared.getEncoded();
     byte[] secret = extract(sharedBytes, "secret", NONE);
-    byte[] key = expand(secret, "key", context, Crypto.KEY);
+    byte[] key = expand(secret, "key", context, Crypto.KEY_BYTES);
     try {
       Cipher cipher = Cipher.getInstance(AES);
       cipher.init(mode, new SecretKeySpec(key, "AES"),
-          new GCMParameterSpec(Crypto.TAG * 8, expand(secret, "base_nonce", context, Crypto.NONCE)));
+          new GCMParameterSpec(Crypto.TAG_BYTES * 8, expand(secret, "base_nonce", context, Crypto.NONCE_BYTES)));
       return cipher;
     } finally {
       Crypto.wipe(sharedBytes);
@@ -99,17 +99,17 @@ public final class Hpke {
 
   private static byte[] extract(byte[] salt, String label, byte[] input) throws GeneralSecurityException {
     return KDF.getInstance("HKDF-SHA256").deriveData(HKDFParameterSpec.ofExtract().addSalt(salt)
-        .addIKM(joined(VERSION, SUITE, label.getBytes(US_ASCII), input)).extractOnly());
+        .addIKM(concat(VERSION, SUITE, label.getBytes(US_ASCII), input)).extractOnly());
   }
 
   private static byte[] expand(byte[] secret, String label, byte[] context, int length)
       throws GeneralSecurityException {
     byte[] size = ByteBuffer.allocate(2).putShort((short) length).array();
     return KDF.getInstance("HKDF-SHA256").deriveData(HKDFParameterSpec.expandOnly(new SecretKeySpec(secret, "HKDF"),
-        joined(size, VERSION, SUITE, label.getBytes(US_ASCII), context), length));
+        concat(size, VERSION, SUITE, label.getBytes(US_ASCII), context), length));
   }
 
-  private static byte[] joined(byte[]... parts) {
+  private static byte[] concat(byte[]... parts) {
     ByteBuffer all = ByteBuffer.allocate(Arrays.stream(parts).mapToInt(part -> part.length).sum());
     for (byte[] part : parts) {
       all.put(part);

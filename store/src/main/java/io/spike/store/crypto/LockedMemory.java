@@ -60,7 +60,7 @@ final class LockedMemory {
   }
 
   /** Whether all pages so far could be locked; tries with a first region when there is none yet. */
-  synchronized boolean locked() {
+  synchronized boolean isLocked() {
     if (regions.isEmpty() && allLocked) {
       try {
         grow(REGION_BYTES);

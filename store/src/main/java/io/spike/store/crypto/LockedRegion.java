@@ -11,37 +11,37 @@ final class LockedRegion {
 
   private final MemorySegment memory;
   private final int blocks;
-  private final BitSet taken;
-  private int free;
+  private final BitSet usedBlocks;
+  private int freeBlocks;
 
   LockedRegion(MemorySegment memory) {
     this.memory = memory;
     this.blocks = Math.toIntExact(memory.byteSize() / BLOCK_BYTES);
-    this.taken = new BitSet(blocks);
-    this.free = blocks;
+    this.usedBlocks = new BitSet(blocks);
+    this.freeBlocks = blocks;
   }
 
   /** Allocates {@code count} contiguous blocks and returns the first; -1 if there is no such run. */
   int allocate(int count) {
-    if (count > free) {
+    if (count > freeBlocks) {
       return -1;
     }
-    int start = taken.nextClearBit(0);
+    int start = usedBlocks.nextClearBit(0);
     while (start + count <= blocks) {
-      int next = taken.nextSetBit(start);
+      int next = usedBlocks.nextSetBit(start);
       if (next < 0 || next - start >= count) {
-        taken.set(start, start + count);
-        free -= count;
+        usedBlocks.set(start, start + count);
+        freeBlocks -= count;
         return start;
       }
-      start = taken.nextClearBit(next);
+      start = usedBlocks.nextClearBit(next);
     }
     return -1;
   }
 
   void release(int start, int count) {
-    taken.clear(start, start + count);
-    free += count;
+    usedBlocks.clear(start, start + count);
+    freeBlocks += count;
   }
 
   MemorySegment slice(int start, int bytes) {
@@ -53,6 +53,6 @@ final class LockedRegion {
   }
 
   boolean isEmpty() {
-    return free == blocks;
+    return freeBlocks == blocks;
   }
 }

@@ -1,6 +1,6 @@
 package io.spike.store.crypto;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.PayloadType;
 import java.nio.ByteBuffer;
@@ -26,10 +26,10 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   public static final int AES_256_GCM = 1;
   /** The key epoch of unencrypted payloads. */
   public static final int CLEAR_EPOCH = 0;
-  private static final int SALT = 32;
-  private static final int PREFIX = SALT + 4;
+  private static final int SALT_BYTES = 32;
+  private static final int PLAINTEXT_PREFIX_BYTES = SALT_BYTES + 4;
   /** Bytes of suite and epoch, which every stored payload begins with. */
-  public static final int STORED_PREFIX = 1 + 4;
+  public static final int STORED_PREFIX_BYTES = 1 + 4;
 
   /**
    * The context that a payload is bound to; decryption fails on any difference.
@@ -41,7 +41,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @param request blinded request ID
    * @param ordinal index of the command in its proposal
    */
-  public record Context(byte[] clusterId, int tenant, Blinded stream, EntryKind kind, PayloadType type, Blinded request,
+  public record Context(byte[] clusterId, int tenant, BlindedName stream, EntryKind kind, PayloadType type, BlindedName request,
       int ordinal) {
 
     private byte[] aad(int keyEpoch) {
@@ -68,7 +68,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /** Builds an unencrypted payload with a fresh salt, for content that is already encrypted or not sensitive. */
-  public static Payload clear(PayloadType type, byte[] content) {
+  public static Payload unencrypted(PayloadType type, byte[] content) {
     byte[] plaintext = plaintext(content);
     return new Payload(plaintext.length, commitment(type, plaintext, content.length),
         stored(CLEAR, CLEAR_EPOCH, plaintext));
@@ -86,12 +86,12 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
 
   /** Whether the stored bytes are long enough for their declared suite and size. */
   public static boolean isWellFormed(byte[] stored, int size) {
-    if (stored.length < STORED_PREFIX) {
+    if (stored.length < STORED_PREFIX_BYTES) {
       return false;
     }
     return switch (stored[0]) {
-      case CLEAR -> stored.length == STORED_PREFIX + size;
-      case AES_256_GCM -> stored.length == STORED_PREFIX + Crypto.NONCE + size + Crypto.TAG;
+      case CLEAR -> stored.length == STORED_PREFIX_BYTES + size;
+      case AES_256_GCM -> stored.length == STORED_PREFIX_BYTES + Crypto.NONCE_BYTES + size + Crypto.TAG_BYTES;
       default -> false;
     };
   }
@@ -103,25 +103,25 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    */
   public static byte[] decrypt(SecretBytes key, Context context, byte[] commitment, byte[] stored)
       throws DecryptionException {
-    return openSalted(key, context, commitment, stored).content();
+    return decryptWithSalt(key, context, commitment, stored).verifiedContent();
   }
 
   /**
    * The opening of a commitment: salt and content prove the content to a third party.
    *
    * @param salt 32 bytes, not copied
-   * @param content not copied
+   * @param verifiedContent not copied
    */
-  public record Opened(byte[] salt, byte[] content) {}
+  public record SaltedContent(byte[] salt, byte[] verifiedContent) {}
 
   /** As {@link #decrypt}, with the salt. */
-  public static Opened openSalted(SecretBytes key, Context context, byte[] commitment, byte[] stored)
+  public static SaltedContent decryptWithSalt(SecretBytes key, Context context, byte[] commitment, byte[] stored)
       throws DecryptionException {
     requireEncrypted(stored);
-    byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX);
+    byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX_BYTES);
     try {
-      byte[] content = content(Crypto.sha256(), context.type, plaintext, 0, commitment);
-      return new Opened(Arrays.copyOf(plaintext, SALT), content);
+      byte[] content = verifiedContent(Crypto.sha256(), context.type, plaintext, 0, commitment);
+      return new SaltedContent(Arrays.copyOf(plaintext, SALT_BYTES), content);
     } finally {
       Crypto.wipe(plaintext);
     }
@@ -131,16 +131,16 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   static byte[] decrypt(Crypto.Gcm cipher, MessageDigest digest, Context context, byte[] commitment, byte[] stored)
       throws DecryptionException {
     requireEncrypted(stored);
-    byte[] plaintext = cipher.decrypt(context.aad(epoch(stored)), stored, STORED_PREFIX);
+    byte[] plaintext = cipher.decrypt(context.aad(epoch(stored)), stored, STORED_PREFIX_BYTES);
     try {
-      return content(digest, context.type, plaintext, 0, commitment);
+      return verifiedContent(digest, context.type, plaintext, 0, commitment);
     } finally {
       Crypto.wipe(plaintext);
     }
   }
 
   private static void requireEncrypted(byte[] stored) throws DecryptionException {
-    if (stored.length < STORED_PREFIX || stored[0] != AES_256_GCM) {
+    if (stored.length < STORED_PREFIX_BYTES || stored[0] != AES_256_GCM) {
       throw new DecryptionException("payload does not use cipher suite 1");
     }
   }
@@ -156,9 +156,9 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   public static byte[] reencrypt(SecretBytes key, SecretBytes to, int epoch, Context context, byte[] commitment,
       byte[] stored) throws DecryptionException {
     requireEncrypted(stored);
-    byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX);
+    byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX_BYTES);
     try {
-      Crypto.wipe(content(Crypto.sha256(), context.type, plaintext, 0, commitment));
+      Crypto.wipe(verifiedContent(Crypto.sha256(), context.type, plaintext, 0, commitment));
       return stored(AES_256_GCM, epoch, Crypto.encrypt(to, context.aad(epoch), plaintext));
     } finally {
       Crypto.wipe(plaintext);
@@ -166,20 +166,20 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /** The content of an unencrypted payload, checked against its commitment. */
-  public static byte[] openClear(PayloadType type, byte[] commitment, byte[] stored) throws DecryptionException {
-    if (stored.length < STORED_PREFIX || stored[0] != CLEAR) {
+  public static byte[] readUnencrypted(PayloadType type, byte[] commitment, byte[] stored) throws DecryptionException {
+    if (stored.length < STORED_PREFIX_BYTES || stored[0] != CLEAR) {
       throw new DecryptionException("payload does not use cipher suite 0");
     }
-    return content(Crypto.sha256(), type, stored, STORED_PREFIX, commitment);
+    return verifiedContent(Crypto.sha256(), type, stored, STORED_PREFIX_BYTES, commitment);
   }
 
   /** The {@link #size} of a payload whose content is {@code length} bytes long. */
   public static int sizeOf(int length) {
-    return padded(PREFIX + length);
+    return paddedLength(PLAINTEXT_PREFIX_BYTES + length);
   }
 
   /** Bytes to which a plaintext of {@code length} is padded: the next multiple of 64, above 1 KiB by Padmé. */
-  static int padded(int length) {
+  static int paddedLength(int length) {
     if (length <= 1024) {
       return (length + 63) & ~63;
     }
@@ -190,12 +190,12 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   private static byte[] plaintext(byte[] content) {
-    return ByteBuffer.allocate(padded(PREFIX + content.length))
-        .put(Crypto.random(SALT)).putInt(content.length).put(content).array();
+    return ByteBuffer.allocate(paddedLength(PLAINTEXT_PREFIX_BYTES + content.length))
+        .put(Crypto.random(SALT_BYTES)).putInt(content.length).put(content).array();
   }
 
   private static byte[] stored(int suite, int epoch, byte[] body) {
-    return ByteBuffer.allocate(STORED_PREFIX + body.length).put((byte) suite).putInt(epoch).put(body).array();
+    return ByteBuffer.allocate(STORED_PREFIX_BYTES + body.length).put((byte) suite).putInt(epoch).put(body).array();
   }
 
   private static byte[] commitment(PayloadType type, byte[] plaintext, int length) {
@@ -205,27 +205,27 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   private static byte[] commitment(MessageDigest digest, PayloadType type, byte[] plaintext, int offset, int length) {
     digest.update((byte) 2);
     digest.update((byte) type.code());
-    digest.update(plaintext, offset, PREFIX + length);
+    digest.update(plaintext, offset, PLAINTEXT_PREFIX_BYTES + length);
     byte[] commitment = digest.digest();
     // The digest keeps the last plaintext block until it is reset.
     digest.reset();
     return commitment;
   }
 
-  private static byte[] content(MessageDigest digest, PayloadType type, byte[] bytes, int offset, byte[] commitment)
+  private static byte[] verifiedContent(MessageDigest digest, PayloadType type, byte[] bytes, int offset, byte[] commitment)
       throws DecryptionException {
-    if (bytes.length - offset < PREFIX) {
+    if (bytes.length - offset < PLAINTEXT_PREFIX_BYTES) {
       throw new DecryptionException("plaintext is shorter than salt and length");
     }
-    int length = ByteBuffer.wrap(bytes, offset + SALT, 4).getInt();
-    if (length < 0 || length > bytes.length - offset - PREFIX) {
+    int length = ByteBuffer.wrap(bytes, offset + SALT_BYTES, 4).getInt();
+    if (length < 0 || length > bytes.length - offset - PLAINTEXT_PREFIX_BYTES) {
       throw new DecryptionException("plaintext is shorter than its declared length");
     }
     if (!MessageDigest.isEqual(commitment, commitment(digest, type, bytes, offset, length))) {
       throw new DecryptionException("content does not match the commitment in the header");
     }
     byte[] content = new byte[length];
-    System.arraycopy(bytes, offset + PREFIX, content, 0, length);
+    System.arraycopy(bytes, offset + PLAINTEXT_PREFIX_BYTES, content, 0, length);
     return content;
   }
 }

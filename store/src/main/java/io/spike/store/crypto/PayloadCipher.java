@@ -17,7 +17,7 @@ public final class PayloadCipher {
 
   /** Encrypts a payload with a fresh salt and nonce. */
   public Payload encrypt(SecretBytes key, int keyEpoch, Payload.Context context, byte[] content) {
-    return Payload.encrypt(under(key), keyEpoch, context, content);
+    return Payload.encrypt(cipherFor(key), keyEpoch, context, content);
   }
 
   /**
@@ -27,10 +27,10 @@ public final class PayloadCipher {
    */
   public byte[] decrypt(SecretBytes key, Payload.Context context, byte[] commitment, byte[] stored)
       throws DecryptionException {
-    return Payload.decrypt(under(key), digest, context, commitment, stored);
+    return Payload.decrypt(cipherFor(key), digest, context, commitment, stored);
   }
 
-  private Crypto.Gcm under(SecretBytes key) {
+  private Crypto.Gcm cipherFor(SecretBytes key) {
     return ciphers.computeIfAbsent(key, each -> each.use(Crypto.Gcm::new));
   }
 }

@@ -14,16 +14,16 @@ public final class RootKey implements AutoCloseable {
   private final byte[] clusterId;
   private final int epoch;
   private final SecretBytes key;
-  private final SecretBytes wrapping;
-  private final SecretBytes shareSet;
+  private final SecretBytes wrappingKey;
+  private final SecretBytes shareSetKey;
 
   /** Takes ownership of {@code key}, 32 bytes. */
   public RootKey(SecretBytes key, byte[] clusterId, int epoch) {
     this.key = key;
     this.clusterId = clusterId.clone();
     this.epoch = epoch;
-    this.wrapping = Crypto.derive(key, clusterId, Labels.WRAP);
-    this.shareSet = Crypto.derive(key, clusterId, Labels.SHARE_SET);
+    this.wrappingKey = Crypto.derive(key, clusterId, Labels.WRAP);
+    this.shareSetKey = Crypto.derive(key, clusterId, Labels.SHARE_SET);
   }
 
   /** The root epoch, from 1. */
@@ -54,27 +54,27 @@ public final class RootKey implements AutoCloseable {
   }
 
   public WrappedKey wrap(WrappedKey.Type type, int tenant, int keyEpoch, SecretBytes secret) {
-    return WrappedKey.wrap(wrapping(type), clusterId, type, tenant, keyEpoch, epoch, secret);
+    return WrappedKey.wrap(wrappingKeyFor(type), clusterId, type, tenant, keyEpoch, epoch, secret);
   }
 
   /** Wraps another root key of the same cluster under this one. */
-  public WrappedKey link(RootKey other) {
+  public WrappedKey wrapRootKey(RootKey other) {
     return wrap(WrappedKey.Type.ROOT, 0, other.epoch, other.key);
   }
 
   /** Unwraps a key that this root key wrapped; the caller closes it. */
   public SecretBytes unwrap(WrappedKey wrapped) throws DecryptionException {
-    return wrapped.unwrap(wrapping(wrapped.type()), clusterId);
+    return wrapped.unwrap(wrappingKeyFor(wrapped.type()), clusterId);
   }
 
-  private SecretBytes wrapping(WrappedKey.Type type) {
-    return type == WrappedKey.Type.SHARE_SET ? shareSet : wrapping;
+  private SecretBytes wrappingKeyFor(WrappedKey.Type type) {
+    return type == WrappedKey.Type.SHARE_SET ? shareSetKey : wrappingKey;
   }
 
   @Override
   public void close() {
     key.close();
-    wrapping.close();
-    shareSet.close();
+    wrappingKey.close();
+    shareSetKey.close();
   }
 }

@@ -30,23 +30,23 @@ public final class RootKeys implements AutoCloseable {
    * @param rotationKeys the keys of the rotation's first entry
    * @throws DecryptionException if the link cannot be unwrapped; {@code known} is then closed
    */
-  public static RootKeys linked(RootKey known, int current, List<WrappedKey> rotationKeys) throws DecryptionException {
+  public static RootKeys duringRotation(RootKey known, int current, List<WrappedKey> rotationKeys) throws DecryptionException {
     try {
       int other = known.epoch() == current ? current - 1 : current;
-      RootKey opened = open(known, other, rotationKeys);
-      return known.epoch() == current ? new RootKeys(known, opened) : new RootKeys(opened, known);
+      RootKey otherKey = unwrapRootKey(known, other, rotationKeys);
+      return known.epoch() == current ? new RootKeys(known, otherKey) : new RootKeys(otherKey, known);
     } catch (DecryptionException e) {
       known.close();
       throw e;
     }
   }
 
-  private static RootKey open(RootKey by, int epoch, List<WrappedKey> rotationKeys) throws DecryptionException {
+  private static RootKey unwrapRootKey(RootKey wrappingKey, int epoch, List<WrappedKey> rotationKeys) throws DecryptionException {
     WrappedKey link = rotationKeys.stream()
-        .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch && key.rootEpoch() == by.epoch())
+        .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch && key.rootEpoch() == wrappingKey.epoch())
         .findFirst().orElseThrow(() -> new DecryptionException(
-            "no root key of epoch " + epoch + " is wrapped by the root key of epoch " + by.epoch()));
-    return new RootKey(by.unwrap(link), by.clusterId(), epoch);
+            "no root key of epoch " + epoch + " is wrapped by the root key of epoch " + wrappingKey.epoch()));
+    return new RootKey(wrappingKey.unwrap(link), wrappingKey.clusterId(), epoch);
   }
 
   /** The root key that wraps all new keys; still owned by this object. */
@@ -73,14 +73,14 @@ public final class RootKeys implements AutoCloseable {
 
   /**
    * The root keys after a rotation has started; the result takes ownership of this object's keys. {@code rotationKeys}
-   * is as for {@link #linked}.
+   * is as for {@link #duringRotation}.
    */
-  public RootKeys rotated(List<WrappedKey> rotationKeys) throws DecryptionException {
-    return new RootKeys(open(current, current.epoch() + 1, rotationKeys), current);
+  public RootKeys afterRotationStart(List<WrappedKey> rotationKeys) throws DecryptionException {
+    return new RootKeys(unwrapRootKey(current, current.epoch() + 1, rotationKeys), current);
   }
 
   /** The root keys after the rotation is closed; wipes the previous key. */
-  public RootKeys closed() {
+  public RootKeys afterRotationClose() {
     RootKey old = previous;
     if (old != null) {
       old.close();

@@ -38,7 +38,7 @@ public final class SecretBytes implements AutoCloseable {
   }
 
   /** Copies {@code source} and zeroes it, even on failure. */
-  public static SecretBytes take(byte[] source) {
+  public static SecretBytes copyAndWipe(byte[] source) {
     try {
       return copyOf(source);
     } finally {
@@ -49,12 +49,12 @@ public final class SecretBytes implements AutoCloseable {
   public static SecretBytes random(int length, SecureRandom random) {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);
-    return take(bytes);
+    return copyAndWipe(bytes);
   }
 
   /** Whether memory for secrets can be locked on this machine, and always has been so far. */
-  public static boolean locked() {
-    return Shared.MEMORY.locked();
+  public static boolean isMemoryLocked() {
+    return Shared.MEMORY.isLocked();
   }
 
   /** How many bytes; also after {@link #close()}. */
@@ -64,12 +64,12 @@ public final class SecretBytes implements AutoCloseable {
 
   /** A copy on the heap, which the caller must wipe. */
   public synchronized byte[] copy() {
-    return open().toArray(ValueLayout.JAVA_BYTE);
+    return requireSegment().toArray(ValueLayout.JAVA_BYTE);
   }
 
   /** An independent copy with its own lifetime. */
   public SecretBytes duplicate() {
-    return take(copy());
+    return copyAndWipe(copy());
   }
 
   /** Runs {@code action} on a heap copy that is wiped afterwards; {@code action} must not keep the array. */
@@ -84,7 +84,7 @@ public final class SecretBytes implements AutoCloseable {
 
   /** Whether {@code candidate} has the same bytes; timing depends only on the lengths. */
   public synchronized boolean matches(byte[] candidate) {
-    var slice = open();
+    var slice = requireSegment();
     if (candidate.length != length) {
       return false;
     }
@@ -112,7 +112,7 @@ public final class SecretBytes implements AutoCloseable {
   }
 
   /** The bytes themselves; the caller must hold this object's monitor, or be a test. */
-  MemorySegment open() {
+  MemorySegment requireSegment() {
     var current = lease;
     if (current == null) {
       throw new IllegalStateException("this secret of " + length + " bytes was closed");

@@ -2,7 +2,7 @@ package io.spike.store.crypto;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ public final class TenantKeys implements AutoCloseable {
   private static final int PENDING_ID_BYTES = 16;
 
   private final int tenant;
-  private final SecretBytes name;
+  private final SecretBytes nameKey;
   private final NavigableMap<Integer, EpochKeys> epochs;
 
   /**
@@ -55,20 +55,20 @@ public final class TenantKeys implements AutoCloseable {
    *
    * @param epochs by tenant key epoch, unsigned; copied; not empty
    */
-  public TenantKeys(int tenant, SecretBytes name, NavigableMap<Integer, EpochKeys> epochs) {
+  public TenantKeys(int tenant, SecretBytes nameKey, NavigableMap<Integer, EpochKeys> epochs) {
     this.tenant = tenant;
-    this.name = name;
+    this.nameKey = nameKey;
     this.epochs = new TreeMap<>(Integer::compareUnsigned);
     this.epochs.putAll(epochs);
   }
 
   /**
-   * Derives the keys from a single tenant key. Takes ownership of {@code name} but not of {@code tenantKey}.
+   * Derives the keys from a single tenant key. Takes ownership of {@code nameKey} but not of {@code tenantKey}.
    *
    * @param epoch epoch of {@code tenantKey}
    */
-  public TenantKeys(int tenant, byte[] clusterId, int epoch, SecretBytes tenantKey, SecretBytes name) {
-    this(tenant, name, new TreeMap<>(Map.of(epoch, EpochKeys.of(clusterId, tenantKey))));
+  public TenantKeys(int tenant, byte[] clusterId, int epoch, SecretBytes tenantKey, SecretBytes nameKey) {
+    this(tenant, nameKey, new TreeMap<>(Map.of(epoch, EpochKeys.of(clusterId, tenantKey))));
   }
 
   public int tenant() {
@@ -95,32 +95,32 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /** HMAC(name key, stream ‖ u8 subject ‖ u32 length ‖ path). */
-  public Blinded stream(Subject subject, String path) {
+  public BlindedName blindPath(Subject subject, String path) {
     byte[] bytes = path.getBytes(UTF_8);
-    byte[] head = ByteBuffer.allocate(5).put((byte) subject.code()).putInt(bytes.length).array();
-    return Blinded.of(Crypto.hmac(name, Labels.STREAM.bytes(), head, bytes));
+    byte[] prefix = ByteBuffer.allocate(5).put((byte) subject.code()).putInt(bytes.length).array();
+    return BlindedName.of(Crypto.hmac(nameKey, Labels.STREAM.bytes(), prefix, bytes));
   }
 
   /** HMAC(name key, actor ‖ SPIFFE ID). */
-  public Blinded actor(String spiffeId) {
-    return Blinded.of(Crypto.hmac(name, Labels.ACTOR.bytes(), spiffeId.getBytes(UTF_8)));
+  public BlindedName blindActor(String spiffeId) {
+    return BlindedName.of(Crypto.hmac(nameKey, Labels.ACTOR.bytes(), spiffeId.getBytes(UTF_8)));
   }
 
   /** HMAC(name key, request ‖ u32 length ‖ id as sent). */
-  public Blinded request(String id) {
+  public BlindedName blindRequestId(String id) {
     byte[] bytes = id.getBytes(UTF_8);
     byte[] length = ByteBuffer.allocate(4).putInt(bytes.length).array();
-    return Blinded.of(Crypto.hmac(name, Labels.REQUEST.bytes(), length, bytes));
+    return BlindedName.of(Crypto.hmac(nameKey, Labels.REQUEST.bytes(), length, bytes));
   }
 
   /** HMAC(name key, fingerprint ‖ blinded request id ‖ canonical command), 32 bytes. */
-  public byte[] fingerprint(Blinded request, byte[] canonicalCommand) {
-    return Crypto.hmac(name, Labels.FINGERPRINT.bytes(), request.bytes(), canonicalCommand);
+  public byte[] fingerprint(BlindedName request, byte[] canonicalCommand) {
+    return Crypto.hmac(nameKey, Labels.FINGERPRINT.bytes(), request.bytes(), canonicalCommand);
   }
 
   /** HMAC(name key, token ‖ claims), 32 bytes; proves that a holder of the key issued the token. */
   public byte[] tokenMac(byte[] claims) {
-    return Crypto.hmac(name, Labels.TOKEN.bytes(), claims);
+    return Crypto.hmac(nameKey, Labels.TOKEN.bytes(), claims);
   }
 
   /**
@@ -129,7 +129,7 @@ public final class TenantKeys implements AutoCloseable {
    */
   public byte[] encryptPending(byte[] content) {
     byte[] id = Crypto.random(PENDING_ID_BYTES);
-    byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);
+    byte[] key = Crypto.hmac(nameKey, Labels.JOURNAL.bytes(), id);
     try {
       byte[] encrypted = new Crypto.Gcm(key).encrypt(id, content);
       return ByteBuffer.allocate(PENDING_ID_BYTES + encrypted.length).put(id).put(encrypted).array();
@@ -140,7 +140,7 @@ public final class TenantKeys implements AutoCloseable {
 
   public byte[] decryptPending(byte[] encrypted) throws DecryptionException {
     byte[] id = Arrays.copyOf(encrypted, PENDING_ID_BYTES);
-    byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);
+    byte[] key = Crypto.hmac(nameKey, Labels.JOURNAL.bytes(), id);
     try {
       return new Crypto.Gcm(key).decrypt(id, encrypted, PENDING_ID_BYTES);
     } finally {
@@ -149,8 +149,8 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /** A cipher for the rows of a local index; use it for one batch or one query. */
-  public RowCipher rows() {
-    byte[] key = Crypto.hmac(name, Labels.INDEX.bytes());
+  public RowCipher indexRowCipher() {
+    byte[] key = Crypto.hmac(nameKey, Labels.INDEX.bytes());
     try {
       return new RowCipher(key);
     } finally {
@@ -159,14 +159,14 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /** HMAC(name key, index ‖ u8 table ‖ text), truncated to 8 bytes: a name's lookup key in a local index. */
-  public long indexed(byte table, String text) {
-    byte[] head = {table};
-    return ByteBuffer.wrap(Crypto.hmac(name, Labels.INDEX.bytes(), head, text.getBytes(UTF_8))).getLong();
+  public long indexKey(byte table, String text) {
+    byte[] prefix = {table};
+    return ByteBuffer.wrap(Crypto.hmac(nameKey, Labels.INDEX.bytes(), prefix, text.getBytes(UTF_8))).getLong();
   }
 
   @Override
   public void close() {
-    name.close();
+    nameKey.close();
     epochs.values().forEach(EpochKeys::close);
   }
 }

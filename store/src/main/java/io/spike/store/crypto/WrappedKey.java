@@ -58,12 +58,12 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     }
   }
 
-  /** Length of a 32-byte key that is first wrapped by a {@link HoldersKey}. */
-  private static final int HELD = 2 * (Crypto.NONCE + Crypto.TAG) + Crypto.KEY;
+  /** Length of a 32-byte key that is first wrapped by a {@link TenantHeldKey}. */
+  private static final int DOUBLE_WRAPPED_BYTES = 2 * (Crypto.NONCE_BYTES + Crypto.TAG_BYTES) + Crypto.KEY_BYTES;
 
-  /** Whether unwrapping also needs the tenant's {@link HoldersKey}; determined from the length. */
-  public boolean isHeld() {
-    return encrypted.length == HELD;
+  /** Whether unwrapping also needs the tenant's {@link TenantHeldKey}; determined from the length. */
+  public boolean needsTenantHeldKey() {
+    return encrypted.length == DOUBLE_WRAPPED_BYTES;
   }
 
   /** Wraps {@code key}; {@code wrapping} is the root key's derived key for this type. */
@@ -106,7 +106,7 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
   }
 
   /** Whether {@link #decode} accepts these bytes and consumes all of them. */
-  public static boolean isList(byte[] content) {
+  public static boolean isValidEncoding(byte[] content) {
     try {
       return Arrays.equals(encode(decode(content)), content);
     } catch (BufferUnderflowException | IllegalArgumentException _) {

@@ -9,112 +9,112 @@ import java.util.Locale;
  */
 public enum EntryKind {
   /** The cluster was initialized with its identity and keys. Control entry. */
-  INITIALIZED(1, Subject.CLUSTER, Content.KEYS, true),
+  INITIALIZED(1, Subject.CLUSTER, PayloadLayout.KEYS, true),
   /** Every Keeper holds its shard of the current share set. Control entry. */
-  SHARDS_DISTRIBUTED(2, Subject.CLUSTER, Content.DESCRIPTOR, true),
+  SHARDS_DISTRIBUTED(2, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true),
   /** Later entries may be unreadable by older versions. Control entry. */
-  FEATURE_LEVEL_RAISED(3, Subject.CLUSTER, Content.DESCRIPTOR, true),
+  FEATURE_LEVEL_RAISED(3, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true),
   /** An operator sealed the cluster: all nodes wipe their keys and none unseals automatically. Control entry. */
-  SEALED(4, Subject.CLUSTER, Content.DESCRIPTOR, true),
+  SEALED(4, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true),
   /** An operator allowed nodes to hold keys again. Control entry. */
-  UNSEALED(5, Subject.CLUSTER, Content.DESCRIPTOR, true),
+  UNSEALED(5, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true),
   /** Recovery shards of the current share set were issued to an operator. Control entry. */
-  RECOVERY_SHARDS_GIVEN(6, Subject.CLUSTER, Content.DESCRIPTOR, true),
+  RECOVERY_SHARDS_GIVEN(6, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true),
   /** A new root key is current; the old one also unseals the store until the rotation is closed. Control entry. */
-  ROOT_ROTATION_STARTED(7, Subject.CLUSTER, Content.KEYS, true),
+  ROOT_ROTATION_STARTED(7, Subject.CLUSTER, PayloadLayout.KEYS, true),
   /** Keys were rewrapped with the new root key. Control entry. */
-  KEYS_REWRAPPED(8, Subject.CLUSTER, Content.KEYS, true),
+  KEYS_REWRAPPED(8, Subject.CLUSTER, PayloadLayout.KEYS, true),
   /** The old root key no longer decrypts anything. Control entry. */
-  ROOT_ROTATION_CLOSED(9, Subject.CLUSTER, Content.KEYS, true),
+  ROOT_ROTATION_CLOSED(9, Subject.CLUSTER, PayloadLayout.KEYS, true),
   /** An operator adds or removes a voting member. Control entry. */
-  MEMBER_CHANGED(10, Subject.CLUSTER, Content.DESCRIPTOR, true, 3),
+  MEMBER_CHANGED(10, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true, 3),
   /** The log continues from a backup; earlier positions are valid up to the last entry kept. Control entry. */
-  EPOCH_STARTED(12, Subject.CLUSTER, Content.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT, Content.KEYS, false),
+  EPOCH_STARTED(12, Subject.CLUSTER, PayloadLayout.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A new key encrypts the tenant's writes from now on. */
-  TENANT_KEY_ROTATED(17, Subject.TENANT, Content.KEYS, false),
+  TENANT_KEY_ROTATED(17, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A tenant can decrypt what another deployment encrypted. */
-  CIPHER_KEY_IMPORTED(18, Subject.TENANT, Content.KEYS, false),
+  CIPHER_KEY_IMPORTED(18, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A tenant's payloads were re-encrypted with its current key; their content is unchanged. Control entry. */
-  PAYLOADS_ENCRYPTED_ANEW(19, Subject.TENANT, Content.DESCRIPTOR, true),
+  PAYLOADS_ENCRYPTED_ANEW(19, Subject.TENANT, PayloadLayout.DESCRIPTOR, true),
   /** An unused tenant key was removed. Control entry. */
-  TENANT_KEY_RETIRED(20, Subject.TENANT, Content.KEYS_IF_ANY, true),
+  TENANT_KEY_RETIRED(20, Subject.TENANT, PayloadLayout.KEYS_IF_ANY, true),
   /** The tenant's cipher encrypts with a new key; older keys still decrypt. */
-  CIPHER_KEY_ROTATED(21, Subject.TENANT, Content.KEYS, false),
+  CIPHER_KEY_ROTATED(21, Subject.TENANT, PayloadLayout.KEYS, false),
   /** Settings or the description of a tenant changed: its state, its limits, its labels. */
-  TENANT_CHANGED(22, Subject.TENANT, Content.VALUE_IF_ANY, false, 3),
+  TENANT_CHANGED(22, Subject.TENANT, PayloadLayout.VALUE_IF_ANY, false, 3),
   /** A tenant was erased: it serves no requests, and its keys and payloads will be removed. */
-  TENANT_ERASED(23, Subject.TENANT, Content.DESCRIPTOR, false, 3),
+  TENANT_ERASED(23, Subject.TENANT, PayloadLayout.DESCRIPTOR, false, 3),
   /** Keys of an erased tenant are gone. Control entry. */
-  TENANT_KEYS_ERASED(24, Subject.TENANT, Content.KEYS_IF_ANY, true, 3),
+  TENANT_KEYS_ERASED(24, Subject.TENANT, PayloadLayout.KEYS_IF_ANY, true, 3),
   /** Payloads of an erased tenant are gone. Control entry. */
-  TENANT_PAYLOADS_ERASED(25, Subject.TENANT, Content.DESCRIPTOR, true, 3),
+  TENANT_PAYLOADS_ERASED(25, Subject.TENANT, PayloadLayout.DESCRIPTOR, true, 3),
   /** No node's files hold data of the erased tenant. Control entry, whose proof is the erasure certificate. */
-  TENANT_ERASURE_CERTIFIED(26, Subject.TENANT, Content.DESCRIPTOR, true, 3),
+  TENANT_ERASURE_CERTIFIED(26, Subject.TENANT, PayloadLayout.DESCRIPTOR, true, 3),
   /** A tenant switched to a tenant-held key, or back to only the root key. */
-  TENANT_KEYS_MOVED(27, Subject.TENANT, Content.KEYS, false, 3),
+  TENANT_KEYS_MOVED(27, Subject.TENANT, PayloadLayout.KEYS, false, 3),
   /** A secret has a new version. */
-  SECRET_WRITTEN(32, Subject.SECRET, Content.VALUE, false),
+  SECRET_WRITTEN(32, Subject.SECRET, PayloadLayout.VALUE, false),
   /** Versions of a secret were soft-deleted; they can be undeleted. */
-  SECRET_DELETED(33, Subject.SECRET, Content.DESCRIPTOR, false),
+  SECRET_DELETED(33, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** Soft-deleted versions were restored. */
-  SECRET_UNDELETED(34, Subject.SECRET, Content.DESCRIPTOR, false),
+  SECRET_UNDELETED(34, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** The values of versions were permanently removed; the versions remain. */
-  SECRET_DESTROYED(35, Subject.SECRET, Content.DESCRIPTOR, false),
+  SECRET_DESTROYED(35, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** A version was imported from another deployment, with its original number and time. */
-  SECRET_IMPORTED(36, Subject.SECRET, Content.VALUE, false),
+  SECRET_IMPORTED(36, Subject.SECRET, PayloadLayout.VALUE, false),
   /** Values that were unreadable for the history period were permanently removed; the versions remain. */
-  SECRET_PRUNED(37, Subject.SECRET, Content.DESCRIPTOR, false),
+  SECRET_PRUNED(37, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /**
    * As {@link #SECRET_DESTROYED}, but the facts also name entries, so that values of dropped versions are removed too.
    */
-  SECRET_DESTROYED_BY_ENTRY(38, Subject.SECRET, Content.DESCRIPTOR, false),
+  SECRET_DESTROYED_BY_ENTRY(38, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** A metadata record was written: a secret's metadata or a token's expiry. */
-  NOTE_WRITTEN(39, Subject.NOTE, Content.VALUE, false, 3),
+  NOTE_WRITTEN(39, Subject.NOTE, PayloadLayout.VALUE, false, 3),
   /** A policy is active with this text. */
-  POLICY_WRITTEN(48, Subject.POLICY, Content.VALUE, false),
+  POLICY_WRITTEN(48, Subject.POLICY, PayloadLayout.VALUE, false),
   /** A policy is no longer active. */
-  POLICY_DELETED(49, Subject.POLICY, Content.DESCRIPTOR, false),
+  POLICY_DELETED(49, Subject.POLICY, PayloadLayout.DESCRIPTOR, false),
   /** Requests were denied for lack of permission; the facts do not name the node. */
-  ACCESS_DENIED(64, Subject.AUDIT, Content.DESCRIPTOR, false),
+  ACCESS_DENIED(64, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false),
   /** Requests were denied for lack of permission by the node named in the facts. */
-  ACCESS_DENIED_BY_NODE(65, Subject.AUDIT, Content.DESCRIPTOR, false, 2),
+  ACCESS_DENIED_BY_NODE(65, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 2),
   /** A batch of one node's access records for a tenant. Control entry in that tenant. */
-  ACCESS_RECORDED(66, Subject.AUDIT, Content.VALUE, true),
+  ACCESS_RECORDED(66, Subject.AUDIT, PayloadLayout.VALUE, true),
   /** The retention of a tenant's access and denial records changed. */
-  RETENTION_CHANGED(76, Subject.AUDIT, Content.DESCRIPTOR, false, 3),
+  RETENTION_CHANGED(76, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 3),
   /** A tenant's expired records were removed. Control entry in that tenant. */
-  RECORDS_REMOVED(77, Subject.AUDIT, Content.DESCRIPTOR, true, 3),
+  RECORDS_REMOVED(77, Subject.AUDIT, PayloadLayout.DESCRIPTOR, true, 3),
   /** The head of the Merkle tree was signed. Control entry. */
-  CHECKPOINTED(80, Subject.LOG, Content.DESCRIPTOR, true),
+  CHECKPOINTED(80, Subject.LOG, PayloadLayout.DESCRIPTOR, true),
   /** All nodes compare their state at this point. Control entry. */
-  STATE_ROOT_RECORDED(81, Subject.LOG, Content.NOTHING, true),
+  STATE_ROOT_RECORDED(81, Subject.LOG, PayloadLayout.NOTHING, true),
   /** A node's files no longer hold destroyed data. Control entry. */
-  NODE_ERASED(96, Subject.NODE, Content.NOTHING, true),
+  NODE_ERASED(96, Subject.NODE, PayloadLayout.NOTHING, true),
   /** A scope's limits changed. */
-  SCOPE_LIMITED(112, Subject.SCOPE, Content.DESCRIPTOR, false, 3),
+  SCOPE_LIMITED(112, Subject.SCOPE, PayloadLayout.DESCRIPTOR, false, 3),
   /** The usage that a scope had before it got limits was counted. */
-  SCOPE_COUNTED(113, Subject.SCOPE, Content.DESCRIPTOR, false, 3),
+  SCOPE_COUNTED(113, Subject.SCOPE, PayloadLayout.DESCRIPTOR, false, 3),
   /** A trusted issuer was created or replaced. */
-  ISSUER_WRITTEN(128, Subject.ISSUER, Content.VALUE, false, 4),
+  ISSUER_WRITTEN(128, Subject.ISSUER, PayloadLayout.VALUE, false, 4),
   /** A trusted issuer was deleted, which invalidates its tokens. */
-  ISSUER_DELETED(129, Subject.ISSUER, Content.DESCRIPTOR, false, 4);
+  ISSUER_DELETED(129, Subject.ISSUER, PayloadLayout.DESCRIPTOR, false, 4);
 
   private final int code;
   private final Subject subject;
-  private final Content content;
+  private final PayloadLayout content;
   private final boolean control;
-  private final int since;
+  private final int minFeatureLevel;
 
-  EntryKind(int code, Subject subject, Content content, boolean control) {
+  EntryKind(int code, Subject subject, PayloadLayout content, boolean control) {
     this(code, subject, content, control, 1);
   }
 
-  EntryKind(int code, Subject subject, Content content, boolean control, int since) {
+  EntryKind(int code, Subject subject, PayloadLayout content, boolean control, int minFeatureLevel) {
     this.code = code;
     this.subject = subject;
     this.content = content;
     this.control = control;
-    this.since = since;
+    this.minFeatureLevel = minFeatureLevel;
   }
 
   /** The name in docs/verify.md: {@code SECRET_WRITTEN} is {@code SecretWritten}; layouts of one event share it. Never changes. */
@@ -144,20 +144,20 @@ public enum EntryKind {
     return subject;
   }
 
-  public Content content() {
+  public PayloadLayout content() {
     return content;
   }
 
   /**
    * Whether entries of this kind have no expiry and no authorization sequence, and are accepted during initialization.
    */
-  public boolean control() {
+  public boolean isControl() {
     return control;
   }
 
   /** The feature level that a log must have reached before an entry of this kind may be written. */
-  public int since() {
-    return since;
+  public int minFeatureLevel() {
+    return minFeatureLevel;
   }
 
   /** The kind of a stored code; throws {@link IllegalArgumentException} for an unknown one. */

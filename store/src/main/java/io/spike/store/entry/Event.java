@@ -15,7 +15,7 @@ public interface Event {
   EntryKind kind();
 
   /** The bytes of the facts, without their length, as docs/verify.md lays them out under the kind. */
-  byte[] facts();
+  byte[] encodeData();
 
   /** The cluster epoch of this event's entry, given that of the previous entry. */
   default long clusterEpoch(long current) {
@@ -23,7 +23,7 @@ public interface Event {
   }
 
   /** Reads the sequence of the newest entry from the stored head of this event's stream. */
-  long last(byte[] head);
+  long lastSequence(byte[] head);
 
   /**
    * The change in the tenant's usage.
@@ -37,5 +37,5 @@ public interface Event {
   }
 
   /** Folds this event into the heads that it affects; must handle every event that was ever accepted. */
-  void evolve(Header header, Fold fold);
+  void evolve(Header header, MutableState fold);
 }

@@ -15,11 +15,11 @@ public final class Fields {
 
   private Fields() {}
 
-  /** Reads the format number that every head begins with; throws for any but {@code known}. */
-  public static void requireFormat(ByteBuffer in, int known, String what) {
+  /** Reads the format number that every head begins with; throws for any but {@code expectedFormat}. */
+  public static void requireFormat(ByteBuffer in, int expectedFormat, String description) {
     int format = in.getShort();
-    if (format != known) {
-      throw new IllegalArgumentException(what + " format " + format + " is unknown to this version");
+    if (format != expectedFormat) {
+      throw new IllegalArgumentException(description + " format " + format + " is unknown to this version");
     }
   }
 
@@ -34,7 +34,7 @@ public final class Fields {
     return out;
   }
 
-  public static List<Long> numbers(ByteBuffer in) {
+  public static List<Long> readNumbers(ByteBuffer in) {
     int n = in.getInt();
     if (n < 0 || n > in.remaining() / 8) {
       throw new IllegalArgumentException("event data is truncated: expected " + n + " versions or entries");
@@ -47,40 +47,40 @@ public final class Fields {
   }
 
   /** Reads UTF-8 text with a four-byte length prefix. */
-  public static String text(ByteBuffer in) {
+  public static String readText(ByteBuffer in) {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {
       throw new IllegalArgumentException("event data is truncated: expected " + length + " bytes of text");
     }
-    return new String(bytes(in, length), UTF_8);
+    return new String(readBytes(in, length), UTF_8);
   }
 
   /** Writes a node's name with a two-byte length prefix. */
-  public static ByteBuffer putName(ByteBuffer out, byte[] name) {
+  public static ByteBuffer putNodeName(ByteBuffer out, byte[] name) {
     return out.putShort((short) name.length).put(name);
   }
 
   /** Reads a node's name, never empty. */
-  public static String name(ByteBuffer in) {
+  public static String readNodeName(ByteBuffer in) {
     int length = Short.toUnsignedInt(in.getShort());
     if (length == 0 || length > in.remaining()) {
       throw new IllegalArgumentException(
           "event data declares a node ID of " + length + " bytes but has " + in.remaining());
     }
-    return new String(bytes(in, length), US_ASCII);
+    return new String(readBytes(in, length), US_ASCII);
   }
 
-  public static byte[] bytes(ByteBuffer in, int length) {
+  public static byte[] readBytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;
   }
 
   /** Reads {@code n} hashes of 32 bytes. */
-  public static List<byte[]> hashes(ByteBuffer in, int n) {
+  public static List<byte[]> readHashes(ByteBuffer in, int n) {
     List<byte[]> hashes = new ArrayList<>(n);
     for (int i = 0; i < n; i++) {
-      hashes.add(bytes(in, 32));
+      hashes.add(readBytes(in, 32));
     }
     return List.copyOf(hashes);
   }

@@ -10,16 +10,16 @@ import java.util.Optional;
  *
  * @param clusterEpoch starts at 1; incremented by a backup restore or a quorum-loss recovery
  * @param sequence position in the event log, from 1 without gaps
- * @param previous sequence of the stream's previous entry, 0 for the first
+ * @param previousSequence sequence of the stream's previous entry, 0 for the first
  * @param tenant tenant number, 0 is the system tenant
  * @param kind the kind of event, which determines the subject
  * @param stream blinded name of the object that the entry is about
  * @param actor blinded SPIFFE ID of the requester
  * @param request blinded request ID
  * @param ordinal index of the command in its proposal, from 0
- * @param count number of commands in the proposal
+ * @param commandCount number of commands in the proposal
  * @param logTime monotonic log time, unique to each entry
- * @param stamp the leader's unadjusted clock
+ * @param leaderTime the leader's unadjusted clock
  * @param validUntil the proposal's expiry, 0 for control entries
  * @param tenantAuthorization sequence of the tenant's permissions that the mutation was authorized against
  * @param systemAuthorization the same for the system tenant
@@ -31,8 +31,8 @@ import java.util.Optional;
  * @param scopes numbers of the scopes that contain the path; at most 255
  * @param payloads in ascending order of their codes
  */
-public record Header(long clusterEpoch, long sequence, long previous, int tenant, EntryKind kind, Blinded stream,
-    Blinded actor, Blinded request, int ordinal, int count, long logTime, long stamp, long validUntil,
+public record Header(long clusterEpoch, long sequence, long previousSequence, int tenant, EntryKind kind, BlindedName stream,
+    BlindedName actor, BlindedName request, int ordinal, int commandCount, long logTime, long leaderTime, long validUntil,
     long tenantAuthorization, long systemAuthorization, int keyEpoch, int rootEpoch, long version, long generation,
     long deletionTime, List<Integer> scopes, List<PayloadInfo> payloads) {
 

@@ -11,7 +11,7 @@ import java.util.Arrays;
 public record PayloadInfo(PayloadType type, int size, byte[] commitment) {
 
   /** Bytes of a commitment. */
-  public static final int COMMITMENT = 32;
+  public static final int COMMITMENT_BYTES = 32;
 
   @Override
   public boolean equals(Object other) {

@@ -27,13 +27,13 @@ public record Usage(long secrets, long versions, long bytes, long policies) {
   }
 
   /** The stream name of a tenant's usage head, which is stored in the system tenant. */
-  public static Blinded stream(int tenant) {
+  public static BlindedName stream(int tenant) {
     return stream(tenant, 0);
   }
 
   /** The stream name of a scope's usage head; scope 0 is the whole tenant. */
-  public static Blinded stream(int tenant, int scope) {
-    return new Blinded(Integer.toUnsignedLong(scope), Integer.toUnsignedLong(tenant));
+  public static BlindedName stream(int tenant, int scope) {
+    return new BlindedName(Integer.toUnsignedLong(scope), Integer.toUnsignedLong(tenant));
   }
 
   /** The stored form, as specified in docs/verify.md. */

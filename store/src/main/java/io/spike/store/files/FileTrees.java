@@ -22,7 +22,7 @@ public final class FileTrees {
 
   /** A callback that runs in the middle of {@link #exchange}. */
   @FunctionalInterface
-  public interface Between {
+  public interface ExchangeCallback {
     /** An exception thrown here aborts the exchange. */
     void run() throws IOException;
   }
@@ -41,12 +41,12 @@ public final class FileTrees {
     forceAll(root, _ -> true);
   }
 
-  /** As {@link #forceAll(Path)}, but only for the files that match {@code which}. */
-  public static void forceAll(Path root, Predicate<Path> which) throws IOException {
+  /** As {@link #forceAll(Path)}, but only for the files that match {@code filter}. */
+  public static void forceAll(Path root, Predicate<Path> filter) throws IOException {
     Files.walkFileTree(root, new SimpleFileVisitor<>() {
       @Override
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-        if (which.test(file)) {
+        if (filter.test(file)) {
           force(file);
         }
         return FileVisitResult.CONTINUE;
@@ -68,10 +68,10 @@ public final class FileTrees {
    * of {@code content}.
    */
   public static void write(Path file, byte[] content) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    Files.write(fresh, content);
-    force(fresh);
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    Files.write(temporary, content);
+    force(temporary);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     force(parent(file));
   }
 
@@ -98,13 +98,13 @@ public final class FileTrees {
     });
   }
 
-  /** Makes {@code target} a durable copy of {@code from}; files that match {@code shared} are hard-linked. */
-  public static void copy(Path from, Path target, Predicate<Path> shared) throws IOException {
+  /** Makes {@code target} a durable copy of {@code from}; files that match {@code hardLinked} are hard-linked. */
+  public static void copy(Path from, Path target, Predicate<Path> hardLinked) throws IOException {
     Files.createDirectory(target);
     try (Stream<Path> files = Files.list(from)) {
       for (Path file : (Iterable<Path>) files::iterator) {
         Path copy = target.resolve(file.getFileName().toString());
-        if (shared.test(file)) {
+        if (hardLinked.test(file)) {
           Files.createLink(copy, file);
         } else {
           Files.copy(file, copy);
@@ -115,24 +115,24 @@ public final class FileTrees {
   }
 
   /** The sibling path where {@link #exchange} expects the replacement for {@code directory}. */
-  public static Path successor(Path directory) {
+  public static Path replacementPath(Path directory) {
     return directory.resolveSibling(directory.getFileName() + ".next");
   }
 
   /**
-   * Replaces {@code directory} with its complete and durable {@link #successor}. After a crash at any point, {@link
+   * Replaces {@code directory} with its complete and durable {@link #replacementPath}. After a crash at any point, {@link
    * #recoverExchange} finds one of the two intact.
    *
-   * @param between runs while neither is in place
+   * @param callback runs while neither is in place
    */
-  public static void exchange(Path directory, Between between) throws IOException {
-    Path old = old(directory);
+  public static void exchange(Path directory, ExchangeCallback callback) throws IOException {
+    Path old = oldPath(directory);
     delete(old);
     if (Files.exists(directory)) {
       Files.move(directory, old, StandardCopyOption.ATOMIC_MOVE);
     }
-    between.run();
-    Files.move(successor(directory), directory, StandardCopyOption.ATOMIC_MOVE);
+    callback.run();
+    Files.move(replacementPath(directory), directory, StandardCopyOption.ATOMIC_MOVE);
     force(parent(directory));
     delete(old);
   }
@@ -142,18 +142,18 @@ public final class FileTrees {
    * absent, and no temporary directory remains.
    */
   public static void recoverExchange(Path directory) throws IOException {
-    if (!Files.exists(directory) && Files.exists(old(directory))) {
+    if (!Files.exists(directory) && Files.exists(oldPath(directory))) {
       // Between the two renames the successor is complete. If it is missing, the disk reordered the renames and only
       // the old directory exists.
-      Path whole = Files.exists(successor(directory)) ? successor(directory) : old(directory);
-      Files.move(whole, directory, StandardCopyOption.ATOMIC_MOVE);
+      Path intact = Files.exists(replacementPath(directory)) ? replacementPath(directory) : oldPath(directory);
+      Files.move(intact, directory, StandardCopyOption.ATOMIC_MOVE);
       force(parent(directory));
     }
-    delete(successor(directory));
-    delete(old(directory));
+    delete(replacementPath(directory));
+    delete(oldPath(directory));
   }
 
-  private static Path old(Path directory) {
+  private static Path oldPath(Path directory) {
     return directory.resolveSibling(directory.getFileName() + ".old");
   }
 

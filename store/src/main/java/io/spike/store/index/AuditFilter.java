@@ -45,35 +45,35 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   }
 
   /** Requests that succeeded between two times, in one tenant or, for null, in all. */
-  public static AuditFilter done(@Nullable Integer tenant, long since, long until) {
+  public static AuditFilter successful(@Nullable Integer tenant, long since, long until) {
     return new AuditFilter(tenant, "", "", "", "", DONE, "", "", "", since, until, 0, 0);
   }
 
-  boolean matchesEntry(long sequence, int ofTenant) {
-    return (tenant == null || tenant == ofTenant || ofTenant == SYSTEM) && sequence >= from
+  boolean matchesEntry(long sequence, int entryTenant) {
+    return (tenant == null || tenant == entryTenant || entryTenant == SYSTEM) && sequence >= from
         && (to == 0 || sequence <= to);
   }
 
   boolean matches(IndexedRecord record, TenantNames tenants) {
     var access = record.access();
-    return matchesOperation(operation, access.operation()) && isOutcome(access.outcome()) && isPolicy(record, tenants)
-        && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
+    return matchesOperation(operation, access.operation()) && matchesOutcome(access.outcome()) && matchesPolicy(record, tenants)
+        && (tenant == null || tenant == record.tenant() || matchesTarget(record, tenants))
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
-        && access.last() >= since && (until == 0 || access.last() < until)
+        && access.lastTime() >= since && (until == 0 || access.lastTime() < until)
         && (login == null || login.test(access.login()));
   }
 
-  private boolean isTarget(IndexedRecord record, TenantNames tenants) {
-    return !record.target().isEmpty() && tenants.number(record.target()).equals(Optional.ofNullable(tenant));
+  private boolean matchesTarget(IndexedRecord record, TenantNames tenants) {
+    return !record.targetTenant().isEmpty() && tenants.number(record.targetTenant()).equals(Optional.ofNullable(tenant));
   }
 
   /** Whether {@code pattern} is empty, or an operation's whole name or its first words. */
-  public static boolean matchesOperation(String pattern, String word) {
-    return pattern.isEmpty() || word.equals(pattern) || word.startsWith(pattern + " ");
+  public static boolean matchesOperation(String pattern, String operationName) {
+    return pattern.isEmpty() || operationName.equals(pattern) || operationName.startsWith(pattern + " ");
   }
 
-  private boolean isOutcome(String code) {
+  private boolean matchesOutcome(String code) {
     return switch (outcome) {
       case "" -> true;
       case DONE -> code.isEmpty();
@@ -83,13 +83,13 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
     };
   }
 
-  private boolean isPolicy(IndexedRecord record, TenantNames tenants) {
+  private boolean matchesPolicy(IndexedRecord record, TenantNames tenants) {
     String rule = record.access().policy();
-    return policy.isEmpty() || isRule(rule) || (record.isByPolicy() && record.policyOwner() != SYSTEM
-        && isRule(POLICY + tenants.name(record.policyOwner()).orElse("") + "/" + rule.substring(POLICY.length())));
+    return policy.isEmpty() || matchesRule(rule) || (record.isAllowedByPolicy() && record.policyOwner() != SYSTEM
+        && matchesRule(POLICY + tenants.name(record.policyOwner()).orElse("") + "/" + rule.substring(POLICY.length())));
   }
 
-  private boolean isRule(String rule) {
+  private boolean matchesRule(String rule) {
     return rule.equals(policy) || rule.equals(POLICY + policy) || rule.startsWith(POLICY + policy + " version ");
   }
 }

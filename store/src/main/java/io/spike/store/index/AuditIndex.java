@@ -3,14 +3,14 @@ package io.spike.store.index;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.Projection;
-import io.spike.store.projection.Unsealed;
-import io.spike.store.rocks.SortedRows;
+import io.spike.store.projection.UnsealedState;
+import io.spike.store.rocks.IndexDatabase;
 import io.spike.store.tenant.TenantEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * and request in a separate RocksDB. Names are blinded and records are encrypted with their tenant's keys.
  *
  * <p>It lags slightly behind the log and is incomplete while it is being built, so check its progress before answering
- * a query. {@link #read()} may be called from any thread; everything else only from the thread that feeds it.
+ * a query. {@link #newReader()} may be called from any thread; everything else only from the thread that feeds it.
  */
 public final class AuditIndex implements Projection, AutoCloseable {
 
@@ -49,21 +49,21 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private static final int BATCH_SIZE = 500;
   /** How long to wait for more entries, in milliseconds. */
   private static final long LINGER_MILLIS = 200;
-  private static final byte[] POSITION = {'z'};
+  private static final byte[] POSITION_KEY = {'z'};
 
-  private final SortedRows rows;
+  private final IndexDatabase rows;
   private final LogStore log;
-  private final Supplier<Unsealed> unsealed;
+  private final Supplier<UnsealedState> unsealed;
   private final PolicyOwners owners;
-  private final MissedTenants missed;
-  private final Removals removals;
+  private final UnindexedTenants skippedTenants;
+  private final IndexPurger removals;
   private volatile long position;
-  private volatile int builds;
+  private volatile int rebuildCount;
   /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
-  private long time;
-  private boolean checked;
+  private long positionLogTime;
+  private boolean logVerified;
   /** Number of threads waiting for entries; guarded by this. */
-  private int awaited;
+  private int waitingReaders;
 
   /** Finds out whose policy allowed a request: records name the policy but not its tenant. */
   @FunctionalInterface
@@ -76,20 +76,20 @@ public final class AuditIndex implements Projection, AutoCloseable {
     ToIntFunction<IndexedRecord> resolver();
   }
 
-  private AuditIndex(SortedRows rows, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners) {
+  private AuditIndex(IndexDatabase rows, LogStore log, Supplier<UnsealedState> unsealed, PolicyOwners owners) {
     this.owners = owners;
-    this.removals = new Removals(rows);
+    this.removals = new IndexPurger(rows);
     this.rows = rows;
     this.log = log;
     this.unsealed = unsealed;
-    byte[] stored = rows.get(POSITION);
+    byte[] stored = rows.get(POSITION_KEY);
     if (stored != null && ByteBuffer.wrap(stored).getInt() == FORMAT) {
       this.position = ByteBuffer.wrap(stored, 4, 8).getLong();
-      this.time = ByteBuffer.wrap(stored, 12, 8).getLong();
+      this.positionLogTime = ByteBuffer.wrap(stored, 12, 8).getLong();
     } else if (stored != null) {
       rows.clear();
     }
-    this.missed = new MissedTenants(rows);
+    this.skippedTenants = new UnindexedTenants(rows);
   }
 
   /**
@@ -97,9 +97,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
    *
    * @param unsealed supplies the keys; throws {@link io.spike.store.crypto.SealedException} while sealed
    */
-  public static AuditIndex open(Path directory, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners)
+  public static AuditIndex open(Path directory, LogStore log, Supplier<UnsealedState> unsealed, PolicyOwners owners)
       throws IOException {
-    SortedRows rows = SortedRows.open(directory);
+    IndexDatabase rows = IndexDatabase.open(directory);
     try {
       return new AuditIndex(rows, log, unsealed, owners);
     } catch (UncheckedIOException e) {
@@ -128,46 +128,46 @@ public final class AuditIndex implements Projection, AutoCloseable {
     // Before anything is removed, so that new queries wait and running ones detect that their result is partial.
     synchronized (this) {
       position = 0;
-      builds++;
+      rebuildCount++;
     }
     rows.clear();
-    missed.clear();
-    time = 0;
+    skippedTenants.clear();
+    positionLogTime = 0;
   }
 
   @Override
   public void apply(List<? extends StoredEntry> entries) {
-    Unsealed open = unsealed.get();
+    UnsealedState unsealedState = unsealed.get();
     if (rows.isDamaged()) {
       LOG.warn("the audit index is corrupt; rebuilding it");
       rebuild(log.state());
       return;
     }
-    if (!checked && position > 0 && log.entry(position).filter(entry -> entry.header().logTime() == time).isEmpty()) {
+    if (!logVerified && position > 0 && log.entry(position).filter(entry -> entry.header().logTime() == positionLogTime).isEmpty()) {
       LOG.info("the audit index belongs to a different log; rebuilding it");
       rebuild(log.state());
       return;
     }
-    checked = true;
-    EntryRecords records = new EntryRecords(open, owners.resolver());
-    Names names = new Names(keys(open, SYSTEM).orElseThrow());
-    for (int tenant : missed.tenants()) {
-      if (keys(open, tenant).isPresent()) {
-        catchUp(tenant, records, open, names);
+    logVerified = true;
+    AuditRecordExtractor records = new AuditRecordExtractor(unsealedState, owners.resolver());
+    IndexNameBlinder names = new IndexNameBlinder(keys(unsealedState, SYSTEM).orElseThrow());
+    for (int tenant : skippedTenants.tenants()) {
+      if (keys(unsealedState, tenant).isPresent()) {
+        catchUp(tenant, records, unsealedState, names);
       }
     }
-    IndexBatch batch = new IndexBatch(rows, names, open.tenants());
+    IndexBatch batch = new IndexBatch(rows, names, unsealedState.tenants());
     for (StoredEntry each : entries) {
       int tenant = each.header().tenant();
-      if (missed.first(tenant).isPresent() || keys(open, tenant).isEmpty()) {
-        skip(tenant, each.header().sequence(), batch);
+      if (skippedTenants.firstSkipped(tenant).isPresent() || keys(unsealedState, tenant).isEmpty()) {
+        deferTenant(tenant, each.header().sequence(), batch);
       } else {
-        add(each, records, open, batch);
+        add(each, records, unsealedState, batch);
       }
-      applyRemovals(each, open, names);
+      applyRemovals(each, unsealedState, names);
       if (batch.size() > MAX_ROWS) {
         write(batch, each.header());
-        batch = new IndexBatch(rows, names, open.tenants());
+        batch = new IndexBatch(rows, names, unsealedState.tenants());
       }
     }
     write(batch, entries.getLast().header());
@@ -178,7 +178,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   /** Waits for more entries to accumulate, unless a reader is waiting: batching is much cheaper. */
   private synchronized void linger() {
-    if (awaited == 0) {
+    if (waitingReaders == 0) {
       try {
         wait(LINGER_MILLIS);
       } catch (InterruptedException _) {
@@ -188,79 +188,79 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   /** The tenant is sealed or erased. Its later entries are deferred too, so that one catch-up scan finds them all. */
-  private void skip(int tenant, long sequence, IndexBatch batch) {
-    if (missed.first(tenant).isEmpty()) {
-      batch.add(missed.missing(tenant, sequence));
+  private void deferTenant(int tenant, long sequence, IndexBatch batch) {
+    if (skippedTenants.firstSkipped(tenant).isEmpty()) {
+      batch.add(skippedTenants.markUnindexed(tenant, sequence));
     }
   }
 
   /** Indexes the entries that were skipped while the tenant's keys were unavailable. */
-  private void catchUp(int tenant, EntryRecords records, Unsealed open, Names names) {
-    for (long from = missed.first(tenant).orElseThrow(); from <= position; from += BATCH_SIZE) {
-      IndexBatch batch = new IndexBatch(rows, names, open.tenants());
-      for (StoredEntry entry : log.withPayloads(from, Math.min(position, from + BATCH_SIZE - 1))) {
+  private void catchUp(int tenant, AuditRecordExtractor records, UnsealedState unsealedState, IndexNameBlinder names) {
+    for (long from = skippedTenants.firstSkipped(tenant).orElseThrow(); from <= position; from += BATCH_SIZE) {
+      IndexBatch batch = new IndexBatch(rows, names, unsealedState.tenants());
+      for (StoredEntry entry : log.readEntries(from, Math.min(position, from + BATCH_SIZE - 1))) {
         if (entry.header().tenant() == tenant) {
-          add(entry, records, open, batch);
-          applyRemovals(entry, open, names);
+          add(entry, records, unsealedState, batch);
+          applyRemovals(entry, unsealedState, names);
         }
       }
-      if (keys(open, tenant).isEmpty()) {
+      if (keys(unsealedState, tenant).isEmpty()) {
         // Sealed again meanwhile.
         return;
       }
-      batch.write(missed.missing(tenant, Math.min(position + 1, from + BATCH_SIZE)));
+      batch.write(skippedTenants.markUnindexed(tenant, Math.min(position + 1, from + BATCH_SIZE)));
     }
-    rows.write(List.of(missed.complete(tenant)));
+    rows.write(List.of(skippedTenants.markIndexed(tenant)));
   }
 
-  private void add(StoredEntry entry, EntryRecords records, Unsealed open, IndexBatch batch) {
+  private void add(StoredEntry entry, AuditRecordExtractor records, UnsealedState unsealedState, IndexBatch batch) {
     Header header = entry.header();
-    Optional<TenantKeys> keys = keys(open, header.tenant());
+    Optional<TenantKeys> keys = keys(unsealedState, header.tenant());
     if (keys.isEmpty()) {
-      skip(header.tenant(), header.sequence(), batch);
+      deferTenant(header.tenant(), header.sequence(), batch);
       return;
     }
     List<IndexedRecord> entryRecords = new ArrayList<>();
     try {
-      entryRecords.addAll(records.of(entry));
+      entryRecords.addAll(records.extract(entry));
     } catch (DecryptionException e) {
-      if (keys(open, header.tenant()).isEmpty()) {
-        skip(header.tenant(), header.sequence(), batch);
+      if (keys(unsealedState, header.tenant()).isEmpty()) {
+        deferTenant(header.tenant(), header.sequence(), batch);
         return;
       }
       LOG.warn("cannot add entry {} to the audit index: {}", header.sequence(), e.getMessage());
-      entryRecords.add(EntryRecords.unreadable(header));
+      entryRecords.add(AuditRecordExtractor.undecryptablePlaceholder(header));
     }
     if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-      MissingRecords.before(event, header, log::entry).ifPresent(gap -> entryRecords.add(gap.record(header, event)));
+      MissingRecords.findBefore(event, header, log::entry).ifPresent(gap -> entryRecords.add(gap.toGapRecord(header, event)));
     }
     if (!entryRecords.isEmpty()) {
-      batch.add(entryRecords, keys.get(), record -> request(record, header, keys.get()));
+      batch.add(entryRecords, keys.get(), record -> blindedRequestId(record, header, keys.get()));
     }
   }
 
-  private static Blinded request(IndexedRecord record, Header header, TenantKeys keys) {
+  private static BlindedName blindedRequestId(IndexedRecord record, Header header, TenantKeys keys) {
     String request = record.access().request();
-    return request.isEmpty() ? header.request() : keys.request(request);
+    return request.isEmpty() ? header.request() : keys.blindRequestId(request);
   }
 
-  private void applyRemovals(StoredEntry entry, Unsealed open, Names names) {
+  private void applyRemovals(StoredEntry entry, UnsealedState unsealedState, IndexNameBlinder names) {
     if (entry.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
-      removed.entries().forEach(sequence -> remove(sequence, open, names));
+      removed.entries().forEach(sequence -> remove(sequence, unsealedState, names));
     } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
-      removals.erase(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
+      removals.eraseTenant(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
     }
   }
 
   /** Removes expired records as the log does, writing immediately because a day's worth may be large. */
-  private void remove(long sequence, Unsealed open, Names names) {
+  private void remove(long sequence, UnsealedState unsealedState, IndexNameBlinder names) {
     Header header = log.requireEntry(sequence).header();
-    Optional<TenantKeys> keys = keys(open, header.tenant());
-    List<IndexedRecord> entryRecords = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
+    Optional<TenantKeys> keys = keys(unsealedState, header.tenant());
+    List<IndexedRecord> entryRecords = new IndexReader(rows, unsealedState, Set.of(), Set.of()).recordsOfEntry(sequence);
     if (keys.isPresent() && !entryRecords.isEmpty()) {
-      IndexBatch deletions = new IndexBatch(rows, names, open.tenants());
-      deletions.remove(entryRecords, record -> request(record, header, keys.get()));
-      deletions.write(removals.mark());
+      IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
+      deletions.remove(entryRecords, record -> blindedRequestId(record, header, keys.get()));
+      deletions.write(removals.deletionMarker());
     }
   }
 
@@ -268,18 +268,18 @@ public final class AuditIndex implements Projection, AutoCloseable {
    * Compacts the files if records were removed since the last call; slow. Call from a single thread other than the one
    * that feeds the index.
    */
-  public void dropRemoved() {
+  public void purgeRemoved() {
     removals.compact();
   }
 
-  private static Optional<TenantKeys> keys(Unsealed open, int tenant) {
-    return open.keys().of(tenant);
+  private static Optional<TenantKeys> keys(UnsealedState unsealedState, int tenant) {
+    return unsealedState.keys().of(tenant);
   }
 
   private void write(IndexBatch batch, Header last) {
-    batch.write(new SortedRows.Row(POSITION, ByteBuffer.allocate(4 + 8 + 8).putInt(FORMAT).putLong(last.sequence())
+    batch.write(new IndexDatabase.Row(POSITION_KEY, ByteBuffer.allocate(4 + 8 + 8).putInt(FORMAT).putLong(last.sequence())
         .putLong(last.logTime()).array()));
-    time = last.logTime();
+    positionLogTime = last.logTime();
     synchronized (this) {
       position = last.sequence();
       notifyAll();
@@ -288,7 +288,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   /** Waits until the entry at {@code sequence} is indexed; false if the deadline passes first. */
   public synchronized boolean await(long sequence, Instant deadline) throws InterruptedException {
-    awaited++;
+    waitingReaders++;
     notifyAll();
     try {
       while (position < sequence) {
@@ -300,7 +300,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
       }
       return true;
     } finally {
-      awaited--;
+      waitingReaders--;
     }
   }
 
@@ -310,13 +310,13 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   /** Number of rebuilds. A result may be incomplete if this changed while it was read. */
-  public int builds() {
-    return builds;
+  public int rebuildCount() {
+    return rebuildCount;
   }
 
   /** A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed. */
-  public IndexReader read() {
-    return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), missed.tenants());
+  public IndexReader newReader() {
+    return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), skippedTenants.tenants());
   }
 
   /** Approximate bytes on disk. */

@@ -5,8 +5,8 @@ import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.projection.Unsealed;
-import io.spike.store.rocks.SortedRows;
+import io.spike.store.projection.UnsealedState;
+import io.spike.store.rocks.IndexDatabase;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,22 +37,22 @@ public final class IndexReader {
   /** Keeps a page of uses below about 10 MB. */
   static final int MAX_USES = 20_000;
 
-  private final SortedRows rows;
-  private final Unsealed open;
+  private final IndexDatabase rows;
+  private final UnsealedState unsealedState;
   private final Set<Integer> tenants;
   /** Tenants whose records were unavailable when the query began. */
-  private final Set<Integer> lacking;
-  private final Names names;
+  private final Set<Integer> unavailableTenants;
+  private final IndexNameBlinder names;
   private final Map<Integer, Optional<RowCipher>> ciphers = new HashMap<>();
 
-  /** For one query; {@code tenants} has all tenant numbers, {@code behind} those with unindexed entries. */
-  IndexReader(SortedRows rows, Unsealed open, Set<Integer> tenants, Set<Integer> behind) {
-    this.lacking = new HashSet<>(behind);
-    tenants.stream().filter(open::isClosed).forEach(lacking::add);
+  /** For one query; {@code tenants} has all tenant numbers, {@code unindexedTenants} those with unindexed entries. */
+  IndexReader(IndexDatabase rows, UnsealedState unsealedState, Set<Integer> tenants, Set<Integer> unindexedTenants) {
+    this.unavailableTenants = new HashSet<>(unindexedTenants);
+    tenants.stream().filter(unsealedState::isUnavailable).forEach(unavailableTenants::add);
     this.rows = rows;
     this.tenants = tenants;
-    this.open = open;
-    this.names = new Names(open.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
+    this.unsealedState = unsealedState;
+    this.names = new IndexNameBlinder(unsealedState.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
   }
 
   /**
@@ -65,20 +65,20 @@ public final class IndexReader {
   public IndexedRecord.@Nullable Position scan(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
       Predicate<IndexedRecord> visitor) {
     return filter.request().isEmpty()
-        ? scan(lane(filter), filter, after, limit, visitor)
-        : ofRequest(filter, after, limit, visitor);
+        ? scan(chooseIndex(filter), filter, after, limit, visitor)
+        : scanByRequestId(filter, after, limit, visitor);
   }
 
   /** Whether a tenant's records were unavailable at any time since the query began. */
-  public boolean lacks(int tenant) {
-    return lacking.contains(tenant) || open.isClosed(tenant);
+  public boolean isUnavailable(int tenant) {
+    return unavailableTenants.contains(tenant) || unsealedState.isUnavailable(tenant);
   }
 
   /** Passes {@code visitor} the gap records that are not older than {@code since}, newest first. */
-  public void gaps(long since, Consumer<IndexedRecord> visitor) {
+  public void forEachGap(long since, Consumer<IndexedRecord> visitor) {
     IndexedRecord.Position last = null;
     do {
-      last = scan(Optional.of(Lane.GAPS), since(since), last, BATCH_SIZE, gap -> {
+      last = scan(Optional.of(SecondaryIndex.GAPS), since(since), last, BATCH_SIZE, gap -> {
         visitor.accept(gap);
         return true;
       });
@@ -89,8 +89,8 @@ public final class IndexReader {
    * The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none. The search is
    * bounded: if it gives up, a match is assumed where it stopped.
    */
-  public OptionalLong overflow(AuditFilter filter) {
-    return Overflows.lanes(filter, open.tenants(), names).stream()
+  public OptionalLong newestOverflowTime(AuditFilter filter) {
+    return DenialOverflows.secondaryIndexes(filter, unsealedState.tenants(), names).stream()
         .flatMap(lane -> Stream.ofNullable(scan(Optional.of(lane), since(filter.since()), null, MAX_OVERFLOWS,
             overflow -> !overlaps(overflow, filter))))
         .mapToLong(IndexedRecord.Position::time).max();
@@ -106,18 +106,18 @@ public final class IndexReader {
     return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private IndexedRecord.@Nullable Position scan(Optional<Lane> lane, AuditFilter filter,
+  private IndexedRecord.@Nullable Position scan(Optional<SecondaryIndex> lane, AuditFilter filter,
       IndexedRecord.@Nullable Position after, int limit,
       Predicate<IndexedRecord> visitor) {
     IndexedRecord.Position last = after;
     for (int scanned = 0; scanned < limit;) {
       int batchSize = Math.min(BATCH_SIZE, limit - scanned);
       Chunk chunk = lane.isPresent()
-          ? byTime(lane.get(), filter, last, batchSize)
-          : byPosition(filter, last, batchSize);
+          ? scanByTime(lane.get(), filter, last, batchSize)
+          : scanByPosition(filter, last, batchSize);
       for (IndexedRecord record : records(chunk.positions)) {
         last = record.position();
-        if (filter.matches(record, open.tenants()) && !visitor.test(record)) {
+        if (filter.matches(record, unsealedState.tenants()) && !visitor.test(record)) {
           return last;
         }
       }
@@ -131,15 +131,15 @@ public final class IndexReader {
   }
 
   /** Each tenant blinds a request id differently, so the results for all tenants are merged. */
-  private IndexedRecord.@Nullable Position ofRequest(AuditFilter filter, IndexedRecord.@Nullable Position after,
+  private IndexedRecord.@Nullable Position scanByRequestId(AuditFilter filter, IndexedRecord.@Nullable Position after,
       int limit,
       Predicate<IndexedRecord> visitor) {
     List<IndexedRecord.Position> positions = new ArrayList<>();
     IndexedRecord.Position end = null;
     for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
-      Optional<TenantKeys> keys = open.keys().of(tenant);
+      Optional<TenantKeys> keys = unsealedState.keys().of(tenant);
       if (keys.isPresent()) {
-        Chunk chunk = byTime(new Lane(Lane.REQUEST, keys.get().request(filter.request()).high()), filter, after, limit);
+        Chunk chunk = scanByTime(new SecondaryIndex(SecondaryIndex.REQUEST, keys.get().blindRequestId(filter.request()).high()), filter, after, limit);
         positions.addAll(chunk.positions);
         if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
           end = chunk.last;
@@ -151,14 +151,14 @@ public final class IndexReader {
       if (end != null && IndexedRecord.Position.NEWEST_FIRST.compare(record.position(), end) > 0) {
         break;
       }
-      if (filter.matches(record, open.tenants()) && !visitor.test(record.ofRequest(filter.request()))) {
+      if (filter.matches(record, unsealedState.tenants()) && !visitor.test(record.withRequestId(filter.request()))) {
         return record.position();
       }
     }
     return end;
   }
 
-  List<IndexedRecord> ofEntry(long sequence) {
+  List<IndexedRecord> recordsOfEntry(long sequence) {
     List<IndexedRecord.Position> positions = new ArrayList<>();
     byte[] prefix = RecordBlock.prefix(sequence);
     rows.scan(prefix, prefix, (key, row) -> positions.addAll(RecordBlock.positions(key, row)));
@@ -166,22 +166,22 @@ public final class IndexReader {
   }
 
   /** The most selective secondary index for the filter; empty if scanning by position is better. */
-  private Optional<Lane> lane(AuditFilter filter) {
+  private Optional<SecondaryIndex> chooseIndex(AuditFilter filter) {
     if (!filter.path().isEmpty()) {
-      return Optional.of(new Lane(Lane.PATH, names.of(Lane.PATH, filter.path())));
+      return Optional.of(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, filter.path())));
     }
     if (!filter.actor().isEmpty()) {
-      return Optional.of(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, filter.actor())));
+      return Optional.of(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, filter.actor())));
     }
-    List<String> folders = Lane.folders(filter.prefix());
+    List<String> folders = SecondaryIndex.folders(filter.prefix());
     if (!folders.isEmpty()) {
-      return Optional.of(new Lane(Lane.FOLDER, names.of(Lane.FOLDER, folders.getLast())));
+      return Optional.of(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folders.getLast())));
     }
     if (filter.from() > 0 || filter.to() > 0) {
       return Optional.empty();
     }
     Integer tenant = filter.tenant();
-    return Optional.of(tenant == null ? Lane.ALL : Lane.ofTenant(open.tenants().name(tenant).orElse(""), names));
+    return Optional.of(tenant == null ? SecondaryIndex.ALL : SecondaryIndex.ofTenant(unsealedState.tenants().name(tenant).orElse(""), names));
   }
 
   /**
@@ -193,48 +193,48 @@ public final class IndexReader {
   private record Chunk(List<IndexedRecord.Position> positions, IndexedRecord.@Nullable Position last) {
 
     /** {@code next} must hold at least {@code limit} records unless the scan is at its end. */
-    static Chunk of(List<Scanned> next, int limit) {
-      List<Scanned> scanned = next.subList(0, Math.min(limit, next.size()));
-      return new Chunk(scanned.stream().filter(Scanned::candidate).map(Scanned::position).toList(),
+    static Chunk of(List<ScannedPosition> next, int limit) {
+      List<ScannedPosition> scanned = next.subList(0, Math.min(limit, next.size()));
+      return new Chunk(scanned.stream().filter(ScannedPosition::candidate).map(ScannedPosition::position).toList(),
           scanned.size() < limit ? null : scanned.getLast().position);
     }
   }
 
   /** @param candidate whether its entry may match */
-  private record Scanned(IndexedRecord.Position position, boolean candidate) {}
+  private record ScannedPosition(IndexedRecord.Position position, boolean candidate) {}
 
-  private Chunk byTime(Lane lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
-    List<Scanned> scanned = new ArrayList<>();
+  private Chunk scanByTime(SecondaryIndex lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
+    List<ScannedPosition> scanned = new ArrayList<>();
     // Several entries may have records in the same time bucket; they are sorted together.
-    List<Scanned> moment = new ArrayList<>();
+    List<ScannedPosition> bucket = new ArrayList<>();
     long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
-    rows.scan(lane.prefix(), lane.from(newest), (key, row) -> {
-      List<IndexedRecord.Position> positions = Lane.positions(key, row);
-      if (!moment.isEmpty()
-          && Lane.moment(moment.getFirst().position.time()) != Lane.moment(positions.getFirst().time())) {
-        flushMoment(moment, scanned);
+    rows.scan(lane.prefix(), lane.startKey(newest), (key, row) -> {
+      List<IndexedRecord.Position> positions = SecondaryIndex.positions(key, row);
+      if (!bucket.isEmpty()
+          && SecondaryIndex.timeBucket(bucket.getFirst().position.time()) != SecondaryIndex.timeBucket(positions.getFirst().time())) {
+        flushTimeBucket(bucket, scanned);
       }
-      boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), Lane.tenant(row));
+      boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), SecondaryIndex.tenant(row));
       for (IndexedRecord.Position position : positions) {
         if (position.time() <= newest && position.time() >= filter.since()
             && (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after, position) < 0)) {
-          moment.add(new Scanned(position, candidate));
+          bucket.add(new ScannedPosition(position, candidate));
         }
       }
-      return scanned.size() < limit && Lane.moment(positions.getFirst().time()) >= Lane.moment(filter.since());
+      return scanned.size() < limit && SecondaryIndex.timeBucket(positions.getFirst().time()) >= SecondaryIndex.timeBucket(filter.since());
     });
-    flushMoment(moment, scanned);
+    flushTimeBucket(bucket, scanned);
     return Chunk.of(scanned, limit);
   }
 
-  private static void flushMoment(List<Scanned> moment, List<Scanned> scanned) {
-    moment.sort(Comparator.comparing(Scanned::position, IndexedRecord.Position.NEWEST_FIRST));
-    scanned.addAll(moment);
-    moment.clear();
+  private static void flushTimeBucket(List<ScannedPosition> bucket, List<ScannedPosition> scanned) {
+    bucket.sort(Comparator.comparing(ScannedPosition::position, IndexedRecord.Position.NEWEST_FIRST));
+    scanned.addAll(bucket);
+    bucket.clear();
   }
 
-  private Chunk byPosition(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
-    List<Scanned> scanned = new ArrayList<>();
+  private Chunk scanByPosition(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
+    List<ScannedPosition> scanned = new ArrayList<>();
     byte[] all = {RecordBlock.TABLE};
     byte[] begin = after != null
         ? RecordBlock.key(after)
@@ -244,8 +244,8 @@ public final class IndexReader {
         if (position.sequence() < filter.from()) {
           return false;
         }
-        if (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after.timeless(), position) < 0) {
-          scanned.add(new Scanned(position, filter.matchesEntry(position.sequence(), Lane.tenant(row))));
+        if (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after.withoutTime(), position) < 0) {
+          scanned.add(new ScannedPosition(position, filter.matchesEntry(position.sequence(), SecondaryIndex.tenant(row))));
         }
       }
       return scanned.size() < limit;
@@ -266,15 +266,15 @@ public final class IndexReader {
       byte[] row = stored.next();
       if (row != null) {
         decrypt(key.array(), row, ordinals::contains)
-            .forEach(record -> found.put(record.position().timeless(), record));
+            .forEach(record -> found.put(record.position().withoutTime(), record));
       }
     });
-    return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.timeless()))).toList();
+    return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.withoutTime()))).toList();
   }
 
   private List<IndexedRecord> decrypt(byte[] key, byte[] row, IntPredicate ordinals) {
-    Optional<RowCipher> cipher = ciphers.computeIfAbsent(Lane.tenant(row),
-        number -> open.keys().of(number).map(TenantKeys::rows));
+    Optional<RowCipher> cipher = ciphers.computeIfAbsent(SecondaryIndex.tenant(row),
+        number -> unsealedState.keys().of(number).map(TenantKeys::indexRowCipher));
     if (cipher.isEmpty()) {
       return List.of();
     }
@@ -286,7 +286,7 @@ public final class IndexReader {
   }
 
   /** A page of secret uses; {@code next} is the cursor for further uses to add to these, null at the end. */
-  public record Uses(List<SummedUse> uses, IndexedRecord.@Nullable Position next) {}
+  public record Uses(List<SecretUseSummary> uses, IndexedRecord.@Nullable Position next) {}
 
   /**
    * Who used a path, or what an actor used, in the filter's time range; counts {@code limit} records per call, or
@@ -294,24 +294,24 @@ public final class IndexReader {
    */
   public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     if (after == null && !filter.path().isEmpty()) {
-      List<SummedUse> all = usesOf(filter.path()).stream()
-          .filter(use -> use.newest().position().time() >= filter.since())
-          .filter(use -> filter.until() == 0 || use.first() < filter.until()).toList();
-      if (all.stream().allMatch(use -> use.first() >= filter.since()
-          && (filter.until() == 0 || use.newest().position().time() < filter.until()))) {
+      List<SecretUseSummary> all = usesOf(filter.path()).stream()
+          .filter(use -> use.newestRecord().position().time() >= filter.since())
+          .filter(use -> filter.until() == 0 || use.firstTime() < filter.until()).toList();
+      if (all.stream().allMatch(use -> use.firstTime() >= filter.since()
+          && (filter.until() == 0 || use.newestRecord().position().time() < filter.until()))) {
         return new Uses(all, null);
       }
     }
     record Kind(String path, String actor, String presenter, boolean read, long version) {}
-    Map<Kind, SummedUse> counted = new HashMap<>();
+    Map<Kind, SecretUseSummary> counted = new HashMap<>();
     IndexedRecord.Position next = scan(filter, after, limit, record -> {
-      if (record.isUse()) {
+      if (record.isSecretUse()) {
         AccessRecord access = record.access();
         counted.merge(new Kind(access.path(), access.actor(), "", record.isRead(), access.version()),
-            new SummedUse(record, access.count(), access.time()), SummedUse::plus);
+            new SecretUseSummary(record, access.count(), access.time()), SecretUseSummary::plus);
         if (!access.presenter().isEmpty()) {
           counted.merge(new Kind(access.path(), access.actor(), access.presenter(), record.isRead(), access.version()),
-              new SummedUse(record, access.count(), access.time(), true), SummedUse::plus);
+              new SecretUseSummary(record, access.count(), access.time(), true), SecretUseSummary::plus);
         }
       }
       return counted.size() < MAX_USES;
@@ -320,21 +320,21 @@ public final class IndexReader {
   }
 
   /** All-time uses of the secret at a path, by identity and version. */
-  public List<SummedUse> usesOf(String path) {
-    return uses(Totals.uses(names.of(Lane.PATH, path)));
+  public List<SecretUseSummary> usesOf(String path) {
+    return uses(Totals.usesPrefix(names.blind(SecondaryIndex.PATH, path)));
   }
 
   /** All nodes that records have ever named. */
   public List<String> nodes() {
     List<String> nodes = new ArrayList<>();
-    byte[] prefix = {Totals.NODE};
+    byte[] prefix = {Totals.NODES_TABLE};
     rows.scan(prefix, prefix, (key, _) -> nodes.add(new String(key, 1, key.length - 1, StandardCharsets.US_ASCII)));
     return nodes;
   }
 
   /** The newest record of each identity seen in a tenant. */
-  public List<IndexedRecord> seen(int tenant) {
-    return uses(Totals.seen(tenant)).stream().map(SummedUse::newest)
+  public List<IndexedRecord> newestRecordPerIdentity(int tenant) {
+    return uses(Totals.identityKey(tenant)).stream().map(SecretUseSummary::newestRecord)
         .toList();
   }
 
@@ -342,23 +342,23 @@ public final class IndexReader {
    * When a tenant's policy last allowed a request, in nanoseconds since 1970; 0 for never. {@code rule} is the name
    * used in records.
    */
-  public long granted(int owner, String rule) {
-    byte[] row = rows.get(Totals.granted(names.granted(owner, rule)));
-    return row == null ? 0 : Totals.decode(row).newest().time();
+  public long lastGrantTime(int owner, String rule) {
+    byte[] row = rows.get(Totals.grantKey(names.blindPolicy(owner, rule)));
+    return row == null ? 0 : Totals.decode(row).newestPosition().time();
   }
 
-  private List<SummedUse> uses(byte[] prefix) {
+  private List<SecretUseSummary> uses(byte[] prefix) {
     record Row(Totals totals, boolean presented) {}
     List<Row> found = new ArrayList<>();
-    rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresented(key))));
+    rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresenterUseKey(key))));
     Map<IndexedRecord.Position, IndexedRecord> newest = new HashMap<>();
-    records(found.stream().map(row -> row.totals.newest()).toList())
+    records(found.stream().map(row -> row.totals.newestPosition()).toList())
         .forEach(record -> newest.put(record.position(), record));
-    List<SummedUse> uses = new ArrayList<>();
+    List<SecretUseSummary> uses = new ArrayList<>();
     for (Row row : found) {
-      IndexedRecord record = newest.get(row.totals.newest());
+      IndexedRecord record = newest.get(row.totals.newestPosition());
       if (record != null) {
-        uses.add(new SummedUse(record, row.totals.count(), row.totals.first(), row.presented));
+        uses.add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented));
       }
     }
     return uses;

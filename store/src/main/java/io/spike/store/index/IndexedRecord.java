@@ -8,11 +8,11 @@ import java.util.Comparator;
  *
  * @param node the node that responded; empty for a record derived from an entry that names no node
  * @param access who, what, when and why; a secret's path is the full SPIKE path
- * @param target for a system tenant record about another tenant, such as one that an operator sealed, that tenant's
+ * @param targetTenant for a system tenant record about another tenant, such as one that an operator sealed, that tenant's
  *     name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
  */
-public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String target,
+public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String targetTenant,
     int policyOwner) {
 
   /** A record about its own tenant. */
@@ -45,13 +45,13 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
         .thenComparingLong(Position::sequence).thenComparingInt(Position::ordinal).reversed();
 
     /** This position without the time, which is not needed for uniqueness. */
-    Position timeless() {
+    Position withoutTime() {
       return new Position(0, sequence, ordinal);
     }
   }
 
   /** Whether the request read or wrote a secret's values, or exported a tenant. */
-  public boolean isUse() {
+  public boolean isSecretUse() {
     return access.outcome().isEmpty() && (isExport() || access.version() > 0 && (isRead()
         || access.operation().equals("secret put") || access.operation().equals("secret import")));
   }
@@ -67,22 +67,22 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   }
 
   /** This record with the request ID that it was found by; an ordinary entry stores only the blinded ID. */
-  IndexedRecord ofRequest(String id) {
+  IndexedRecord withRequestId(String id) {
     return new IndexedRecord(position, tenant, node,
         new AccessRecord(access.actor(), access.operation(), access.path(), access.policy(),
-            access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.last(),
+            access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.lastTime(),
             access.presenter(),
             access.login()),
-        target,
+        targetTenant,
         policyOwner);
   }
 
   IndexedRecord withPolicyOwner(int owner) {
-    return new IndexedRecord(position, tenant, node, access, target, owner);
+    return new IndexedRecord(position, tenant, node, access, targetTenant, owner);
   }
 
   /** Whether a policy allowed it, rather than a role. */
-  public boolean isByPolicy() {
+  public boolean isAllowedByPolicy() {
     return access.policy().startsWith("policy ");
   }
 

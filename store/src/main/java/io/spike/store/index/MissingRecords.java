@@ -14,29 +14,29 @@ import java.util.function.LongFunction;
 record MissingRecords(long first, long last) {
 
   /** The gap before an entry; empty if there is none. */
-  static Optional<MissingRecords> before(AuditEvent.AccessRecorded event, Header header,
+  static Optional<MissingRecords> findBefore(AuditEvent.AccessRecorded event, Header header,
       LongFunction<Optional<Entry>> log) {
-    long known = header.previous() == 0
+    long previousLast = header.previousSequence() == 0
         ? 0
-        : log.apply(header.previous()).map(Entry::event)
+        : log.apply(header.previousSequence()).map(Entry::event)
             .filter(AuditEvent.AccessRecorded.class::isInstance).map(AuditEvent.AccessRecorded.class::cast)
             .filter(before -> before.start() == event.start()).map(AuditEvent.AccessRecorded::last).orElse(0L);
-    return event.first() > known + 1
-        ? Optional.of(new MissingRecords(known + 1, event.first() - 1))
+    return event.first() > previousLast + 1
+        ? Optional.of(new MissingRecords(previousLast + 1, event.first() - 1))
         : Optional.empty();
   }
 
   /** The gap record for the index, placed after the entry's records. */
-  IndexedRecord record(Header header, AuditEvent.AccessRecorded event) {
-    int behind = Math.toIntExact(event.last() - event.first() + 1);
+  IndexedRecord toGapRecord(Header header, AuditEvent.AccessRecorded event) {
+    int ordinal = Math.toIntExact(event.last() - event.first() + 1);
     int count = (int) Math.min(Integer.MAX_VALUE, last - first + 1);
-    AccessRecord what = new AccessRecord("", IndexedRecord.GAP,
+    AccessRecord access = new AccessRecord("", IndexedRecord.GAP,
         "answers " + first + " to " + last + " of " + event.node(),
         "",
         "",
         "", header.logTime(), IndexedRecord.MISSING, 0, count, header.logTime());
-    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), behind), header.tenant(),
+    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), ordinal), header.tenant(),
         event.node(),
-        what);
+        access);
   }
 }

@@ -1,6 +1,6 @@
 package io.spike.store.index;
 
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
@@ -28,8 +28,8 @@ public final class OperationNames {
   public static String of(Event event, String path) {
     return switch (event) {
       case TenantEvent.TenantChanged changed -> of(changed.changes());
-      case TenantEvent.TenantKeysMoved moved -> moved.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
-      default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofMetadata(path) : of(event.kind());
+      case TenantEvent.TenantKeysMoved keySwitch -> keySwitch.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
+      default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofMetadataRecord(path) : of(event.kind());
     };
   }
 
@@ -38,7 +38,7 @@ public final class OperationNames {
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change",
         "mount change"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
-        && kind != EntryKind.ACCESS_RECORDED && !RetentionHead.Records.DENIALS.areIn(kind))
+        && kind != EntryKind.ACCESS_RECORDED && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
     return names;
   }
@@ -50,19 +50,19 @@ public final class OperationNames {
     }
     TenantSetting setting = changes.values().keySet().iterator().next();
     return switch (setting) {
-      case SUSPENDED -> changes.is(setting) ? "tenant suspend" : "tenant resume";
-      case SEALED -> changes.is(setting) ? "tenant seal" : "tenant unseal";
-      case CLOSED_TO_OPERATOR -> changes.is(setting) ? "tenant close" : "tenant open";
+      case SUSPENDED -> changes.isEnabled(setting) ? "tenant suspend" : "tenant resume";
+      case SEALED -> changes.isEnabled(setting) ? "tenant seal" : "tenant unseal";
+      case CLOSED_TO_OPERATOR -> changes.isEnabled(setting) ? "tenant close" : "tenant open";
       case GRANTED_UNTIL -> "tenant break-glass";
       default -> of(EntryKind.TENANT_CHANGED);
     };
   }
 
-  private static String ofMetadata(String name) {
+  private static String ofMetadataRecord(String name) {
     return switch (name) {
-      case MetadataFields.ALL -> "tenant terms";
-      case MountTable.NAME -> "mount change";
-      default -> MetadataFields.path(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
+      case MetadataFields.TENANT_DEFAULTS -> "tenant terms";
+      case MountTable.RECORD_NAME -> "mount change";
+      default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
     };
   }
 

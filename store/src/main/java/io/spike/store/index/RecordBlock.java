@@ -22,7 +22,7 @@ final class RecordBlock {
 
   static final byte TABLE = 'r';
   private static final int SLOTS = 16;
-  private static final int HEAD = 4 + 2;
+  private static final int HEADER_BYTES = 4 + 2;
 
   private RecordBlock() {}
 
@@ -43,7 +43,7 @@ final class RecordBlock {
     List<IndexedRecord.Position> positions = new ArrayList<>();
     for (int i = SLOTS - 1; i >= 0; i--) {
       if ((occupied >> i & 1) != 0) {
-        positions.add(new IndexedRecord.Position(0, sequence(key), first(key) + i));
+        positions.add(new IndexedRecord.Position(0, sequence(key), firstOrdinal(key) + i));
       }
     }
     return positions;
@@ -53,7 +53,7 @@ final class RecordBlock {
     return ~ByteBuffer.wrap(key, 1, 8).getLong();
   }
 
-  private static int first(byte[] key) {
+  private static int firstOrdinal(byte[] key) {
     return ~ByteBuffer.wrap(key, 1 + 8, 4).getInt() * SLOTS;
   }
 
@@ -64,10 +64,10 @@ final class RecordBlock {
     int size = 1 + node.length;
     int occupied = 0;
     for (IndexedRecord record : records) {
-      byte[] what = record.access().encode();
-      byte[] target = record.target().getBytes(UTF_8);
-      byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 4 + what.length).putInt(record.policyOwner())
-          .put((byte) target.length).put(target).putInt(what.length).put(what).array();
+      byte[] access = record.access().encode();
+      byte[] target = record.targetTenant().getBytes(UTF_8);
+      byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 4 + access.length).putInt(record.policyOwner())
+          .put((byte) target.length).put(target).putInt(access.length).put(access).array();
       contents.add(content);
       size += content.length;
       occupied |= 1 << record.position().ordinal() % SLOTS;
@@ -75,28 +75,28 @@ final class RecordBlock {
     ByteBuffer all = ByteBuffer.allocate(size).put((byte) node.length).put(node);
     contents.forEach(all::put);
     byte[] encrypted = cipher.encrypt(key, all.array());
-    return ByteBuffer.allocate(HEAD + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) occupied)
+    return ByteBuffer.allocate(HEADER_BYTES + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) occupied)
         .put(encrypted).array();
   }
 
   /** Decrypts the records of a row that have the selected ordinals. */
   static List<IndexedRecord> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate selected)
       throws DecryptionException {
-    ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEAD));
-    String node = new String(next(in, in.get()), UTF_8);
+    ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEADER_BYTES));
+    String node = new String(readBytes(in, in.get()), UTF_8);
     int tenant = ByteBuffer.wrap(row).getInt();
     int occupied = ByteBuffer.wrap(row, 4, 2).getShort();
     List<IndexedRecord> records = new ArrayList<>();
     for (int i = 0; i < SLOTS; i++) {
       if ((occupied >> i & 1) != 0) {
         int policyOwner = in.getInt();
-        byte[] target = next(in, in.get());
-        byte[] content = next(in, in.getInt());
-        int ordinal = first(key) + i;
+        byte[] target = readBytes(in, in.get());
+        byte[] content = readBytes(in, in.getInt());
+        int ordinal = firstOrdinal(key) + i;
         if (selected.test(ordinal)) {
-          AccessRecord what = AccessRecord.decode(content);
+          AccessRecord access = AccessRecord.decode(content);
           records.add(
-              new IndexedRecord(new IndexedRecord.Position(what.last(), sequence(key), ordinal), tenant, node, what,
+              new IndexedRecord(new IndexedRecord.Position(access.lastTime(), sequence(key), ordinal), tenant, node, access,
                   new String(target, UTF_8), policyOwner));
         }
       }
@@ -104,7 +104,7 @@ final class RecordBlock {
     return records;
   }
 
-  private static byte[] next(ByteBuffer in, int length) {
+  private static byte[] readBytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;

@@ -8,59 +8,59 @@ import java.nio.charset.StandardCharsets;
  * not scan the records. The static methods build the keys of these rows.
  *
  * @param count number of responses
- * @param first time of the first, nanoseconds since 1970
- * @param newest position of the newest record
+ * @param firstTime time of the first, nanoseconds since 1970
+ * @param newestPosition position of the newest record
  */
-record Totals(long count, long first, IndexedRecord.Position newest) {
+record Totals(long count, long firstTime, IndexedRecord.Position newestPosition) {
 
   /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}, then {@code u64 presenter} for a presenter's. */
-  static final byte USED = 'u';
+  static final byte USES_TABLE = 'u';
   /** Requests that a policy allowed: {@code u8 table ‖ u64 rule}. */
-  static final byte GRANTED = 'g';
+  static final byte GRANTS_TABLE = 'g';
   /** Identities seen: {@code u8 table ‖ u32 tenant ‖ u64 actor}. */
-  static final byte SEEN = 'i';
+  static final byte IDENTITIES_TABLE = 'i';
 
   /** Nodes that records name, former members too: {@code u8 table ‖ name}. */
-  static final byte NODE = 'n';
+  static final byte NODES_TABLE = 'n';
 
   private static final int BYTES = 8 * 4 + 4;
-  private static final int USE_KEY = 1 + 8 + 8 + 1 + 8;
+  private static final int USE_KEY_BYTES = 1 + 8 + 8 + 1 + 8;
 
-  static byte[] use(long path, long actor, boolean read, long version) {
-    return ByteBuffer.allocate(USE_KEY).put(USED).putLong(path).putLong(actor).put((byte) (read ? 1 : 0))
+  static byte[] useKey(long path, long actor, boolean read, long version) {
+    return ByteBuffer.allocate(USE_KEY_BYTES).put(USES_TABLE).putLong(path).putLong(actor).put((byte) (read ? 1 : 0))
         .putLong(~version).array();
   }
 
   /** The key for the subset of {@code use} in which {@code presenter} presented the actor's token. */
-  static byte[] presented(byte[] use, long presenter) {
-    return ByteBuffer.allocate(USE_KEY + 8).put(use).putLong(presenter).array();
+  static byte[] presenterUseKey(byte[] use, long presenter) {
+    return ByteBuffer.allocate(USE_KEY_BYTES + 8).put(use).putLong(presenter).array();
   }
 
-  static boolean isPresented(byte[] key) {
-    return key[0] == USED && key.length > USE_KEY;
+  static boolean isPresenterUseKey(byte[] key) {
+    return key[0] == USES_TABLE && key.length > USE_KEY_BYTES;
   }
 
   /** The key prefix of all uses of a path. */
-  static byte[] uses(long path) {
-    return ByteBuffer.allocate(1 + 8).put(USED).putLong(path).array();
+  static byte[] usesPrefix(long path) {
+    return ByteBuffer.allocate(1 + 8).put(USES_TABLE).putLong(path).array();
   }
 
-  static byte[] node(String name) {
+  static byte[] nodeKey(String name) {
     byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
-    return ByteBuffer.allocate(1 + ascii.length).put(NODE).put(ascii).array();
+    return ByteBuffer.allocate(1 + ascii.length).put(NODES_TABLE).put(ascii).array();
   }
 
-  static byte[] granted(long rule) {
-    return ByteBuffer.allocate(1 + 8).put(GRANTED).putLong(rule).array();
+  static byte[] grantKey(long rule) {
+    return ByteBuffer.allocate(1 + 8).put(GRANTS_TABLE).putLong(rule).array();
   }
 
   /** The key prefix of all identities seen in a tenant. */
-  static byte[] seen(int tenant) {
-    return ByteBuffer.allocate(1 + 4).put(SEEN).putInt(tenant).array();
+  static byte[] identityKey(int tenant) {
+    return ByteBuffer.allocate(1 + 4).put(IDENTITIES_TABLE).putInt(tenant).array();
   }
 
-  static byte[] seen(int tenant, long actor) {
-    return ByteBuffer.allocate(1 + 4 + 8).put(SEEN).putInt(tenant).putLong(actor).array();
+  static byte[] identityKey(int tenant, long actor) {
+    return ByteBuffer.allocate(1 + 4 + 8).put(IDENTITIES_TABLE).putInt(tenant).putLong(actor).array();
   }
 
   static Totals decode(byte[] row) {
@@ -69,13 +69,13 @@ record Totals(long count, long first, IndexedRecord.Position newest) {
   }
 
   byte[] encode() {
-    return ByteBuffer.allocate(BYTES).putLong(count).putLong(first).putLong(newest.time()).putLong(newest.sequence())
-        .putInt(newest.ordinal()).array();
+    return ByteBuffer.allocate(BYTES).putLong(count).putLong(firstTime).putLong(newestPosition.time()).putLong(newestPosition.sequence())
+        .putInt(newestPosition.ordinal()).array();
   }
 
   Totals plus(Totals other) {
-    return new Totals(count + other.count, Math.min(first, other.first),
-        other.newest.time() >= newest.time() ? other.newest : newest);
+    return new Totals(count + other.count, Math.min(firstTime, other.firstTime),
+        other.newestPosition.time() >= newestPosition.time() ? other.newestPosition : newestPosition);
   }
 
   /**
@@ -84,7 +84,7 @@ record Totals(long count, long first, IndexedRecord.Position newest) {
    * @param removedUntil time up to which records were removed: no remaining one is older
    */
   Totals without(Totals removed, long removedUntil) {
-    return new Totals(Math.max(1, count - removed.count), Math.min(newest.time(), Math.max(first, removedUntil)),
-        newest);
+    return new Totals(Math.max(1, count - removed.count), Math.min(newestPosition.time(), Math.max(firstTime, removedUntil)),
+        newestPosition);
   }
 }

@@ -12,9 +12,9 @@ public sealed interface IssuerCommand extends Command {
   /**
    * Creates or replaces an issuer; its definition is the mutation's value.
    *
-   * @param expected the {@link IssuerHead#last} that the proposer saw; a mismatch is rejected
+   * @param expectedSequence the {@link IssuerHead#lastSequence} that the proposer saw; a mismatch is rejected
    */
-  record WriteIssuer(long expected) implements IssuerCommand {
+  record WriteIssuer(long expectedSequence) implements IssuerCommand {
 
     @Override
     public EntryKind kind() {
@@ -22,14 +22,14 @@ public sealed interface IssuerCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getWriteIssuerBuilder().setExpected(expected);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getWriteIssuerBuilder().setExpected(expectedSequence);
     }
 
     @Override
     public Decision decide(LogView log) {
-      long last = IssuerHead.decode(log.head()).last();
-      return last == expected
+      long last = IssuerHead.decode(log.head()).lastSequence();
+      return last == expectedSequence
           ? Decision.accept(new IssuerEvent.IssuerWritten())
           : Decision.refuse(new Refusal.VersionConflict(last));
     }
@@ -44,7 +44,7 @@ public sealed interface IssuerCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.setDeleteIssuer(io.spike.store.proto.DeleteIssuer.getDefaultInstance());
     }
 

@@ -2,7 +2,7 @@ package io.spike.store.issuer;
 
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 
 /** Events of trusted JWT issuers. Each can invalidate tokens, so it counts as a change of its tenant's permissions. */
@@ -27,19 +27,19 @@ public sealed interface IssuerEvent extends Event {
   }
 
   @Override
-  default byte[] facts() {
+  default byte[] encodeData() {
     return new byte[0];
   }
 
   @Override
-  default long last(byte[] head) {
-    return IssuerHead.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return IssuerHead.decode(head).lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
-    fold.put(new IssuerHead(header.sequence(), this instanceof IssuerWritten).encode());
-    fold.changePermissions(header.tenant());
+  default void evolve(Header header, MutableState fold) {
+    fold.putHead(new IssuerHead(header.sequence(), this instanceof IssuerWritten).encode());
+    fold.markPermissionsChanged(header.tenant());
   }
 
   static IssuerEvent read(EntryKind kind) {

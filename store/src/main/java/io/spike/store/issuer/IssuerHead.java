@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored state of a trusted JWT issuer: whether it exists, and which log entry changed it last.
  *
- * @param last sequence of the newest entry; 0 before the first
+ * @param lastSequence sequence of the newest entry; 0 before the first
  * @param exists whether that entry wrote the issuer, and so holds its definition
  */
-public record IssuerHead(long last, boolean exists) {
+public record IssuerHead(long lastSequence, boolean exists) {
 
   public static final IssuerHead NONE = new IssuerHead(0, false);
 
@@ -18,7 +18,7 @@ public record IssuerHead(long last, boolean exists) {
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(last).put((byte) (exists ? 1 : 0)).array();
+    return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(lastSequence).put((byte) (exists ? 1 : 0)).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */

@@ -7,7 +7,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.EntryCodec;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
@@ -43,22 +43,22 @@ import org.jspecify.annotations.Nullable;
 final class Applier {
 
   /** How far valid-until may be ahead of log time, in nanoseconds. */
-  static final long MAX_AHEAD = 10L * 60 * 1_000_000_000;
+  static final long MAX_VALIDITY_NANOS = 10L * 60 * 1_000_000_000;
 
-  private final int newest;
-  private final long stamp;
-  private final Window window;
+  private final int maxFeatureLevel;
+  private final long leaderTime;
+  private final DeduplicationWindow deduplication;
   private final Transaction batch;
-  private final List<Applied> applied = new ArrayList<>();
+  private final List<AppliedEntry> appliedEntries = new ArrayList<>();
   private LogState state;
-  private LogCommand.@Nullable RecordStateRoot comparison;
+  private LogCommand.@Nullable RecordStateRoot comparisonRequest;
 
-  /** Starts a batch on this state; {@code newest} is the highest feature level that this version supports. */
-  Applier(int newest, LogState state, long stamp, Window window, Transaction batch) {
-    this.newest = newest;
+  /** Starts a batch on this state; {@code maxFeatureLevel} is the highest feature level that this version supports. */
+  Applier(int maxFeatureLevel, LogState state, long leaderTime, DeduplicationWindow deduplication, Transaction batch) {
+    this.maxFeatureLevel = maxFeatureLevel;
     this.state = state;
-    this.stamp = stamp;
-    this.window = window;
+    this.leaderTime = leaderTime;
+    this.deduplication = deduplication;
     this.batch = batch;
   }
 
@@ -67,55 +67,55 @@ final class Applier {
   }
 
   /** The entries appended so far, in order. */
-  List<Applied> applied() {
-    return applied;
+  List<AppliedEntry> appliedEntries() {
+    return appliedEntries;
   }
 
   /** The batch's last request for a state comparison, whether or not it was accepted. */
-  Optional<LogCommand.RecordStateRoot> comparison() {
-    return Optional.ofNullable(comparison);
+  Optional<LogCommand.RecordStateRoot> comparisonRequest() {
+    return Optional.ofNullable(comparisonRequest);
   }
 
   /** Decides one proposal on the state that its predecessors left; empty represents undecodable bytes. */
   Outcome apply(Optional<Proposal> proposal) {
-    if (proposal.isEmpty() || !ProposalForm.isWellFormed(proposal.get(), level())) {
-      return refused(new Refusal.Malformed());
+    if (proposal.isEmpty() || !ProposalValidator.isWellFormed(proposal.get(), featureLevel())) {
+      return refuse(new Refusal.Malformed());
     }
     return apply(proposal.get());
   }
 
-  private int level() {
+  private int featureLevel() {
     Cluster cluster = state.cluster();
     return cluster == null ? FeatureLevel.FIRST : cluster.featureLevel();
   }
 
   private Outcome apply(Proposal proposal) {
-    boolean control = ProposalForm.isControl(proposal);
+    boolean control = ProposalValidator.isControl(proposal);
     if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot mutation) {
-      comparison = mutation;
+      comparisonRequest = mutation;
     }
-    Refusal notReady = readiness(control, proposal);
+    Refusal notReady = checkReadiness(control, proposal);
     if (notReady != null) {
-      return refused(notReady);
+      return refuse(notReady);
     }
-    if (control && isEncryptedUnderAnOlderKey(proposal)) {
-      return refused(new Refusal.StaleEpoch());
+    if (control && usesOldKeyEpoch(proposal)) {
+      return refuse(new Refusal.StaleEpoch());
     }
     if (!control) {
-      Outcome earlier = repeated(proposal);
+      Outcome earlier = findDuplicateOutcome(proposal);
       if (earlier != null) {
         return earlier;
       }
-      Refusal stale = expiryAndStaleness(proposal);
+      Refusal stale = checkExpiryAndStaleness(proposal);
       if (stale != null) {
-        return refused(stale);
+        return refuse(stale);
       }
-      Refusal closed = closed(proposal);
-      if (closed != null) {
-        return refused(closed);
+      Refusal inactive = checkTenantActive(proposal);
+      if (inactive != null) {
+        return refuse(inactive);
       }
-      if (level() >= FeatureLevel.PRECONDITIONS && !proposal.precondition().stream().allMatch(this::isCurrent)) {
-        return refused(new Refusal.StaleRevision());
+      if (featureLevel() >= FeatureLevel.PRECONDITIONS && !proposal.precondition().stream().allMatch(this::isCurrent)) {
+        return refuse(new Refusal.StaleRevision());
       }
     }
     return decideAll(proposal);
@@ -123,36 +123,36 @@ final class Applier {
 
   private Outcome decideAll(Proposal proposal) {
     LogState before = state;
-    int mark = window.mark();
-    int firstApplied = applied.size();
+    int mark = deduplication.mark();
+    int firstApplied = appliedEntries.size();
     // A rejected command stages nothing, so only a multi-command proposal needs a transaction that can be discarded.
-    Transaction inside = proposal.commands().size() == 1 ? batch : new Transaction(batch::get);
+    Transaction transaction = proposal.commands().size() == 1 ? batch : new Transaction(batch::get);
     List<Long> versions = new ArrayList<>();
     for (int ordinal = 0; ordinal < proposal.commands().size(); ordinal++) {
       EncryptedCommand command = proposal.commands().get(ordinal);
-      switch (decide(inside, proposal, command)) {
+      switch (decide(transaction, proposal, command)) {
         case Decision.Refused(Refusal refusal) -> {
           state = before;
-          window.rewind(mark);
-          applied.subList(firstApplied, applied.size()).clear();
-          return refused(refusal);
+          deduplication.rewind(mark);
+          appliedEntries.subList(firstApplied, appliedEntries.size()).clear();
+          return refuse(refusal);
         }
         case Decision.Accepted accepted -> {
-          append(inside, proposal, ordinal, accepted);
+          append(transaction, proposal, ordinal, accepted);
           versions.add(accepted.version());
         }
       }
     }
-    if (inside != batch) {
-      batch.merge(inside);
+    if (transaction != batch) {
+      batch.merge(transaction);
     }
-    Header first = applied.get(firstApplied).entry().header();
+    Header first = appliedEntries.get(firstApplied).entry().header();
     return new Outcome.Accepted(first.clusterEpoch(), first.sequence(), state.logTime(), List.copyOf(versions), false);
   }
 
-  private Decision decide(Transaction inside, Proposal proposal, EncryptedCommand command) {
+  private Decision decide(Transaction transaction, Proposal proposal, EncryptedCommand command) {
     Decision decision = command.command()
-        .decide(new CommandView(state, inside, proposal, command, nextLogTime(), newest));
+        .decide(new CommandView(state, transaction, proposal, command, nextLogTime(), maxFeatureLevel));
     Tenant tenant = state.tenants().get(proposal.tenant());
     if (!(decision instanceof Decision.Accepted accepted) || tenant == null
         || tenant.settings().values().isEmpty() && command.scopes().isEmpty()) {
@@ -160,49 +160,49 @@ final class Applier {
     }
     Subject subject = accepted.event().kind().subject();
     int addedBytes = command.payload(PayloadType.VALUE).map(payload -> payload.info().size()).orElse(0);
-    byte[] head = inside.get(Family.HEADS, Keys.head(proposal.tenant(), subject, command.stream()));
+    byte[] head = transaction.get(Family.HEADS, RowKeys.head(proposal.tenant(), subject, command.stream()));
     Usage change = accepted.event().usageChange(addedBytes, head,
-        sequence -> entry(inside, sequence).payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0));
+        sequence -> entry(transaction, sequence).payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0));
     int value = subject == Subject.SECRET ? addedBytes : 0;
-    Refusal refusal = UsageLimits.refusal(0, tenant.settings(), usage(inside, proposal.tenant(), 0), change, value);
+    Refusal refusal = UsageLimits.findExceededLimit(0, tenant.settings(), usage(transaction, proposal.tenant(), 0), change, value);
     for (int scope : command.scopes()) {
-      byte[] limited = inside.get(Family.HEADS,
-          Keys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
-      if (refusal == null && limited != null) {
-        refusal = UsageLimits.refusal(scope, ScopeHead.decode(limited).limits(),
-            usage(inside, proposal.tenant(), scope),
+      byte[] scopeHead = transaction.get(Family.HEADS,
+          RowKeys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
+      if (refusal == null && scopeHead != null) {
+        refusal = UsageLimits.findExceededLimit(scope, ScopeHead.decode(scopeHead).limits(),
+            usage(transaction, proposal.tenant(), scope),
             change, value);
       }
     }
     return refusal == null ? decision : Decision.refuse(refusal);
   }
 
-  private static Usage usage(Transaction inside, int tenant, int scope) {
-    byte[] use = inside.get(Family.HEADS, Keys.head(0, Subject.USE, Usage.stream(tenant, scope)));
-    return use == null ? Usage.NONE : Usage.decode(use);
+  private static Usage usage(Transaction transaction, int tenant, int scope) {
+    byte[] storedUsage = transaction.get(Family.HEADS, RowKeys.head(0, Subject.USE, Usage.stream(tenant, scope)));
+    return storedUsage == null ? Usage.NONE : Usage.decode(storedUsage);
   }
 
   /** Starts the new cluster epoch of a restored log; no proposal can. {@code request} is the same on all nodes. */
-  void beginEpoch(Blinded request) {
-    Cluster cluster = state.initialized();
+  void beginEpoch(BlindedName request) {
+    Cluster cluster = state.requireCluster();
     ClusterEvent event = ClusterEvent.epochAfter(cluster, state.sequence());
-    append(batch, new Proposal(0, Blinded.NONE, request, 0, 0, 0, cluster.rootEpoch(),
-        List.of(new EncryptedCommand(event, Blinded.NONE, 0, List.of(), List.of()))), 0,
+    append(batch, new Proposal(0, BlindedName.NONE, request, 0, 0, 0, cluster.rootEpoch(),
+        List.of(new EncryptedCommand(event, BlindedName.NONE, 0, List.of(), List.of()))), 0,
         new Decision.Accepted(event, 0, 0));
   }
 
-  private Outcome refused(Refusal refusal) {
+  private Outcome refuse(Refusal refusal) {
     return new Outcome.Refused(refusal, state.sequence(), nextLogTime());
   }
 
   // ---- preconditions
 
-  private @Nullable Refusal readiness(boolean control, Proposal proposal) {
+  private @Nullable Refusal checkReadiness(boolean control, Proposal proposal) {
     Cluster cluster = state.cluster();
     if (proposal.commands().getFirst().command().kind() == EntryKind.INITIALIZED) {
       return cluster == null ? null : new Refusal.AlreadyInitialized();
     }
-    if (cluster == null || !cluster.distributed() && !control) {
+    if (cluster == null || !cluster.shardsDistributed() && !control) {
       return new Refusal.NotReady();
     }
     if (cluster.sealed() && !control) {
@@ -216,7 +216,7 @@ final class Applier {
   }
 
   /** A tenant that is not active accepts only audit entries. */
-  private @Nullable Refusal closed(Proposal proposal) {
+  private @Nullable Refusal checkTenantActive(Proposal proposal) {
     Tenant tenant = state.tenants().get(proposal.tenant());
     if (tenant == null || proposal.commands().getFirst().command().kind().subject() == Subject.AUDIT) {
       return null;
@@ -230,12 +230,12 @@ final class Applier {
   }
 
   private boolean isCurrent(Revision revision) {
-    byte[] head = batch.get(Family.HEADS, Keys.head(revision.tenant(), revision.subject(), revision.stream()));
+    byte[] head = batch.get(Family.HEADS, RowKeys.head(revision.tenant(), revision.subject(), revision.stream()));
     if (head == null) {
       return revision.sequence() == 0;
     }
     return revision.sequence() == (revision.subject() == Subject.SECRET
-        ? Secret.decode(head).last()
+        ? Secret.decode(head).lastSequence()
         : MetadataHead.decode(head));
   }
 
@@ -243,48 +243,48 @@ final class Applier {
    * Control proposals are encrypted with their tenant's key, or need none and have epoch 0. One under an older key is
    * rejected however long it waited, since re-encryption would miss it.
    */
-  private boolean isEncryptedUnderAnOlderKey(Proposal proposal) {
+  private boolean usesOldKeyEpoch(Proposal proposal) {
     Tenant tenant = state.tenants().get(proposal.tenant());
     int epoch = proposal.commands().getFirst().keyEpoch();
     return tenant != null && epoch != 0 && epoch != tenant.keyEpoch();
   }
 
-  private @Nullable Outcome repeated(Proposal proposal) {
+  private @Nullable Outcome findDuplicateOutcome(Proposal proposal) {
     byte[] record = batch.get(Family.REQUESTS,
-        Keys.request(proposal.tenant(), proposal.actor(), proposal.request()));
+        RowKeys.request(proposal.tenant(), proposal.actor(), proposal.request()));
     if (record == null) {
       return null;
     }
-    Outcome.Accepted earlier = Window.outcome(record, sequence -> entry(batch, sequence));
-    byte[] then = batch.get(Family.PAYLOADS, Keys.payload(earlier.sequence(), PayloadType.REQUEST));
-    EncryptedPayload now = proposal.commands().getFirst().payload(PayloadType.REQUEST).orElseThrow();
-    return then != null && sameContent(then, now.stored()) ? earlier : refused(new Refusal.RequestReused());
+    Outcome.Accepted earlier = DeduplicationWindow.decodeOutcome(record, sequence -> entry(batch, sequence));
+    byte[] storedFingerprint = batch.get(Family.PAYLOADS, RowKeys.payload(earlier.sequence(), PayloadType.REQUEST));
+    EncryptedPayload newFingerprint = proposal.commands().getFirst().payload(PayloadType.REQUEST).orElseThrow();
+    return storedFingerprint != null && hasSameContent(storedFingerprint, newFingerprint.stored()) ? earlier : refuse(new Refusal.RequestReused());
   }
 
   /** Two unencrypted payloads have the same content if they differ only in their 32-byte salt. */
-  private static boolean sameContent(byte[] a, byte[] b) {
+  private static boolean hasSameContent(byte[] a, byte[] b) {
     int content = 1 + 4 + 32;
     return a.length == b.length && Arrays.equals(a, content, a.length, b, content, b.length);
   }
 
   private static Header entry(Transaction rows, long sequence) {
-    byte[] stored = rows.get(Family.ENTRIES, Keys.entry(sequence));
+    byte[] stored = rows.get(Family.ENTRIES, RowKeys.entry(sequence));
     if (stored == null) {
       throw new IllegalStateException("entry " + sequence + " is missing from the log");
     }
     return EntryCodec.header(stored);
   }
 
-  private @Nullable Refusal expiryAndStaleness(Proposal proposal) {
+  private @Nullable Refusal checkExpiryAndStaleness(Proposal proposal) {
     long logTime = nextLogTime();
     if (proposal.validUntil() < logTime) {
       return new Refusal.Expired();
     }
-    if (proposal.validUntil() - logTime > MAX_AHEAD) {
+    if (proposal.validUntil() - logTime > MAX_VALIDITY_NANOS) {
       return new Refusal.TooEarly();
     }
-    if (proposal.tenantAuthorization() < state.authorization(proposal.tenant())
-        || proposal.systemAuthorization() < state.authorization(0)) {
+    if (proposal.tenantAuthorization() < state.authorizationSequence(proposal.tenant())
+        || proposal.systemAuthorization() < state.authorizationSequence(0)) {
       return new Refusal.StaleAuthorization();
     }
     Tenant tenant = state.tenants().get(proposal.tenant());
@@ -294,34 +294,34 @@ final class Applier {
   }
 
   private long nextLogTime() {
-    return Math.max(state.logTime() + 1, stamp);
+    return Math.max(state.logTime() + 1, leaderTime);
   }
 
   // ---- the entry and what it changes
 
-  private void append(Transaction inside, Proposal proposal, int ordinal, Decision.Accepted accepted) {
+  private void append(Transaction transaction, Proposal proposal, int ordinal, Decision.Accepted accepted) {
     EncryptedCommand command = proposal.commands().get(ordinal);
     Event event = accepted.event();
     long sequence = state.sequence() + 1;
     long logTime = nextLogTime();
-    byte[] oldHead = inside.get(Family.HEADS,
-        Keys.head(proposal.tenant(), event.kind().subject(), command.stream()));
+    byte[] oldHead = transaction.get(Family.HEADS,
+        RowKeys.head(proposal.tenant(), event.kind().subject(), command.stream()));
     Cluster cluster = state.cluster();
     Header header = new Header(event.clusterEpoch(cluster == null ? 1 : cluster.clusterEpoch()), sequence,
-        oldHead == null ? 0 : event.last(oldHead), proposal.tenant(), event.kind(), command.stream(), proposal.actor(),
-        proposal.request(), ordinal, proposal.commands().size(), logTime, stamp, proposal.validUntil(),
+        oldHead == null ? 0 : event.lastSequence(oldHead), proposal.tenant(), event.kind(), command.stream(), proposal.actor(),
+        proposal.request(), ordinal, proposal.commands().size(), logTime, leaderTime, proposal.validUntil(),
         proposal.tenantAuthorization(), proposal.systemAuthorization(), command.keyEpoch(), proposal.rootEpoch(),
         accepted.version(), accepted.generation(), 0, command.scopes(),
         command.payloads().stream().map(EncryptedPayload::info).toList());
     Entry entry = new Entry(header, event);
     byte[] stored = EntryCodec.encode(entry);
-    Evolver.Step step = Evolver.evolve(state, entry, stored, command.payloads(),
-        command.command().reencryptedPayloads(), inside,
-        window);
-    step.changes().forEach(inside::stage);
-    inside.stage(Change.put(Family.ENTRIES, Keys.entry(sequence), stored));
-    TreeFill.nodes(inside, sequence, step.leaf()).forEach(inside::stage);
+    EntryApplier.EntryEffects step = EntryApplier.evolve(state, entry, stored, command.payloads(),
+        command.command().reencryptedPayloads(), transaction,
+        deduplication);
+    step.changes().forEach(transaction::stage);
+    transaction.stage(Change.put(Family.ENTRIES, RowKeys.entry(sequence), stored));
+    MerkleTreeWriter.appendLeaf(transaction, sequence, step.leaf()).forEach(transaction::stage);
     state = step.state();
-    applied.add(new Applied(entry, command.payloads()));
+    appliedEntries.add(new AppliedEntry(entry, command.payloads()));
   }
 }

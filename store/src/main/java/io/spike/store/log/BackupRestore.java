@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import com.google.protobuf.ByteString;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proto.Batch;
@@ -25,33 +25,33 @@ final class BackupRestore {
   @FunctionalInterface
   interface Completion {
     /**
-     * Publishes the restored log, and writes {@link BackupRestore#finished()} atomically with its state.
+     * Publishes the restored log, and writes {@link BackupRestore#completionChange()} atomically with its state.
      *
      * @param request the request ID for the entry that records the restore
      */
-    void complete(LogState restored, Blinded request) throws IOException;
+    void complete(LogState restored, BlindedName request) throws IOException;
   }
 
-  private final Rows rows;
+  private final GuardedDatabase rows;
   private final Supplier<LogState> state;
 
   /** @param state supplies the log's published view, which a {@link Completion} changes */
-  BackupRestore(Rows rows, Supplier<LogState> state) {
+  BackupRestore(GuardedDatabase rows, Supplier<LogState> state) {
     this.rows = rows;
     this.state = state;
   }
 
   /** The change that ends a restore. */
-  static Change finished() {
-    return Change.delete(Family.META, Keys.RESTORE_PROGRESS);
+  static Change completionChange() {
+    return Change.delete(Family.META, RowKeys.RESTORE_PROGRESS);
   }
 
   boolean isInProgress() {
-    return rows.get(Family.META, Keys.RESTORE_PROGRESS) != null;
+    return rows.get(Family.META, RowKeys.RESTORE_PROGRESS) != null;
   }
 
   /** Whether the batch begins a restore or arrives during one. */
-  boolean handles(Batch batch) {
+  boolean isRestoreBatch(Batch batch) {
     return state.get().cluster() == null
         && (isInProgress() || batch.getProposalsList().stream().anyMatch(each -> LogChunk.decode(each).isPresent()));
   }
@@ -70,7 +70,7 @@ final class BackupRestore {
   }
 
   private Optional<Refusal> accept(ByteString proposal, Completion completion) throws IOException {
-    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, Keys.RESTORE_PROGRESS));
+    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, RowKeys.RESTORE_PROGRESS));
     Optional<LogChunk> decoded = state.get().cluster() == null ? LogChunk.decode(proposal) : Optional.empty();
     if (decoded.isEmpty()) {
       return Optional.of(new Refusal.NotReady());
@@ -79,7 +79,7 @@ final class BackupRestore {
     if (RestoreProgress.isAccepted(progress, chunk)) {
       return Optional.empty();
     }
-    Optional<Refusal> refusal = RestoreProgress.refusal(progress, chunk);
+    Optional<Refusal> refusal = RestoreProgress.checkOrder(progress, chunk);
     if (refusal.isPresent()) {
       return refusal;
     }
@@ -99,15 +99,15 @@ final class BackupRestore {
       throws IOException {
     LogState restored;
     try {
-      restored = StateLoader.withHeads(rows, LogState.decode(last.state()));
-      if (progress == null || restored.cluster() == null || restored.sequence() != progress.entries()
+      restored = StateLoader.load(rows, LogState.decode(last.state()));
+      if (progress == null || restored.cluster() == null || restored.sequence() != progress.lastSequence()
           || !restored.tenants().containsKey(0)) {
         return Optional.of(new Refusal.Malformed());
       }
     } catch (IllegalArgumentException | BufferUnderflowException _) {
       return Optional.of(new Refusal.Malformed());
     }
-    completion.complete(restored, RestoreProgress.request(last));
+    completion.complete(restored, RestoreProgress.requestId(last));
     return Optional.empty();
   }
 }

@@ -16,11 +16,11 @@ public final class BatchFrame {
   /**
    * Encodes one Raft entry.
    *
-   * @param stamp the leader's clock, nanoseconds since 1970-01-01T00:00:00Z
+   * @param leaderTime the leader's clock, nanoseconds since 1970-01-01T00:00:00Z
    * @param proposals encoded proposals, in the order in which they are to be decided
    */
-  public static byte[] encode(long stamp, List<byte[]> proposals) {
-    Batch.Builder batch = Batch.newBuilder().setStamp(stamp);
+  public static byte[] encode(long leaderTime, List<byte[]> proposals) {
+    Batch.Builder batch = Batch.newBuilder().setStamp(leaderTime);
     for (byte[] proposal : proposals) {
       batch.addProposals(UnsafeByteOperations.unsafeWrap(proposal));
     }
@@ -30,8 +30,8 @@ public final class BatchFrame {
   /**
    * A padding entry without proposals. It takes slightly more than {@code bytes} in the Raft log and changes nothing.
    */
-  public static byte[] filler(long stamp, int bytes) {
-    return Batch.newBuilder().setStamp(stamp).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
+  public static byte[] encodePadding(long leaderTime, int bytes) {
+    return Batch.newBuilder().setStamp(leaderTime).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
   }
 
   /** Whether a Raft entry holds any proposal. Malformed bytes hold none, as at apply. */
@@ -44,14 +44,14 @@ public final class BatchFrame {
   }
 
   /** Encodes the outcomes of one entry: each as u32 length and bytes, in order. */
-  public static byte[] reply(List<byte[]> outcomes) {
+  public static byte[] encodeReply(List<byte[]> outcomes) {
     int size = outcomes.stream().mapToInt(o -> 4 + o.length).sum();
     ByteBuffer out = ByteBuffer.allocate(size);
     outcomes.forEach(o -> out.putInt(o.length).put(o));
     return out.array();
   }
 
-  public static List<byte[]> outcomes(byte[] reply) {
+  public static List<byte[]> decodeOutcomes(byte[] reply) {
     List<byte[]> outcomes = new ArrayList<>();
     ByteBuffer in = ByteBuffer.wrap(reply);
     while (in.hasRemaining()) {

@@ -1,10 +1,10 @@
 package io.spike.store.log;
 
 import io.spike.store.checkpoint.Checkpoint;
-import io.spike.store.checkpoint.LogHead;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import io.spike.store.files.DamagedException;
 import io.spike.store.merkle.MerkleTree;
@@ -24,20 +24,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChunkVerifier {
 
-  private static final byte[] CLUSTER = Keys.head(0, Subject.CLUSTER, Blinded.NONE);
-  private static final byte[] LOG = Keys.head(0, Subject.LOG, Blinded.NONE);
+  private static final byte[] CLUSTER_KEY = RowKeys.head(0, Subject.CLUSTER, BlindedName.NONE);
+  private static final byte[] CHECKPOINT_KEY = RowKeys.head(0, Subject.LOG, BlindedName.NONE);
 
   /** The newest node on each level of the Merkle tree; no others are needed. */
-  private final Map<Integer, Node> edge = new HashMap<>();
+  private final Map<Integer, Node> frontier = new HashMap<>();
   private final MerkleTree tree = new MerkleTree((level, index) -> {
-    Node node = edge.get(level);
+    Node node = frontier.get(level);
     return node == null || node.index() != index ? null : node.hash();
   });
-  private byte @Nullable [] backup;
-  private long chunks;
-  private long entries;
+  private byte @Nullable [] backupId;
+  private long chunkCount;
+  private long entryCount;
   private @Nullable Cluster cluster;
-  private LogHead head = LogHead.EMPTY;
+  private CheckpointState checkpointState = CheckpointState.EMPTY;
   private @Nullable LogState state;
 
   /**
@@ -47,15 +47,15 @@ public final class ChunkVerifier {
    *     clause
    */
   public void accept(LogChunk chunk) throws DamagedException {
-    if (state != null || chunk.number() != chunks || backup != null && !Arrays.equals(backup, chunk.backup())) {
+    if (state != null || chunk.number() != chunkCount || backupId != null && !Arrays.equals(backupId, chunk.backupId())) {
       throw damaged("chunk " + chunk.number() + " is out of order");
     }
-    backup = chunk.backup();
-    chunks++;
+    backupId = chunk.backupId();
+    chunkCount++;
     try {
       chunk.rows().forEach(this::accept);
       if (chunk.isLast()) {
-        end(LogState.decode(chunk.state()));
+        finish(LogState.decode(chunk.state()));
       }
     } catch (IllegalArgumentException | IllegalStateException | BufferUnderflowException e) {
       throw new DamagedException("chunk " + chunk.number() + " has invalid content: " + e.getMessage(), e);
@@ -64,17 +64,17 @@ public final class ChunkVerifier {
 
   private void accept(Change row) {
     byte[] value = row.value() == null ? new byte[0] : row.value();
-    if (row.family() == Family.HEADS && Arrays.equals(row.key(), CLUSTER)) {
+    if (row.family() == Family.HEADS && Arrays.equals(row.key(), CLUSTER_KEY)) {
       cluster = Cluster.decode(value);
-    } else if (row.family() == Family.HEADS && Arrays.equals(row.key(), LOG)) {
-      head = LogHead.decode(value);
+    } else if (row.family() == Family.HEADS && Arrays.equals(row.key(), CHECKPOINT_KEY)) {
+      checkpointState = CheckpointState.decode(value);
     } else if (row.family() == Family.ENTRIES) {
-      if (!Arrays.equals(row.key(), Keys.entry(entries + 1))) {
-        throw new IllegalArgumentException("entry " + (entries + 1) + " is missing");
+      if (!Arrays.equals(row.key(), RowKeys.entry(entryCount + 1))) {
+        throw new IllegalArgumentException("entry " + (entryCount + 1) + " is missing");
       }
-      tree.append(entries, TreeHash.leaf(value)).forEach(node -> edge.put(node.level(), node));
-      entries++;
-      if (entries == head.size()) {
+      tree.append(entryCount, TreeHash.leaf(value)).forEach(node -> frontier.put(node.level(), node));
+      entryCount++;
+      if (entryCount == checkpointState.treeSize()) {
         requireSigned();
       }
     }
@@ -82,20 +82,20 @@ public final class ChunkVerifier {
 
   /** The log's own checkpoint, stored in the heads, covers the entries up to here. */
   private void requireSigned() {
-    SignedCheckpoint signed = SignedCheckpoint.parse(head.checkpoint())
+    SignedCheckpoint signed = SignedCheckpoint.parse(checkpointState.checkpoint())
         .orElseThrow(() -> new IllegalArgumentException("the latest checkpoint is malformed"));
     if (cluster == null || !signed.isSignedBy(cluster.logPublicKey())
-        || !Arrays.equals(signed.checkpoint().root(), tree.root(entries))) {
-      throw new IllegalArgumentException("the entries up to " + entries + " do not match the signed checkpoint");
+        || !Arrays.equals(signed.checkpoint().root(), tree.root(entryCount))) {
+      throw new IllegalArgumentException("the entries up to " + entryCount + " do not match the signed checkpoint");
     }
   }
 
-  private void end(LogState row) {
-    if (cluster == null || row.sequence() != entries || head.size() > entries) {
+  private void finish(LogState row) {
+    if (cluster == null || row.sequence() != entryCount || checkpointState.treeSize() > entryCount) {
       throw new IllegalArgumentException(
-          "the log should end at entry " + row.sequence() + ", but has " + entries + " entries");
+          "the log should end at entry " + row.sequence() + ", but has " + entryCount + " entries");
     }
-    state = new LogState(row.raft(), row.sequence(), row.logTime(), row.root(), cluster, Map.of(), 0, 0);
+    state = new LogState(row.raftPosition(), row.sequence(), row.logTime(), row.root(), cluster, Map.of(), 0, 0);
   }
 
   /** The backup's log state, with the cluster but without tenants; throws if the last chunk is missing. */
@@ -108,12 +108,12 @@ public final class ChunkVerifier {
 
   /** The head of the Merkle tree over all entries, for {@link #state()}. */
   public Checkpoint checkpoint() throws DamagedException {
-    return new Checkpoint(Checkpoint.origin(state().initialized()), entries, tree.root(entries));
+    return new Checkpoint(Checkpoint.origin(state().requireCluster()), entryCount, tree.root(entryCount));
   }
 
   /** The last entry covered by the log's newest checkpoint; 0 if there is none. */
   public long signedUpTo() {
-    return head.size();
+    return checkpointState.treeSize();
   }
 
   private static DamagedException damaged(String clause) {

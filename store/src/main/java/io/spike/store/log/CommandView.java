@@ -4,7 +4,7 @@ import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * effects of earlier commands in the same batch.
  *
  * @param state the state after the previous command
- * @param inside the rows after the previous command
+ * @param transaction the rows after the previous command
  * @param logTime log time of the entry to be appended
  * @param newestLevel the highest feature level that this version supports
  */
-record CommandView(LogState state, Transaction inside, Proposal proposal, EncryptedCommand command, long logTime,
+record CommandView(LogState state, Transaction transaction, Proposal proposal, EncryptedCommand command, long logTime,
     int newestLevel) implements LogView {
 
   @Override
@@ -41,24 +41,24 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
   }
 
   @Override
-  public Blinded stream() {
+  public BlindedName stream() {
     return command.stream();
   }
 
   @Override
   public List<WrappedKey> keys() {
-    return command.payload(PayloadType.KEYS).map(part -> keys(part.info().commitment(), part.stored()))
+    return command.payload(PayloadType.KEYS).map(keysPayload -> keys(keysPayload.info().commitment(), keysPayload.stored()))
         .orElse(List.of());
   }
 
   @Override
   public byte @Nullable [] head() {
-    return inside.get(Family.HEADS, Keys.head(tenant(), command.command().kind().subject(), command.stream()));
+    return transaction.get(Family.HEADS, RowKeys.head(tenant(), command.command().kind().subject(), command.stream()));
   }
 
   @Override
-  public byte @Nullable [] head(Subject subject, Blinded stream) {
-    return inside.get(Family.HEADS, Keys.head(0, subject, stream));
+  public byte @Nullable [] head(Subject subject, BlindedName stream) {
+    return transaction.get(Family.HEADS, RowKeys.head(0, subject, stream));
   }
 
   @Override
@@ -67,30 +67,30 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
   }
 
   @Override
-  public byte[] root() {
+  public byte[] stateRoot() {
     return state.root();
   }
 
   @Override
   public Optional<Entry> entry(long sequence) {
-    return Optional.ofNullable(inside.get(Family.ENTRIES, Keys.entry(sequence))).map(EntryCodec::decode);
+    return Optional.ofNullable(transaction.get(Family.ENTRIES, RowKeys.entry(sequence))).map(EntryCodec::decode);
   }
 
   @Override
   public Optional<byte[]> payload(PayloadKey payload) {
-    return Optional.ofNullable(inside.get(Family.PAYLOADS, Keys.payload(payload.sequence(), payload.type())));
+    return Optional.ofNullable(transaction.get(Family.PAYLOADS, RowKeys.payload(payload.sequence(), payload.type())));
   }
 
   @Override
   public Optional<List<WrappedKey>> keys(long entry) {
-    return Optional.ofNullable(inside.get(Family.KEYS, Keys.payload(entry, PayloadType.KEYS))).map(
+    return Optional.ofNullable(transaction.get(Family.KEYS, RowKeys.payload(entry, PayloadType.KEYS))).map(
         stored -> keys(entry(entry).orElseThrow().header().payload(PayloadType.KEYS).orElseThrow().commitment(),
             stored));
   }
 
   private static List<WrappedKey> keys(byte[] commitment, byte[] stored) {
     try {
-      return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, commitment, stored));
+      return WrappedKey.decode(Payload.readUnencrypted(PayloadType.KEYS, commitment, stored));
     } catch (DecryptionException e) {
       throw new IllegalStateException("wrapped keys cannot be read: " + e.getMessage(), e);
     }
@@ -98,6 +98,6 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
 
   @Override
   public MerkleTree tree() {
-    return TreeFill.tree(inside);
+    return MerkleTreeWriter.tree(transaction);
   }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * accepted or not, so that a node that decides wrongly still stops at the same points.
  *
  * @param state the in-memory state after that Raft entry
- * @param scrub the rows to compare byte by byte
- * @param rows a snapshot of the rows, which the receiver closes; empty if there is no range or an earlier snapshot is
+ * @param scrubRange the rows to compare byte by byte
+ * @param snapshot a snapshot of the rows, which the receiver closes; empty if there is no range or an earlier snapshot is
  *     still open
  */
-public record ComparisonPoint(LogState state, Optional<ScrubRange> scrub, Optional<FrozenRows> rows) {}
+public record ComparisonPoint(LogState state, Optional<ScrubRange> scrubRange, Optional<StoreSnapshot> snapshot) {}

@@ -24,16 +24,16 @@ public final class EventLogReplay {
 
   private final LogStore log;
   private final Database heads;
-  private final Set<Family> kept;
-  private final Window window = new Window(this::requests);
+  private final Set<Family> keptFamilies;
+  private final DeduplicationWindow deduplication = new DeduplicationWindow(this::scanRequests);
   private LogState state = LogState.EMPTY;
   /** The last entry before the batch; the deduplication window reads no further. */
-  private long settled;
+  private long lastWrittenSequence;
 
-  private EventLogReplay(LogStore log, Database heads, Set<Family> kept) {
+  private EventLogReplay(LogStore log, Database heads, Set<Family> keptFamilies) {
     this.log = log;
     this.heads = heads;
-    this.kept = kept;
+    this.keptFamilies = keptFamilies;
   }
 
   /**
@@ -53,19 +53,19 @@ public final class EventLogReplay {
   }
 
   /**
-   * Replays into {@code scratch} and leaves the {@code kept} families, which include the heads, as they were after the
+   * Replays into {@code scratch} and leaves the {@code keptFamilies} families, which include the heads, as they were after the
    * last entry.
    */
-  static LogState replay(LogStore log, long upTo, Database scratch, Set<Family> kept) throws IOException {
-    EventLogReplay replay = new EventLogReplay(log, scratch, kept);
+  static LogState replay(LogStore log, long upTo, Database scratch, Set<Family> keptFamilies) throws IOException {
+    EventLogReplay replay = new EventLogReplay(log, scratch, keptFamilies);
     while (replay.state.sequence() < upTo) {
       long first = replay.state.sequence() + 1;
-      replay.foldAll(log.stored(first, Math.min(upTo, first + BATCH - 1)));
+      replay.replayAll(log.entryBytes(first, Math.min(upTo, first + BATCH - 1)));
     }
     return replay.state;
   }
 
-  private void foldAll(List<byte[]> stored) throws IOException {
+  private void replayAll(List<byte[]> stored) throws IOException {
     List<Entry> entries = new ArrayList<>(stored.size());
     for (byte[] bytes : stored) {
       entries.add(EntryCodec.decode(bytes));
@@ -73,31 +73,31 @@ public final class EventLogReplay {
     for (int done = 0; done < entries.size();) {
       int end = done + 1;
       // The window reads only rows from before the batch, so no record may expire in the batch that adds it.
-      long windowEnd = entries.get(done).header().logTime() + Window.LENGTH;
+      long windowEnd = entries.get(done).header().logTime() + DeduplicationWindow.LENGTH_NANOS;
       while (end < entries.size() && entries.get(end).header().logTime() <= windowEnd) {
         end++;
       }
-      fold(entries.subList(done, end), stored.subList(done, end));
+      replayBatch(entries.subList(done, end), stored.subList(done, end));
       done = end;
     }
   }
 
-  private void fold(List<Entry> entries, List<byte[]> stored) throws IOException {
-    settled = state.sequence();
-    window.begin();
-    List<byte[]> touched = new ArrayList<>(entries.size());
+  private void replayBatch(List<Entry> entries, List<byte[]> stored) throws IOException {
+    lastWrittenSequence = state.sequence();
+    deduplication.beginBatch();
+    List<byte[]> headKeys = new ArrayList<>(entries.size());
     for (Entry entry : entries) {
       Header header = entry.header();
-      touched.add(Keys.head(header.tenant(), header.kind().subject(), header.stream()));
+      headKeys.add(RowKeys.head(header.tenant(), header.kind().subject(), header.stream()));
     }
     // Entries need no copy: the log has them.
     Transaction changes = new Transaction(new Prefetch((family, key) -> family == Family.ENTRIES
-        ? log.stored(ByteBuffer.wrap(key).getLong()).orElse(null)
-        : heads.get(family, key), heads::getAll, touched), heads::scan);
+        ? log.entryBytes(ByteBuffer.wrap(key).getLong()).orElse(null)
+        : heads.get(family, key), heads::getAll, headKeys), heads::scan);
     for (int i = 0; i < entries.size(); i++) {
-      Evolver.Step step = Evolver.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(), changes, window);
+      EntryApplier.EntryEffects step = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(), changes, deduplication);
       // Folding later entries needs only the heads.
-      step.changes().stream().filter(change -> kept.contains(change.family())).forEach(changes::stage);
+      step.changes().stream().filter(change -> keptFamilies.contains(change.family())).forEach(changes::stage);
       state = step.state();
     }
     heads.write(changes.changes());
@@ -106,15 +106,15 @@ public final class EventLogReplay {
   /**
    * Derives the deduplication window's rows by age from the requests' entries, since the replay does not write them.
    */
-  private void requests(Family family, byte[] prefix, byte[] from, Database.Row row) {
-    long next = from.length == 1 ? 1 : Keys.sequenceOfAge(from) + 1;
-    while (next <= settled) {
-      long last = Math.min(settled, next + Window.FETCH - 1);
-      for (byte[] stored : log.stored(next, last)) {
+  private void scanRequests(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
+    long next = from.length == 1 ? 1 : RowKeys.sequenceOfAgeKey(from) + 1;
+    while (next <= lastWrittenSequence) {
+      long last = Math.min(lastWrittenSequence, next + DeduplicationWindow.FETCH_SIZE - 1);
+      for (byte[] stored : log.entryBytes(next, last)) {
         Header header = EntryCodec.decode(stored).header();
-        byte[] request = Keys.request(header.tenant(), header.actor(), header.request());
-        if (!header.kind().control() && header.ordinal() == 0
-            && !row.visit(Keys.age(header.logTime(), header.sequence()), request)) {
+        byte[] request = RowKeys.request(header.tenant(), header.actor(), header.request());
+        if (!header.kind().isControl() && header.ordinal() == 0
+            && !row.visit(RowKeys.requestByAge(header.logTime(), header.sequence()), request)) {
           return;
         }
       }

@@ -14,16 +14,16 @@ import java.util.Optional;
  * One chunk of a backup: rows of a log or, in the last chunk, the log state. Each chunk is a proposal that an empty log
  * accepts. Arrays are not copied.
  *
- * @param backup the backup ID, 32 bytes, the same in all chunks
+ * @param backupId the backup ID, 32 bytes, the same in all chunks
  * @param number from 0
  * @param rows the rows to write; none in the last chunk
  * @param state the {@link Family#META} row in the last chunk; otherwise empty
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record LogChunk(byte[] backup, long number, List<Change> rows, byte[] state) {
+public record LogChunk(byte[] backupId, long number, List<Change> rows, byte[] state) {
 
   /** Length of a backup ID in bytes. */
-  public static final int ID = 32;
+  public static final int ID_BYTES = 32;
 
   public boolean isLast() {
     return state.length > 0;
@@ -31,7 +31,7 @@ public record LogChunk(byte[] backup, long number, List<Change> rows, byte[] sta
 
   /** Encodes this chunk as a proposal. */
   public byte[] encode() {
-    var chunk = io.spike.store.proto.LogPart.newBuilder().setBackup(UnsafeByteOperations.unsafeWrap(backup))
+    var chunk = io.spike.store.proto.LogPart.newBuilder().setBackup(UnsafeByteOperations.unsafeWrap(backupId))
         .setNumber(number).setState(UnsafeByteOperations.unsafeWrap(state));
     for (Change row : rows) {
       byte[] value = row.value();
@@ -48,14 +48,14 @@ public record LogChunk(byte[] backup, long number, List<Change> rows, byte[] sta
       var in = io.spike.store.proto.Proposal.parseFrom(proposal);
       var chunk = in.getLogPart();
       if (in.getFormat() != Proposal.FORMAT || !in.hasLogPart() || in.getCommandsCount() > 0
-          || chunk.getBackup().size() != ID || chunk.getNumber() < 0
+          || chunk.getBackup().size() != ID_BYTES || chunk.getNumber() < 0
           || chunk.getState().isEmpty() == (chunk.getRowsCount() == 0)) {
         return Optional.empty();
       }
       List<Change> rows = new ArrayList<>(chunk.getRowsCount());
       for (var row : chunk.getRowsList()) {
         rows.add(
-            Change.put(Family.numbered(row.getFamily()), row.getKey().toByteArray(), row.getValue().toByteArray()));
+            Change.put(Family.ofNumber(row.getFamily()), row.getKey().toByteArray(), row.getValue().toByteArray()));
       }
       return Optional.of(new LogChunk(chunk.getBackup().toByteArray(), chunk.getNumber(), List.copyOf(rows),
           chunk.getState().toByteArray()));

@@ -27,7 +27,7 @@ public final class LogCopy implements AutoCloseable {
    * Kinds that irreversibly change or remove the keys or ciphertext of earlier entries. Destroying single values is not
    * among them: readers expect that a value may be missing.
    */
-  private static final Set<EntryKind> FINAL = EnumSet.of(EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
+  private static final Set<EntryKind> IRREVERSIBLE_KINDS = EnumSet.of(EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_MOVED,
       EntryKind.TENANT_KEYS_ERASED, EntryKind.TENANT_PAYLOADS_ERASED);
   /** Maximum bytes of rows in a chunk, unless a single row is larger. */
@@ -35,11 +35,11 @@ public final class LogCopy implements AutoCloseable {
 
   private final LogState state;
   private final Rows rows;
-  private final AutoCloseable held;
+  private final AutoCloseable resource;
 
   @FunctionalInterface
   private interface Rows {
-    void scan(Family family, byte[] from, Database.Row row);
+    void scan(Family family, byte[] from, Database.RowVisitor row);
   }
 
   /** Receives the chunks in order. */
@@ -48,14 +48,14 @@ public final class LogCopy implements AutoCloseable {
     void accept(LogChunk chunk) throws IOException;
   }
 
-  private LogCopy(LogState state, Rows rows, AutoCloseable held) {
+  private LogCopy(LogState state, Rows rows, AutoCloseable resource) {
     this.state = state;
     this.rows = rows;
-    this.held = held;
+    this.resource = resource;
   }
 
-  LogCopy(LogState state, FrozenRows frozen) {
-    this(state, frozen::scan, frozen);
+  LogCopy(LogState state, StoreSnapshot snapshot) {
+    this(state, snapshot::scan, snapshot);
   }
 
   /**
@@ -65,17 +65,17 @@ public final class LogCopy implements AutoCloseable {
    * @param scratch a directory that does not exist yet; the caller deletes it
    * @throws IllegalArgumentException if that state cannot be reconstructed; the message is one sentence
    */
-  public static LogCopy before(LogStore log, long sequence, Path scratch) throws IOException {
+  public static LogCopy asOf(LogStore log, long sequence, Path scratch) throws IOException {
     long end = log.state().sequence();
     if (sequence < 1 || sequence > end) {
       throw new IllegalArgumentException("entry " + sequence + " is not in the backup, which has entries 1 to " + end);
     }
     Header header = log.requireEntry(sequence).header();
     // Include a proposal's entries either all or not at all.
-    long last = header.ordinal() == header.count() - 1 ? sequence : sequence - header.ordinal() - 1;
+    long last = header.ordinal() == header.commandCount() - 1 ? sequence : sequence - header.ordinal() - 1;
     for (long next = end; next > last; next--) {
       EntryKind kind = log.requireEntry(next).header().kind();
-      if (FINAL.contains(kind)) {
+      if (IRREVERSIBLE_KINDS.contains(kind)) {
         throw new IllegalArgumentException("entry " + next + " (" + kind.label()
             + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
             + "to an earlier position; use an older backup");
@@ -83,11 +83,11 @@ public final class LogCopy implements AutoCloseable {
     }
     Database past = Database.open(scratch);
     try {
-      LogState then = EventLogReplay.replay(log, last, past, EnumSet.of(Family.HEADS, Family.REQUESTS));
-      if (then.cluster() == null || !then.cluster().distributed()) {
+      LogState pastState = EventLogReplay.replay(log, last, past, EnumSet.of(Family.HEADS, Family.REQUESTS));
+      if (pastState.cluster() == null || !pastState.cluster().shardsDistributed()) {
         throw new IllegalArgumentException("entry " + sequence + " predates the end of cluster initialization");
       }
-      return new LogCopy(then, (family, from, row) -> {
+      return new LogCopy(pastState, (family, from, row) -> {
         switch (family) {
           case HEADS, REQUESTS -> past.scan(family, new byte[0], from, row);
           default -> log.rows.scan(family, new byte[0], from,
@@ -107,21 +107,21 @@ public final class LogCopy implements AutoCloseable {
   /**
    * Passes all chunks to {@code sink}.
    *
-   * @param backup the backup ID for each chunk, 32 bytes
+   * @param backupId the backup ID for each chunk, 32 bytes
    * @throws IllegalStateException if the snapshot was closed meanwhile
    * @throws java.io.UncheckedIOException if the store cannot be read
    */
-  public void writeChunks(byte[] backup, Sink sink) throws IOException {
+  public void writeChunks(byte[] backupId, Sink sink) throws IOException {
     long number = 0;
     for (Family family : FAMILIES) {
       byte[] from = {};
       for (List<Change> batch = nextRows(family, from); !batch.isEmpty(); batch = nextRows(family, from)) {
-        sink.accept(new LogChunk(backup, number++, batch, new byte[0]));
+        sink.accept(new LogChunk(backupId, number++, batch, new byte[0]));
         byte[] last = batch.getLast().key();
         from = Arrays.copyOf(last, last.length + 1);
       }
     }
-    sink.accept(new LogChunk(backup, number, List.of(), state.encode()));
+    sink.accept(new LogChunk(backupId, number, List.of(), state.encode()));
   }
 
   private List<Change> nextRows(Family family, byte[] from) {
@@ -141,7 +141,7 @@ public final class LogCopy implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      held.close();
+      resource.close();
     } catch (IOException | RuntimeException e) {
       throw e;
     } catch (Exception e) {

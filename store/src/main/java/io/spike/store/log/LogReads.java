@@ -2,16 +2,16 @@ package io.spike.store.log;
 
 import io.spike.store.entry.Usage;
 import io.spike.store.checkpoint.StateRootHead;
-import io.spike.store.audit.AccessHead;
-import io.spike.store.audit.RetentionHead;
-import io.spike.store.checkpoint.LogHead;
+import io.spike.store.audit.AccessRecordProgress;
+import io.spike.store.audit.RetentionState;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.policy.Policy;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.Secret;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.codec.EntryCodec;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
@@ -19,7 +19,7 @@ import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.rocks.Family;
-import io.spike.store.rocks.Walk;
+import io.spike.store.rocks.ForwardCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LogReads {
 
-  final Rows rows;
+  final GuardedDatabase rows;
 
-  LogReads(Rows rows) {
+  LogReads(GuardedDatabase rows) {
     this.rows = rows;
   }
 
   /** The entry at {@code sequence}; empty beyond the end of the log. */
   public Optional<Entry> entry(long sequence) {
-    return stored(sequence).map(EntryCodec::decode);
+    return entryBytes(sequence).map(EntryCodec::decode);
   }
 
   /** The entry at {@code sequence}; throws {@link IllegalStateException} if the log does not hold it. */
@@ -56,26 +56,26 @@ public abstract class LogReads {
   }
 
   /** The outcome of a request; empty if it wrote nothing, or the log no longer remembers it. */
-  public Optional<Outcome.Accepted> outcomeOf(int tenant, Blinded actor, Blinded request) {
-    return Optional.ofNullable(rows.get(Family.REQUESTS, Keys.request(tenant, actor, request)))
-        .map(record -> Window.outcome(record, sequence -> requireEntry(sequence).header()));
+  public Optional<Outcome.Accepted> outcomeOf(int tenant, BlindedName actor, BlindedName request) {
+    return Optional.ofNullable(rows.get(Family.REQUESTS, RowKeys.request(tenant, actor, request)))
+        .map(record -> DeduplicationWindow.decodeOutcome(record, sequence -> requireEntry(sequence).header()));
   }
 
   /** The bytes of the entry at {@code sequence}, as they are hashed. */
-  public Optional<byte[]> stored(long sequence) {
-    return Optional.ofNullable(rows.get(Family.ENTRIES, Keys.entry(sequence)));
+  public Optional<byte[]> entryBytes(long sequence) {
+    return Optional.ofNullable(rows.get(Family.ENTRIES, RowKeys.entry(sequence)));
   }
 
   /** The bytes of the entries from {@code first} to {@code last}, which exist, in order. */
-  List<byte[]> stored(long first, long last) {
+  List<byte[]> entryBytes(long first, long last) {
     List<byte[]> entries = new ArrayList<>();
-    rows.scan(Family.ENTRIES, new byte[0], Keys.entry(first), (key, value) -> {
+    rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(first), (key, value) -> {
       long next = first + entries.size();
-      boolean there = ByteBuffer.wrap(key).getLong() == next;
-      if (there) {
+      boolean present = ByteBuffer.wrap(key).getLong() == next;
+      if (present) {
         entries.add(value);
       }
-      return there && next < last;
+      return present && next < last;
     });
     if (first + entries.size() <= last) {
       throw new IllegalStateException("entry " + (first + entries.size()) + " is missing from the log");
@@ -84,14 +84,14 @@ public abstract class LogReads {
   }
 
   /** The entries from {@code first} to {@code last}, which must exist, in order; payloads are read lazily. */
-  public List<StoredEntry> withPayloads(long first, long last) {
-    return stored(first, last).stream().<StoredEntry>map(bytes -> new WithPayloads(this, EntryCodec.decode(bytes)))
+  public List<StoredEntry> readEntries(long first, long last) {
+    return entryBytes(first, last).stream().<StoredEntry>map(bytes -> new LazyEntry(this, EntryCodec.decode(bytes)))
         .toList();
   }
 
-  private record WithPayloads(LogReads log, Entry entry) implements StoredEntry {
+  private record LazyEntry(LogReads log, Entry entry) implements StoredEntry {
     @Override
-    public Optional<byte[]> stored(PayloadType type) {
+    public Optional<byte[]> storedPayload(PayloadType type) {
       return log.payload(header().sequence(), type);
     }
   }
@@ -99,27 +99,27 @@ public abstract class LogReads {
   /** One stored payload; empty if it was removed or never existed. */
   public Optional<byte[]> payload(long sequence, PayloadType type) {
     return Optional
-        .ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type)));
+        .ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type)));
   }
 
   /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
   public MerkleTree tree() {
-    return new MerkleTree((level, index) -> rows.get(Family.MERKLE, Keys.node(level, index)));
+    return new MerkleTree((level, index) -> rows.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
   }
 
   /** The head of the log's own stream, with the newest checkpoint. */
-  public LogHead head() {
-    byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.LOG, Blinded.NONE));
-    return head == null ? LogHead.EMPTY : LogHead.decode(head);
+  public CheckpointState checkpointState() {
+    byte[] head = rows.get(Family.HEADS, RowKeys.head(0, Subject.LOG, BlindedName.NONE));
+    return head == null ? CheckpointState.EMPTY : CheckpointState.decode(head);
   }
 
   /** Whether a payload is still stored. */
   public boolean hasPayload(long sequence, PayloadType type) {
-    return rows.has(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type));
+    return rows.has(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type));
   }
 
-  public Optional<Secret> secret(int tenant, Blinded stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.SECRET, stream)))
+  public Optional<Secret> secret(int tenant, BlindedName stream) {
+    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.SECRET, stream)))
         .map(Secret::decode);
   }
 
@@ -133,13 +133,13 @@ public abstract class LogReads {
   /** Visits existing entries by ascending {@code sequences}. This blocks closing the store, so keep it short. */
   public void visitDescriptors(long[] sequences, DescriptorVisitor each) {
     rows.read(database -> {
-      try (Walk entries = database.walk(Family.ENTRIES); Walk payloads = database.walk(Family.PAYLOADS)) {
+      try (ForwardCursor entries = database.cursor(Family.ENTRIES); ForwardCursor payloads = database.cursor(Family.PAYLOADS)) {
         for (long sequence : sequences) {
-          byte[] entry = entries.get(Keys.entry(sequence));
+          byte[] entry = entries.get(RowKeys.entry(sequence));
           if (entry == null) {
             throw new IllegalStateException("entry " + sequence + " is missing from the log");
           }
-          each.visit(EntryCodec.header(entry), payloads.get(Keys.payload(sequence, PayloadType.DESCRIPTOR)));
+          each.visit(EntryCodec.header(entry), payloads.get(RowKeys.payload(sequence, PayloadType.DESCRIPTOR)));
         }
       }
       return true;
@@ -153,52 +153,52 @@ public abstract class LogReads {
    * Scans the heads in one partition of a tenant's secrets; partitions are about equal in size.
    *
    * @param partition from 0, below {@link #PARTITIONS}
-   * @param each receives {@link Secret#named}
+   * @param each receives {@link Secret#firstSequence}
    */
   public void forEachFirstEntry(int tenant, int partition, LongConsumer each) {
-    byte[] prefix = Keys.heads(tenant, Subject.SECRET);
+    byte[] prefix = RowKeys.headPrefix(tenant, Subject.SECRET);
     byte[] from = Arrays.copyOf(prefix, prefix.length + 1);
     // Blinded names are evenly spread.
     from[prefix.length] = (byte) (partition * 256 / PARTITIONS);
     rows.scan(Family.HEADS, prefix, from, (key, value) -> {
-      boolean inside = Byte.toUnsignedInt(key[prefix.length]) * PARTITIONS / 256 == partition;
-      if (inside) {
-        each.accept(Secret.named(value));
+      boolean inPartition = Byte.toUnsignedInt(key[prefix.length]) * PARTITIONS / 256 == partition;
+      if (inPartition) {
+        each.accept(Secret.firstSequence(value));
       }
-      return inside;
+      return inPartition;
     });
   }
 
   /** The stored head of a metadata record by its blinded name; empty if it was never written. */
-  public Optional<byte[]> metadataHead(int tenant, Blinded stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.NOTE, stream)));
+  public Optional<byte[]> metadataHead(int tenant, BlindedName stream) {
+    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.NOTE, stream)));
   }
 
   /** Scans the blinded names of all of a tenant's metadata records. */
-  public void forEachMetadataRecord(int tenant, Consumer<Blinded> each) {
-    byte[] prefix = Keys.heads(tenant, Subject.NOTE);
+  public void forEachMetadataRecord(int tenant, Consumer<BlindedName> each) {
+    byte[] prefix = RowKeys.headPrefix(tenant, Subject.NOTE);
     rows.scan(Family.HEADS, prefix, prefix, (key, _) -> {
-      ByteBuffer name = ByteBuffer.wrap(key, prefix.length, Blinded.BYTES);
-      each.accept(new Blinded(name.getLong(), name.getLong()));
+      ByteBuffer name = ByteBuffer.wrap(key, prefix.length, BlindedName.BYTES);
+      each.accept(new BlindedName(name.getLong(), name.getLong()));
       return true;
     });
   }
 
   /** The head of an issuer by its blinded name. */
-  public IssuerHead issuer(int tenant, Blinded stream) {
-    return IssuerHead.decode(rows.get(Family.HEADS, Keys.head(tenant, Subject.ISSUER, stream)));
+  public IssuerHead issuer(int tenant, BlindedName stream) {
+    return IssuerHead.decode(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.ISSUER, stream)));
   }
 
   /** The heads of all issuers that a tenant has or once had. */
   public List<IssuerHead> issuers(int tenant) {
-    byte[] prefix = Keys.heads(tenant, Subject.ISSUER);
+    byte[] prefix = RowKeys.headPrefix(tenant, Subject.ISSUER);
     List<IssuerHead> heads = new ArrayList<>();
     rows.scan(Family.HEADS, prefix, prefix, (_, head) -> heads.add(IssuerHead.decode(head)));
     return heads;
   }
 
   /** Whether a secret has a version with a value, deleted or not: then {@link #usage} counts it. */
-  public boolean hasValue(int tenant, Blinded stream) {
+  public boolean hasValue(int tenant, BlindedName stream) {
     return secret(tenant, stream).filter(secret -> secret.versions().stream().anyMatch(Secret.Version::hasValue))
         .isPresent();
   }
@@ -210,25 +210,25 @@ public abstract class LogReads {
 
   /** A scope's usage; complete once its existing secrets have been counted. */
   public Usage usage(int tenant, int scope) {
-    byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.USE, Usage.stream(tenant, scope)));
+    byte[] head = rows.get(Family.HEADS, RowKeys.head(0, Subject.USE, Usage.stream(tenant, scope)));
     return head == null ? Usage.NONE : Usage.decode(head);
   }
 
   /** The head of a scope by its number; empty if the tenant has no such scope. */
   public Optional<ScopeHead> scope(int tenant, int scope) {
-    return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.SCOPE, ScopeHead.stream(scope))))
+    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.SCOPE, ScopeHead.stream(scope))))
         .map(ScopeHead::decode);
   }
 
   /** The head of a policy by its blinded name; empty when it was never written. */
-  public Optional<Policy> policy(int tenant, Blinded stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.POLICY, stream)))
+  public Optional<Policy> policy(int tenant, BlindedName stream) {
+    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.POLICY, stream)))
         .map(Policy::decode);
   }
 
   /** Scans the heads of all of a tenant's policies, including inactive ones. */
-  public void policies(int tenant, Consumer<Policy> each) {
-    byte[] prefix = Keys.heads(tenant, Subject.POLICY);
+  public void forEachPolicy(int tenant, Consumer<Policy> each) {
+    byte[] prefix = RowKeys.headPrefix(tenant, Subject.POLICY);
     rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
       each.accept(Policy.decode(value));
       return true;
@@ -236,33 +236,33 @@ public abstract class LogReads {
   }
 
   /** How far the log has a node's access records for a tenant. */
-  public AccessHead accesses(int tenant, String node) {
-    byte[] head = rows.get(Family.HEADS, Keys.head(tenant, Subject.AUDIT, NodeErasure.stream(node)));
-    return AccessHead.find(head);
+  public AccessRecordProgress accessRecordProgress(int tenant, String node) {
+    byte[] head = rows.get(Family.HEADS, RowKeys.head(tenant, Subject.AUDIT, NodeErasure.stream(node)));
+    return AccessRecordProgress.decodeOrEmpty(head);
   }
 
   /** The retention of a tenant's access and denial records. */
-  public RetentionHead retention(int tenant) {
-    return RetentionHead.find(rows.get(Family.HEADS, Keys.head(tenant, Subject.AUDIT, RetentionHead.STREAM)));
+  public RetentionState retention(int tenant) {
+    return RetentionState.decodeOrEmpty(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.AUDIT, RetentionState.STREAM)));
   }
 
   /**
    * For each node, the sequence up to which its files are known to be purged of removed data. Omits nodes that never
    * reported.
    */
-  public Map<String, Long> erasures() {
+  public Map<String, Long> purgedSequenceByNode() {
     Map<String, Long> erasures = new HashMap<>();
-    byte[] prefix = Keys.heads(0, Subject.NODE);
+    byte[] prefix = RowKeys.headPrefix(0, Subject.NODE);
     rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
       NodeErasure node = NodeErasure.decode(value);
-      erasures.put(node.node(), node.upTo());
+      erasures.put(node.node(), node.purgedUpTo());
       return true;
     });
     return erasures;
   }
 
   public StateRootHead stateRootHead() {
-    byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.LOG, StateRootHead.STREAM));
+    byte[] head = rows.get(Family.HEADS, RowKeys.head(0, Subject.LOG, StateRootHead.STREAM));
     return head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);
   }
 
@@ -274,7 +274,7 @@ public abstract class LogReads {
   }
 
   /** Scans a consistent snapshot of all stored keys payloads. */
-  public void keys(KeyRowVisitor each) {
+  public void scanWrappedKeys(KeyRowVisitor each) {
     rows.scan(Family.KEYS, new byte[0], new byte[0], (key, value) -> each.visit(ByteBuffer.wrap(key).getLong(), value));
   }
 }

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The log's current position and the state that is kept in memory, as one immutable value that readers see atomically.
  *
- * @param raft the last Raft entry applied
+ * @param raftPosition the last Raft entry applied
  * @param sequence sequence of the last entry, 0 for none
  * @param logTime log time of the last entry, nanoseconds since 1970
  * @param root the state root R(sequence), 32 bytes, not copied
  * @param cluster null before *Initialized*
  * @param tenants by number; a record changes only when the tenant is modified. Data that changes with each write, such
  *     as counters, has its own head, which deciders read like a secret's
- * @param keyRows number of wrapped-key rows
- * @param permissions sequence of the last entry that changed any permission in any tenant
+ * @param keyRowCount number of wrapped-key rows
+ * @param lastPermissionChange sequence of the last entry that changed any permission in any tenant
  */
-public record LogState(RaftPosition raft, long sequence, long logTime, byte[] root, @Nullable Cluster cluster,
-    Map<Integer, Tenant> tenants, long keyRows, long permissions) {
+public record LogState(RaftPosition raftPosition, long sequence, long logTime, byte[] root, @Nullable Cluster cluster,
+    Map<Integer, Tenant> tenants, long keyRowCount, long lastPermissionChange) {
 
   private static final int FORMAT = 1;
   public static final LogState EMPTY = new LogState(RaftPosition.NONE, 0, 0, new byte[32], null, Map.of(), 0, 0);
@@ -36,7 +36,7 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
   }
 
   /** The head of the cluster's stream; throws {@link IllegalStateException} before *Initialized*. */
-  public Cluster initialized() {
+  public Cluster requireCluster() {
     if (cluster == null) {
       throw new IllegalStateException("the cluster is not initialized");
     }
@@ -54,9 +54,9 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
   }
 
   /** Sequence of the last entry that changed any permission in {@code tenant}; 0 for an unknown tenant. */
-  public long authorization(int tenant) {
+  public long authorizationSequence(int tenant) {
     Tenant record = tenants.get(tenant);
-    return record == null ? 0 : record.authorization();
+    return record == null ? 0 : record.authorizationSequence();
   }
 
   /**
@@ -65,7 +65,7 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
    */
   public byte[] digest() {
     MessageDigest digest = Crypto.sha256();
-    digest.update(ByteBuffer.allocate(24).putLong(sequence).putLong(logTime).putLong(keyRows).flip());
+    digest.update(ByteBuffer.allocate(24).putLong(sequence).putLong(logTime).putLong(keyRowCount).flip());
     digest.update(root);
     if (cluster != null) {
       digest.update(cluster.encode());
@@ -75,27 +75,27 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
     return digest.digest();
   }
 
-  LogState at(RaftPosition position) {
-    return new LogState(position, sequence, logTime, root, cluster, tenants, keyRows, permissions);
+  LogState withRaftPosition(RaftPosition position) {
+    return new LogState(position, sequence, logTime, root, cluster, tenants, keyRowCount, lastPermissionChange);
   }
 
-  LogState after(long nextSequence, long nextLogTime, byte[] nextRoot, long nextKeyRows) {
-    return new LogState(raft, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows, permissions);
+  LogState withNextEntry(long nextSequence, long nextLogTime, byte[] nextRoot, long nextKeyRows) {
+    return new LogState(raftPosition, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows, lastPermissionChange);
   }
 
   LogState with(Cluster next) {
-    return new LogState(raft, sequence, logTime, root, next, tenants, keyRows, permissions);
+    return new LogState(raftPosition, sequence, logTime, root, next, tenants, keyRowCount, lastPermissionChange);
   }
 
   /** The cost does not depend on the number of tenants. */
   LogState with(Tenant tenant) {
-    return new LogState(raft, sequence, logTime, root, cluster, TenantTable.of(tenants).with(tenant), keyRows,
-        Math.max(permissions, tenant.authorization()));
+    return new LogState(raftPosition, sequence, logTime, root, cluster, TenantTable.of(tenants).with(tenant), keyRowCount,
+        Math.max(lastPermissionChange, tenant.authorizationSequence()));
   }
 
   /** The row in {@code meta}: u16 format, u64 Raft term and index, u64 sequence, u64 log time, state root. */
   byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 * 4 + 32).putShort((short) FORMAT).putLong(raft.term()).putLong(raft.index())
+    return ByteBuffer.allocate(2 + 8 * 4 + 32).putShort((short) FORMAT).putLong(raftPosition.term()).putLong(raftPosition.index())
         .putLong(sequence).putLong(logTime).put(root).array();
   }
 
@@ -106,11 +106,11 @@ public record LogState(RaftPosition raft, long sequence, long logTime, byte[] ro
     if (format != FORMAT) {
       throw new IllegalArgumentException("meta format " + format + " is unknown to this version");
     }
-    RaftPosition raft = new RaftPosition(in.getLong(), in.getLong());
+    RaftPosition raftPosition = new RaftPosition(in.getLong(), in.getLong());
     long sequence = in.getLong();
     long logTime = in.getLong();
     byte[] root = new byte[32];
     in.get(root);
-    return new LogState(raft, sequence, logTime, root, null, Map.of(), 0, 0);
+    return new LogState(raftPosition, sequence, logTime, root, null, Map.of(), 0, 0);
   }
 }

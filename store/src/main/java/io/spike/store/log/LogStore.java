@@ -6,7 +6,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.NewerLogException;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.codec.ProposalReader;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
@@ -17,7 +17,7 @@ import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.DiskStep;
-import io.spike.store.rocks.DiskWatch;
+import io.spike.store.rocks.DiskFaultHook;
 import io.spike.store.rocks.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,43 +41,43 @@ import org.jspecify.annotations.Nullable;
 public final class LogStore extends LogReads implements Replica {
 
   /** Is notified of new entries on the apply thread, before readers can see them. Must not throw. */
-  public interface Follower {
+  public interface ApplyListener {
     /** Receives the next entries, in order. */
-    default void applied(List<? extends StoredEntry> entries) {}
+    default void onApplied(List<? extends StoredEntry> entries) {}
 
     /**
      * The whole state is about to be replaced, which invalidates everything derived from it. No rows are read
      * meanwhile.
      */
-    default void replacing() {}
+    default void beforeStateReplaced() {}
 
     /** The new state is in place. */
-    default void replaced() {}
+    default void afterStateReplaced() {}
   }
 
   private final Path directory;
-  private final int newest;
-  private final DiskWatch watch;
-  private final Waiters waiters = new Waiters();
+  private final int maxFeatureLevel;
+  private final DiskFaultHook faultHook;
+  private final SequenceWaiters sequenceWaiters = new SequenceWaiters();
   private final BackupRestore restore = new BackupRestore(rows, this::state);
-  private Window window = new Window(rows::scan);
-  private TreeEdge edge = new TreeEdge();
-  private NewRequests requests = new NewRequests(Long.MAX_VALUE);
-  private final List<Follower> followers = new ArrayList<>();
+  private DeduplicationWindow deduplication = new DeduplicationWindow(rows::scan);
+  private MerkleFrontier merkleFrontier = new MerkleFrontier();
+  private RequestBloomFilter requestFilter = new RequestBloomFilter(Long.MAX_VALUE);
+  private final List<ApplyListener> applyListeners = new ArrayList<>();
   private volatile @Nullable Consumer<ComparisonPoint> comparisonListener;
   /** Valid for the currently open database. */
-  private volatile EntryTimes times = new EntryTimes();
+  private volatile EntryTimeIndex entryTimes = new EntryTimeIndex();
   private volatile LogState state = LogState.EMPTY;
   /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
-  private volatile LogState pending = LogState.EMPTY;
-  private volatile long removedBy = -1;
-  private volatile Consumer<DamagedException> damage = _ -> {};
+  private volatile LogState pendingState = LogState.EMPTY;
+  private volatile long lastRemovalIndex = -1;
+  private volatile Consumer<DamagedException> damageListener = _ -> {};
 
-  private LogStore(Path directory, int newest, DiskWatch watch) {
-    super(new Rows(directory));
+  private LogStore(Path directory, int maxFeatureLevel, DiskFaultHook faultHook) {
+    super(new GuardedDatabase(directory));
     this.directory = directory;
-    this.newest = newest;
-    this.watch = watch;
+    this.maxFeatureLevel = maxFeatureLevel;
+    this.faultHook = faultHook;
   }
 
   /**
@@ -87,21 +87,21 @@ public final class LogStore extends LogReads implements Replica {
    * @throws IOException for any other failure
    */
   public static LogStore open(Path directory) throws IOException {
-    return open(directory, FeatureLevel.NEWEST, DiskWatch.NONE);
+    return open(directory, FeatureLevel.NEWEST, DiskFaultHook.NONE);
   }
 
-  public static LogStore open(Path directory, DiskWatch watch) throws IOException {
-    return open(directory, FeatureLevel.NEWEST, watch);
+  public static LogStore open(Path directory, DiskFaultHook faultHook) throws IOException {
+    return open(directory, FeatureLevel.NEWEST, faultHook);
   }
 
-  /** As {@link #open(Path)}, acting as a version that supports feature levels up to {@code newest}. */
-  static LogStore open(Path directory, int newest) throws IOException {
-    return open(directory, newest, DiskWatch.NONE);
+  /** As {@link #open(Path)}, acting as a version that supports feature levels up to {@code maxFeatureLevel}. */
+  static LogStore open(Path directory, int maxFeatureLevel) throws IOException {
+    return open(directory, maxFeatureLevel, DiskFaultHook.NONE);
   }
 
-  private static LogStore open(Path directory, int newest, DiskWatch watch) throws IOException {
+  private static LogStore open(Path directory, int maxFeatureLevel, DiskFaultHook faultHook) throws IOException {
     FileTrees.recoverExchange(directory);
-    LogStore store = new LogStore(directory, newest, watch);
+    LogStore store = new LogStore(directory, maxFeatureLevel, faultHook);
     try {
       store.openDatabase();
     } catch (UncheckedIOException e) {
@@ -129,45 +129,45 @@ public final class LogStore extends LogReads implements Replica {
    * from this store can be trusted.
    */
   public void onDamage(Consumer<DamagedException> listener) {
-    damage = listener;
+    damageListener = listener;
   }
 
   private void openDatabase() throws IOException {
-    times = new EntryTimes();
-    Database database = Database.open(directory, found -> damage.accept(found), watch);
+    entryTimes = new EntryTimeIndex();
+    Database database = Database.open(directory, found -> damageListener.accept(found), faultHook);
     rows.open(database);
     try {
-      byte[] row = rows.get(Family.META, Keys.STATE);
+      byte[] row = rows.get(Family.META, RowKeys.STATE);
       // A partly restored store still counts as empty.
       boolean restoring = restore.isInProgress();
-      LogState read = row == null ? LogState.EMPTY : LogState.decode(row);
-      state = row == null || restoring ? read : StateLoader.withHeads(rows, read);
-      requireKnownLevel(state);
-      pending = state;
-      edge = new TreeEdge();
-      requests = new NewRequests(state.sequence());
-      removedBy = state.raft().index();
-      TreeFill.complete(database, state.sequence());
+      LogState storedState = row == null ? LogState.EMPTY : LogState.decode(row);
+      state = row == null || restoring ? storedState : StateLoader.load(rows, storedState);
+      requireSupportedFeatureLevel(state);
+      pendingState = state;
+      merkleFrontier = new MerkleFrontier();
+      requestFilter = new RequestBloomFilter(state.sequence());
+      lastRemovalIndex = state.raftPosition().index();
+      MerkleTreeWriter.backfill(database, state.sequence());
     } catch (NewerLogException e) {
       throw new IOException("store " + directory + " was written by a newer version: " + e.getMessage(), e);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new DamagedException("store " + directory + " is damaged: " + e.getMessage(), e);
     }
-    waiters.reached(state.sequence());
+    sequenceWaiters.advanceTo(state.sequence());
   }
 
-  private void requireKnownLevel(LogState read) {
-    Cluster cluster = read.cluster();
-    if (cluster != null && cluster.featureLevel() > newest) {
+  private void requireSupportedFeatureLevel(LogState storedState) {
+    Cluster cluster = storedState.cluster();
+    if (cluster != null && cluster.featureLevel() > maxFeatureLevel) {
       throw new NewerLogException(
           "it is at feature level " + cluster.featureLevel() + ", but this version supports only up to "
-              + newest);
+              + maxFeatureLevel);
     }
   }
 
   /** Adds a listener, which is notified after the earlier ones. Call before this process applies its first entry. */
-  public void addFollower(Follower next) {
-    followers.add(next);
+  public void addApplyListener(ApplyListener next) {
+    applyListeners.add(next);
   }
 
   /**
@@ -186,43 +186,43 @@ public final class LogStore extends LogReads implements Replica {
    * Whether everything readable so far was written under the permissions of {@code view}. If so, a read that was
    * authorized against that view beforehand did not mix old permissions with new data.
    */
-  public boolean hasPermissionsOf(LogState view) {
-    return pending.permissions() == view.permissions();
+  public boolean hasSamePermissionsAs(LogState view) {
+    return pendingState.lastPermissionChange() == view.lastPermissionChange();
   }
 
   /** The same check for one tenant's permissions only. */
-  public boolean hasPermissionsOf(LogState view, int tenant) {
-    return pending.authorization(tenant) == view.authorization(tenant);
+  public boolean hasSamePermissionsAs(LogState view, int tenant) {
+    return pendingState.authorizationSequence(tenant) == view.authorizationSequence(tenant);
   }
 
   /** Completes, on another thread, once the view holds {@code sequence}. */
   public CompletableFuture<@Nullable Void> await(long sequence) {
-    return waiters.await(sequence);
+    return sequenceWaiters.await(sequence);
   }
 
   // ---- Replica
 
   @Override
-  public RaftPosition applied() {
-    return state.raft();
+  public RaftPosition appliedPosition() {
+    return state.raftPosition();
   }
 
   @Override
-  public boolean isBlank() {
+  public boolean isEmpty() {
     return state.sequence() == 0;
   }
 
   /** The Merkle leaf hash of the first entry of the current cluster epoch, which covers the time of that entry. */
   @Override
-  public Optional<String> origin() {
-    LogState now = state;
-    if (now.cluster() == null) {
+  public Optional<String> historyId() {
+    LogState currentState = state;
+    if (currentState.cluster() == null) {
       return Optional.empty();
     }
     long first = 1;
-    for (long last = now.sequence(); first < last;) {
+    for (long last = currentState.sequence(); first < last;) {
       long middle = (first + last) >>> 1;
-      if (EntryCodec.header(requireStored(middle)).clusterEpoch() < now.position().clusterEpoch()) {
+      if (EntryCodec.header(requireStored(middle)).clusterEpoch() < currentState.position().clusterEpoch()) {
         first = middle + 1;
       } else {
         last = middle;
@@ -238,91 +238,91 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   @Override
-  public synchronized byte[] apply(RaftPosition at, byte[] bytes, Consumer<byte[]> decided) throws IOException {
+  public synchronized byte[] apply(RaftPosition at, byte[] bytes, Consumer<byte[]> onDecided) throws IOException {
     Batch batch;
     try {
       batch = Batch.parseFrom(bytes);
     } catch (InvalidProtocolBufferException _) {
       batch = Batch.getDefaultInstance();
     }
-    if (restore.handles(batch)) {
-      return BatchFrame.reply(applyChunks(at, batch).stream().map(Outcome::encode).toList());
+    if (restore.isRestoreBatch(batch)) {
+      return BatchFrame.encodeReply(applyBackupChunks(at, batch).stream().map(Outcome::encode).toList());
     }
-    window.begin();
+    deduplication.beginBatch();
     List<Optional<Proposal>> proposals = batch.getProposalsList().stream().map(ProposalReader::decode).toList();
     Transaction changes = new Transaction(Prefetch.of(proposals,
-        request -> requests.isNew(request, window.removed()), this::beforeBatch, rows::getAll), rows::scan);
-    Applier applier = new Applier(newest, state, batch.getStamp(), window, changes);
+        request -> requestFilter.isDefinitelyNew(request, deduplication.expiredUpTo()), this::readCommittedRow, rows::getAll), rows::scan);
+    Applier applier = new Applier(maxFeatureLevel, state, batch.getStamp(), deduplication, changes);
     List<byte[]> outcomes = proposals.stream().map(proposal -> applier.apply(proposal).encode()).toList();
-    LogState next = applier.state().at(at);
-    changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
+    LogState next = applier.state().withRaftPosition(at);
+    changes.stage(Change.put(Family.META, RowKeys.STATE, next.encode()));
     // Readers see the rows before the view, so from now on they must not trust the old view's permissions.
-    pending = next;
-    byte[] reply = BatchFrame.reply(outcomes);
+    pendingState = next;
+    byte[] reply = BatchFrame.encodeReply(outcomes);
     if (next.cluster() == state.cluster() && next.tenants() == state.tenants()) {
-      decided.accept(reply);
+      onDecided.accept(reply);
     }
     write(changes);
-    followers.forEach(each -> each.applied(applier.applied()));
-    if (removed(next) != removed(state)) {
-      removedBy = at.index();
+    applyListeners.forEach(each -> each.onApplied(applier.appliedEntries()));
+    if (lastRemovalSequence(next) != lastRemovalSequence(state)) {
+      lastRemovalIndex = at.index();
     }
     // Before the view is published, so that the comparison point is known once this position is visible.
-    applier.comparison().ifPresent(mutation -> notifyComparisonPoint(next, mutation.scrub()));
+    applier.comparisonRequest().ifPresent(mutation -> notifyComparisonPoint(next, mutation.scrub()));
     state = next;
-    waiters.reached(next.sequence());
+    sequenceWaiters.advanceTo(next.sequence());
     return reply;
   }
 
-  private List<Outcome> applyChunks(RaftPosition at, Batch batch) throws IOException {
+  private List<Outcome> applyBackupChunks(RaftPosition at, Batch batch) throws IOException {
     List<Outcome> outcomes = restore.apply(batch,
         (restored, request) -> beginEpoch(at, batch.getStamp(), restored, request));
     // Chunks that were already accepted are recognized if this entry is replayed after a crash.
     if (state.cluster() == null) {
-      rows.write(List.of(Change.put(Family.META, Keys.STATE, state.at(at).encode())));
-      state = state.at(at);
+      rows.write(List.of(Change.put(Family.META, RowKeys.STATE, state.withRaftPosition(at).encode())));
+      state = state.withRaftPosition(at);
     }
     return outcomes;
   }
 
   /** Continues a restored log in a new cluster epoch. */
-  private void beginEpoch(RaftPosition at, long stamp, LogState restored, Blinded request) throws IOException {
-    requireKnownLevel(restored);
+  private void beginEpoch(RaftPosition at, long leaderTime, LogState restored, BlindedName request) throws IOException {
+    requireSupportedFeatureLevel(restored);
     rows.withWriteLock(() -> {
-      followers.forEach(Follower::replacing);
+      applyListeners.forEach(ApplyListener::beforeStateReplaced);
       resetCaches(restored.sequence());
-      window.begin();
+      deduplication.beginBatch();
       Transaction changes = new Transaction(rows::get);
-      Applier applier = new Applier(newest, restored, stamp, window, changes);
+      Applier applier = new Applier(maxFeatureLevel, restored, leaderTime, deduplication, changes);
       applier.beginEpoch(request);
-      LogState next = applier.state().at(at);
-      changes.stage(BackupRestore.finished());
-      changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
-      pending = next;
+      LogState next = applier.state().withRaftPosition(at);
+      changes.stage(BackupRestore.completionChange());
+      changes.stage(Change.put(Family.META, RowKeys.STATE, next.encode()));
+      pendingState = next;
       write(changes);
-      removedBy = at.index();
+      lastRemovalIndex = at.index();
       state = next;
     });
-    followers.forEach(Follower::replaced);
-    waiters.reached(state.sequence());
+    applyListeners.forEach(ApplyListener::afterStateReplaced);
+    sequenceWaiters.advanceTo(state.sequence());
   }
 
   /** Clears the caches of the old rows. */
   private void resetCaches(long sequence) {
-    window = new Window(rows::scan);
-    edge = new TreeEdge();
-    requests = new NewRequests(sequence);
-    times = new EntryTimes();
+    deduplication = new DeduplicationWindow(rows::scan);
+    merkleFrontier = new MerkleFrontier();
+    requestFilter = new RequestBloomFilter(sequence);
+    entryTimes = new EntryTimeIndex();
   }
 
-  private byte @Nullable [] beforeBatch(Family family, byte[] key) {
-    byte[] known = family == Family.MERKLE ? edge.get(key) : null;
+  private byte @Nullable [] readCommittedRow(Family family, byte[] key) {
+    byte[] known = family == Family.MERKLE ? merkleFrontier.get(key) : null;
     return known == null ? rows.get(family, key) : known;
   }
 
-  private static long removed(LogState at) {
+  private static long lastRemovalSequence(LogState at) {
     Cluster cluster = at.cluster();
-    return cluster == null ? 0 : cluster.removed();
+    return cluster == null ? 0 : cluster.lastRemovalSequence();
   }
 
   private void notifyComparisonPoint(LogState at, Optional<ScrubRange> scrub) {
@@ -330,7 +330,7 @@ public final class LogStore extends LogReads implements Replica {
     if (listener == null) {
       return;
     }
-    listener.accept(new ComparisonPoint(at, scrub, scrub.filter(_ -> !rows.isFrozen()).map(_ -> freeze())));
+    listener.accept(new ComparisonPoint(at, scrub, scrub.filter(_ -> !rows.hasOpenSnapshot()).map(_ -> snapshot())));
   }
 
   /**
@@ -338,8 +338,8 @@ public final class LogStore extends LogReads implements Replica {
    *
    * @throws IllegalStateException while an earlier snapshot is open
    */
-  public synchronized FrozenRows freeze() {
-    return rows.freeze();
+  public synchronized StoreSnapshot snapshot() {
+    return rows.snapshot();
   }
 
   /**
@@ -347,7 +347,7 @@ public final class LogStore extends LogReads implements Replica {
    * open.
    */
   public synchronized Optional<LogCopy> copy() {
-    return rows.isFrozen() ? Optional.empty() : Optional.of(new LogCopy(state, freeze()));
+    return rows.hasOpenSnapshot() ? Optional.empty() : Optional.of(new LogCopy(state, snapshot()));
   }
 
   /**
@@ -355,21 +355,21 @@ public final class LogStore extends LogReads implements Replica {
    * blocks only a replacement of the whole state.
    */
   public void purgeRemoved() throws IOException {
-    rows.dropRemoved();
+    rows.purgeRemoved();
   }
 
   private void write(Transaction transaction) throws IOException {
     List<Change> changes = transaction.changes();
     rows.write(changes);
     for (Change change : changes) {
-      edge.written(change);
-      requests.written(change, window.removed());
+      merkleFrontier.onWritten(change);
+      requestFilter.onWritten(change, deduplication.expiredUpTo());
     }
   }
 
   @Override
-  public synchronized void passed(RaftPosition at) {
-    state = state.at(at);
+  public synchronized void advanceTo(RaftPosition at) {
+    state = state.withRaftPosition(at);
   }
 
   @Override
@@ -380,26 +380,26 @@ public final class LogStore extends LogReads implements Replica {
   @Override
   public synchronized RaftPosition copyTo(Path copy) throws IOException {
     Transaction position = new Transaction(rows::get);
-    position.stage(Change.put(Family.META, Keys.STATE, state.encode()));
+    position.stage(Change.put(Family.META, RowKeys.STATE, state.encode()));
     write(position);
     rows.copyTo(copy);
-    return state.raft();
+    return state.raftPosition();
   }
 
   @Override
   public synchronized void replaceWith(Path checkpoint) throws IOException {
     FileTrees.recoverExchange(directory);
-    FileTrees.copy(checkpoint, FileTrees.successor(directory), LogStore::isImmutable);
-    watch.at(DiskStep.SUCCESSOR_READY);
+    FileTrees.copy(checkpoint, FileTrees.replacementPath(directory), LogStore::isImmutable);
+    faultHook.onStep(DiskStep.SUCCESSOR_READY);
     rows.withWriteLock(() -> {
-      followers.forEach(Follower::replacing);
+      applyListeners.forEach(ApplyListener::beforeStateReplaced);
       rows.close();
-      FileTrees.exchange(directory, () -> watch.at(DiskStep.MOVED_ASIDE));
-      watch.at(DiskStep.EXCHANGED);
-      window = new Window(rows::scan);
+      FileTrees.exchange(directory, () -> faultHook.onStep(DiskStep.MOVED_ASIDE));
+      faultHook.onStep(DiskStep.EXCHANGED);
+      deduplication = new DeduplicationWindow(rows::scan);
       openDatabase();
     });
-    followers.forEach(Follower::replaced);
+    applyListeners.forEach(ApplyListener::afterStateReplaced);
   }
 
   @Override
@@ -420,10 +420,10 @@ public final class LogStore extends LogReads implements Replica {
    * The newest sequence whose entry's log time is at most {@code instant}; 0 when there is none.
    *
    * @param instant nanoseconds since 1970
-   * @param newest a sequence that exists, or 0: later entries do not count
+   * @param maxSequence a sequence that exists, or 0: later entries do not count
    */
-  public long sequenceAt(long instant, long newest) {
-    return times.find(instant, newest, this::logTime);
+  public long sequenceAt(long instant, long maxSequence) {
+    return entryTimes.find(instant, maxSequence, this::logTime);
   }
 
   private long logTime(long sequence) {
@@ -431,7 +431,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   private byte[] requireStored(long sequence) {
-    return stored(sequence)
+    return entryBytes(sequence)
         .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
   }
 
@@ -439,14 +439,14 @@ public final class LogStore extends LogReads implements Replica {
    * The database's size and write pressure.
    *
    * @param bytes size of its files
-   * @param slowed whether writes are throttled because compaction is not keeping up
+   * @param writesThrottled whether writes are throttled because compaction is not keeping up
    */
-  public record Load(long bytes, boolean slowed) {}
+  public record DatabaseLoad(long bytes, boolean writesThrottled) {}
 
   /** The database's current load; empty while no database is open. */
-  public Optional<Load> load() {
+  public Optional<DatabaseLoad> load() {
     try {
-      return Optional.of(rows.read(database -> new Load(database.bytes(), database.slowsWrites())));
+      return Optional.of(rows.read(database -> new DatabaseLoad(database.bytes(), database.isThrottlingWrites())));
     } catch (IllegalStateException _) {
       return Optional.empty();
     }
@@ -456,7 +456,7 @@ public final class LogStore extends LogReads implements Replica {
    * An upper bound on the Raft index of the newest entry that permanently removed data: the index where it was applied,
    * or the store's position when it was opened or replaced. Read it after the view that it should cover.
    */
-  public long removedBy() {
-    return removedBy;
+  public long lastRemovalIndex() {
+    return lastRemovalIndex;
   }
 }

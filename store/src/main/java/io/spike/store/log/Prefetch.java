@@ -22,25 +22,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
 
-  private final BiFunction<Family, byte[], byte @Nullable []> one;
+  private final BiFunction<Family, byte[], byte @Nullable []> readOne;
   private final Map<ByteBuffer, byte @Nullable []> requests;
   private final Map<ByteBuffer, byte @Nullable []> heads;
 
   /**
    * Reads the rows immediately.
    *
-   * @param one reads a row as it was before the batch
-   * @param many reads several rows of one family, in order
+   * @param readOne reads a row as it was before the batch
+   * @param readMany reads several rows of one family, in order
    * @param heads keys of heads, in any order, possibly with duplicates
    */
-  Prefetch(BiFunction<Family, byte[], byte @Nullable []> one,
-      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> many, List<byte[]> heads) {
-    this(one, Map.of(), read(Family.HEADS, heads, many));
+  Prefetch(BiFunction<Family, byte[], byte @Nullable []> readOne,
+      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> readMany, List<byte[]> heads) {
+    this(readOne, Map.of(), read(Family.HEADS, heads, readMany));
   }
 
-  private Prefetch(BiFunction<Family, byte[], byte @Nullable []> one, Map<ByteBuffer, byte @Nullable []> requests,
+  private Prefetch(BiFunction<Family, byte[], byte @Nullable []> readOne, Map<ByteBuffer, byte @Nullable []> requests,
       Map<ByteBuffer, byte @Nullable []> heads) {
-    this.one = one;
+    this.readOne = readOne;
     this.requests = requests;
     this.heads = heads;
   }
@@ -51,31 +51,31 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
    * @param isNew whether there is definitely no request record under a key, so that the lookup can be skipped
    */
   static Prefetch of(List<Optional<Proposal>> proposals, Predicate<byte[]> isNew,
-      BiFunction<Family, byte[], byte @Nullable []> one,
-      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> many) {
-    List<byte[]> fresh = new ArrayList<>(proposals.size());
+      BiFunction<Family, byte[], byte @Nullable []> readOne,
+      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> readMany) {
+    List<byte[]> newRequests = new ArrayList<>(proposals.size());
     List<byte[]> requests = new ArrayList<>();
     List<byte[]> heads = new ArrayList<>(proposals.size());
     for (Optional<Proposal> each : proposals) {
       if (each.isPresent()) {
         Proposal proposal = each.get();
-        byte[] request = Keys.request(proposal.tenant(), proposal.actor(), proposal.request());
-        (isNew.test(request) ? fresh : requests).add(request);
+        byte[] request = RowKeys.request(proposal.tenant(), proposal.actor(), proposal.request());
+        (isNew.test(request) ? newRequests : requests).add(request);
         for (EncryptedCommand command : proposal.commands()) {
-          heads.add(Keys.head(proposal.tenant(), command.command().kind().subject(), command.stream()));
+          heads.add(RowKeys.head(proposal.tenant(), command.command().kind().subject(), command.stream()));
         }
         for (Revision revision : proposal.precondition()) {
-          heads.add(Keys.head(revision.tenant(), revision.subject(), revision.stream()));
+          heads.add(RowKeys.head(revision.tenant(), revision.subject(), revision.stream()));
         }
       }
     }
-    Map<ByteBuffer, byte @Nullable []> records = read(Family.REQUESTS, requests, many);
-    fresh.forEach(request -> records.put(ByteBuffer.wrap(request), null));
-    return new Prefetch(one, records, read(Family.HEADS, heads, many));
+    Map<ByteBuffer, byte @Nullable []> records = read(Family.REQUESTS, requests, readMany);
+    newRequests.forEach(request -> records.put(ByteBuffer.wrap(request), null));
+    return new Prefetch(readOne, records, read(Family.HEADS, heads, readMany));
   }
 
   private static Map<ByteBuffer, byte @Nullable []> read(Family family, List<byte[]> requested,
-      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> many) {
+      BiFunction<Family, List<byte[]>, List<byte @Nullable []>> readMany) {
     List<byte[]> sorted = new ArrayList<>(requested);
     sorted.sort(Arrays::compareUnsigned);
     List<byte[]> keys = new ArrayList<>(sorted.size());
@@ -85,7 +85,7 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
       }
     }
     Map<ByteBuffer, byte @Nullable []> rows = HashMap.newHashMap(keys.size());
-    List<byte @Nullable []> values = keys.isEmpty() ? List.of() : many.apply(family, keys);
+    List<byte @Nullable []> values = keys.isEmpty() ? List.of() : readMany.apply(family, keys);
     for (int i = 0; i < keys.size(); i++) {
       rows.put(ByteBuffer.wrap(keys.get(i)), values.get(i));
     }
@@ -94,16 +94,16 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
 
   @Override
   public byte @Nullable [] apply(Family family, byte[] key) {
-    Map<ByteBuffer, byte @Nullable []> known = switch (family) {
+    Map<ByteBuffer, byte @Nullable []> prefetched = switch (family) {
       case REQUESTS -> requests;
       case HEADS -> heads;
       default -> Map.of();
     };
-    if (known.isEmpty()) {
-      return one.apply(family, key);
+    if (prefetched.isEmpty()) {
+      return readOne.apply(family, key);
     }
     ByteBuffer row = ByteBuffer.wrap(key);
-    byte[] value = known.get(row);
-    return value != null || known.containsKey(row) ? value : one.apply(family, key);
+    byte[] value = prefetched.get(row);
+    return value != null || prefetched.containsKey(row) ? value : readOne.apply(family, key);
   }
 }

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 /**
  * One node's copy of the event log and everything derived from it, as driven by the replication layer.
  *
- * <p>Call {@link #apply}, {@link #passed}, {@link #copyTo} and {@link #replaceWith} from one thread at a time, and
- * {@link #applied()} from any thread. When {@link #apply} returns, its effects are visible to readers. Any {@link
+ * <p>Call {@link #apply}, {@link #advanceTo}, {@link #copyTo} and {@link #replaceWith} from one thread at a time, and
+ * {@link #appliedPosition()} from any thread. When {@link #apply} returns, its effects are visible to readers. Any {@link
  * RuntimeException} or {@link IOException} means that this replica can no longer be trusted and the process must exit;
  * an expected rejection is an outcome, never an exception.
  */
@@ -21,10 +21,10 @@ public interface Replica extends AutoCloseable {
   }
 
   /** The last Raft entry that was applied, or skipped because it had no proposals. */
-  RaftPosition applied();
+  RaftPosition appliedPosition();
 
   /** Whether no proposal was ever accepted here, so that a node that joins late has missed nothing. */
-  default boolean isBlank() {
+  default boolean isEmpty() {
     return false;
   }
 
@@ -32,7 +32,7 @@ public interface Replica extends AutoCloseable {
    * Identifies, in hexadecimal, the initialization or restore that this log began with. Equal on all nodes of a cluster, and different
    * for any other cluster, even one restored from the same backup. Empty until that entry is applied.
    */
-  default Optional<String> origin() {
+  default Optional<String> historyId() {
     return Optional.empty();
   }
 
@@ -44,13 +44,13 @@ public interface Replica extends AutoCloseable {
   /**
    * Decides and applies the proposals of one Raft entry in one atomic store batch.
    *
-   * @param at the entry's position, greater than {@link #applied()}; callers skip entries that are already applied
+   * @param at the entry's position, greater than {@link #appliedPosition()}; callers skip entries that are already applied
    * @param batch as encoded by {@link BatchFrame}; malformed bytes are tolerated and yield refusals
-   * @param decided receives the return value as soon as it is final, before readers see the effects; not called for an
+   * @param onDecided receives the return value as soon as it is final, before readers see the effects; not called for an
    *     entry that changes permissions. Must not block
-   * @return the outcomes, one per proposal in order, as {@link BatchFrame#outcomes} reads them
+   * @return the outcomes, one per proposal in order, as {@link BatchFrame#decodeOutcomes} reads them
    */
-  byte[] apply(RaftPosition at, byte[] batch, Consumer<byte[]> decided) throws IOException;
+  byte[] apply(RaftPosition at, byte[] batch, Consumer<byte[]> onDecided) throws IOException;
 
   default byte[] apply(RaftPosition at, byte[] batch) throws IOException {
     return apply(at, batch, _ -> {});
@@ -59,7 +59,7 @@ public interface Replica extends AutoCloseable {
   /**
    * Records a Raft entry without proposals (a configuration or a leader's first entry); persisted with the next batch.
    */
-  void passed(RaftPosition at);
+  void advanceTo(RaftPosition at);
 
   /**
    * Does preparatory work so that a following {@link #copyTo} is quick; entries are applied meanwhile. Blocks; do not

@@ -1,6 +1,6 @@
 package io.spike.store.log;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.rocks.Change;
@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * The progress of restoring a backup into an empty log. Chunks are accepted in order, each once; a repeated chunk
  * changes nothing. The log accepts nothing else until the last one arrives. Immutable.
  *
- * @param backup the backup ID, 32 bytes
- * @param next number of the next expected chunk
- * @param entries sequence of the newest restored entry
+ * @param backupId the backup ID, 32 bytes
+ * @param nextChunk number of the next expected chunk
+ * @param lastSequence sequence of the newest restored entry
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record RestoreProgress(byte[] backup, long next, long entries) {
+record RestoreProgress(byte[] backupId, long nextChunk, long lastSequence) {
 
   /** The row in {@code meta}: 32 bytes, u64 next, u64 entries. */
   private byte[] encode() {
-    return ByteBuffer.allocate(LogChunk.ID + 2 * Long.BYTES).put(backup).putLong(next).putLong(entries).array();
+    return ByteBuffer.allocate(LogChunk.ID_BYTES + 2 * Long.BYTES).put(backupId).putLong(nextChunk).putLong(lastSequence).array();
   }
 
   /** Decodes the row; null if no restore has begun. */
@@ -32,25 +32,25 @@ record RestoreProgress(byte[] backup, long next, long entries) {
       return null;
     }
     ByteBuffer in = ByteBuffer.wrap(row);
-    byte[] backup = new byte[LogChunk.ID];
-    in.get(backup);
-    return new RestoreProgress(backup, in.getLong(), in.getLong());
+    byte[] backupId = new byte[LogChunk.ID_BYTES];
+    in.get(backupId);
+    return new RestoreProgress(backupId, in.getLong(), in.getLong());
   }
 
   /** Whether this chunk was already accepted. */
   static boolean isAccepted(@Nullable RestoreProgress progress, LogChunk chunk) {
-    return progress != null && Arrays.equals(progress.backup, chunk.backup()) && chunk.number() < progress.next;
+    return progress != null && Arrays.equals(progress.backupId, chunk.backupId()) && chunk.number() < progress.nextChunk;
   }
 
   /** Why the chunk is rejected; empty if it is the expected one. */
-  static Optional<Refusal> refusal(@Nullable RestoreProgress progress, LogChunk chunk) {
+  static Optional<Refusal> checkOrder(@Nullable RestoreProgress progress, LogChunk chunk) {
     if (progress == null) {
       return chunk.number() == 0 ? Optional.empty() : Optional.of(new Refusal.NothingNew());
     }
-    if (!Arrays.equals(progress.backup, chunk.backup())) {
+    if (!Arrays.equals(progress.backupId, chunk.backupId())) {
       return Optional.of(new Refusal.AlreadyInitialized());
     }
-    return chunk.number() == progress.next ? Optional.empty() : Optional.of(new Refusal.NothingNew());
+    return chunk.number() == progress.nextChunk ? Optional.empty() : Optional.of(new Refusal.NothingNew());
   }
 
   /**
@@ -59,7 +59,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
    * @return false if its entries do not continue the previous ones; {@code changes} must then be discarded
    */
   static boolean stage(@Nullable RestoreProgress progress, LogChunk chunk, Transaction changes) {
-    long entries = progress == null ? 0 : progress.entries;
+    long lastSequence = progress == null ? 0 : progress.lastSequence;
     for (Change row : chunk.rows()) {
       if (row.family() == Family.META || row.family() == Family.MERKLE) {
         return false;
@@ -67,20 +67,20 @@ record RestoreProgress(byte[] backup, long next, long entries) {
       changes.stage(row);
       if (row.family() == Family.ENTRIES) {
         byte[] stored = row.value();
-        entries++;
-        if (stored == null || !Arrays.equals(row.key(), Keys.entry(entries))) {
+        lastSequence++;
+        if (stored == null || !Arrays.equals(row.key(), RowKeys.entry(lastSequence))) {
           return false;
         }
-        TreeFill.nodes(changes, entries, TreeHash.leaf(stored)).forEach(changes::stage);
+        MerkleTreeWriter.appendLeaf(changes, lastSequence, TreeHash.leaf(stored)).forEach(changes::stage);
       }
     }
-    changes.stage(Change.put(Family.META, Keys.RESTORE_PROGRESS,
-        new RestoreProgress(chunk.backup(), chunk.number() + 1, entries).encode()));
+    changes.stage(Change.put(Family.META, RowKeys.RESTORE_PROGRESS,
+        new RestoreProgress(chunk.backupId(), chunk.number() + 1, lastSequence).encode()));
     return true;
   }
 
   /** The request ID of the entry that completes the restore; the same on all nodes. */
-  static Blinded request(LogChunk last) {
-    return Blinded.of(Arrays.copyOf(last.backup(), Blinded.BYTES));
+  static BlindedName requestId(LogChunk last) {
+    return BlindedName.of(Arrays.copyOf(last.backupId(), BlindedName.BYTES));
   }
 }

@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.cluster.Cluster;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import io.spike.store.rocks.Family;
 import io.spike.store.tenant.Tenant;
@@ -13,21 +13,21 @@ final class StateLoader {
 
   private StateLoader() {}
 
-  static LogState withHeads(Rows rows, LogState read) {
-    byte[] clusterHead = rows.get(Family.HEADS, Keys.head(0, Subject.CLUSTER, Blinded.NONE));
+  static LogState load(GuardedDatabase rows, LogState storedState) {
+    byte[] clusterHead = rows.get(Family.HEADS, RowKeys.head(0, Subject.CLUSTER, BlindedName.NONE));
     Map<Integer, Tenant> tenants = new HashMap<>();
-    byte[] prefix = Keys.heads(0, Subject.TENANT);
+    byte[] prefix = RowKeys.headPrefix(0, Subject.TENANT);
     rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
       Tenant tenant = Tenant.decode(value);
       tenants.put(tenant.number(), tenant);
       return true;
     });
-    return new LogState(read.raft(), read.sequence(), read.logTime(), read.root(),
+    return new LogState(storedState.raftPosition(), storedState.sequence(), storedState.logTime(), storedState.root(),
         clusterHead == null ? null : Cluster.decode(clusterHead), tenants, countKeyRows(rows),
-        tenants.values().stream().mapToLong(Tenant::authorization).max().orElse(0));
+        tenants.values().stream().mapToLong(Tenant::authorizationSequence).max().orElse(0));
   }
 
-  private static long countKeyRows(Rows rows) {
+  private static long countKeyRows(GuardedDatabase rows) {
     long[] count = new long[1];
     rows.scan(Family.KEYS, new byte[0], new byte[0], (_, _) -> {
       count[0]++;

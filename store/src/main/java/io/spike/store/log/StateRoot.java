@@ -17,7 +17,7 @@ final class StateRoot {
   private static final Comparator<Change> ORDER = (a, b) -> a.family() == b.family()
       ? Arrays.compareUnsigned(a.key(), b.key())
       : Integer.compare(a.family().code(), b.family().code());
-  private static final int LENGTHS = 8;
+  private static final int CHANGE_OVERHEAD_BYTES = 8;
 
   private StateRoot() {}
 
@@ -27,14 +27,14 @@ final class StateRoot {
     sorted.sort(ORDER);
     int size = 0;
     for (Change change : sorted) {
-      size += LENGTHS + change.key().length + change.counted().length;
+      size += CHANGE_OVERHEAD_BYTES + change.key().length + change.hashedBytes().length;
     }
-    ByteBuffer counted = ByteBuffer.allocate(size);
+    ByteBuffer encodedChanges = ByteBuffer.allocate(size);
     for (Change change : sorted) {
-      counted.put((byte) change.family().code()).put((byte) (change.value() == null ? 0 : 1));
-      counted.putShort((short) change.key().length).put(change.key());
-      counted.putInt(change.counted().length).put(change.counted());
+      encodedChanges.put((byte) change.family().code()).put((byte) (change.value() == null ? 0 : 1));
+      encodedChanges.putShort((short) change.key().length).put(change.key());
+      encodedChanges.putInt(change.hashedBytes().length).put(change.hashedBytes());
     }
-    return Crypto.sha256(root, leaf, Crypto.sha256(counted.array()));
+    return Crypto.sha256(root, leaf, Crypto.sha256(encodedChanges.array()));
   }
 }

@@ -12,7 +12,7 @@ public interface StoredEntry {
   Entry entry();
 
   /** One stored payload; empty if the entry never had it or it was removed. */
-  Optional<byte[]> stored(PayloadType type);
+  Optional<byte[]> storedPayload(PayloadType type);
 
   default Header header() {
     return entry().header();

@@ -20,7 +20,7 @@ final class Transaction {
   private static final Comparator<Change> BY_KEY = (a, b) -> Arrays.compareUnsigned(a.key(), b.key());
 
   private final BiFunction<Family, byte[], byte @Nullable []> base;
-  private final Window.Scan rows;
+  private final DeduplicationWindow.Scan rows;
   private final Map<Family, Map<ByteBuffer, Change>> staged = new EnumMap<>(Family.class);
 
   /** For point reads only. */
@@ -31,7 +31,7 @@ final class Transaction {
   }
 
   /** For whole batches; {@code rows} scans the rows as they were before the transaction. */
-  Transaction(BiFunction<Family, byte[], byte @Nullable []> base, Window.Scan rows) {
+  Transaction(BiFunction<Family, byte[], byte @Nullable []> base, DeduplicationWindow.Scan rows) {
     this.base = base;
     this.rows = rows;
   }
@@ -42,7 +42,7 @@ final class Transaction {
   }
 
   /** Scans all heads, grouped by tenant, except that staged heads come last. */
-  void heads(BiConsumer<byte[], byte[]> each) {
+  void forEachHead(BiConsumer<byte[], byte[]> each) {
     Map<ByteBuffer, Change> changed = staged.getOrDefault(Family.HEADS, Map.of());
     rows.scan(Family.HEADS, new byte[0], new byte[0], (key, value) -> {
       if (!changed.containsKey(ByteBuffer.wrap(key))) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class UsageLimits {
 
   /** Allowance in bytes for the message that wraps a value. */
-  private static final int FRAMING = 8;
+  private static final int FRAMING_BYTES = 8;
 
   private UsageLimits() {}
 
@@ -25,23 +25,23 @@ public final class UsageLimits {
    * @param limits its limits
    * @param usage its current usage
    * @param change the requested change
-   * @param value size of the new secret value, padding included; 0 for none
+   * @param valueBytes size of the new secret value, padding included; 0 for none
    */
-  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Usage usage, Usage change, int value) {
+  public static @Nullable Refusal findExceededLimit(int scope, TenantSettings limits, Usage usage, Usage change, int valueBytes) {
     long max = limits.get(TenantSetting.MAX_VALUE_BYTES);
-    if (max != 0 && max <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) max + FRAMING)) {
-      return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, value);
+    if (max != 0 && max <= Integer.MAX_VALUE / 2 && valueBytes > Payload.sizeOf((int) max + FRAMING_BYTES)) {
+      return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, valueBytes);
     }
     for (TenantSetting limit : limits.values().keySet()) {
-      long used = of(usage, limit);
-      if (of(change, limit) > 0 && used + of(change, limit) > limits.get(limit)) {
+      long used = amountFor(usage, limit);
+      if (amountFor(change, limit) > 0 && used + amountFor(change, limit) > limits.get(limit)) {
         return new Refusal.LimitReached(scope, limit.code(), limits.get(limit), used);
       }
     }
     return null;
   }
 
-  private static long of(Usage usage, TenantSetting limit) {
+  private static long amountFor(Usage usage, TenantSetting limit) {
     return switch (limit) {
       case MAX_SECRETS -> usage.secrets();
       case MAX_VERSIONS -> usage.versions();

@@ -23,7 +23,7 @@ public final class UsagePreview {
   public static Optional<List<Usage>> of(LogStore log, Proposal proposal) {
     return log.withApplyPaused(() -> {
       Transaction rows = new Transaction(log.rows::get);
-      if (rows.get(Family.REQUESTS, Keys.request(proposal.tenant(), proposal.actor(), proposal.request())) != null) {
+      if (rows.get(Family.REQUESTS, RowKeys.request(proposal.tenant(), proposal.actor(), proposal.request())) != null) {
         return Optional.empty();
       }
       LogState state = log.state();

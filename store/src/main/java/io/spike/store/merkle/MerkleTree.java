@@ -77,25 +77,25 @@ public final class MerkleTree {
    *
    * @throws IllegalArgumentException unless 0 ≤ index &lt; size
    */
-  public List<byte[]> inclusion(long index, long size) {
+  public List<byte[]> inclusionProof(long index, long size) {
     if (index < 0 || index >= size) {
       throw new IllegalArgumentException("leaf " + index + " is not in a tree of size " + size);
     }
     List<byte[]> path = new ArrayList<>();
-    inclusion(index, 0, size, path);
+    inclusionProof(index, 0, size, path);
     return path;
   }
 
-  private void inclusion(long index, long begin, long end, List<byte[]> path) {
+  private void inclusionProof(long index, long begin, long end, List<byte[]> path) {
     if (end - begin == 1) {
       return;
     }
     long middle = begin + split(end - begin);
     if (index < middle) {
-      inclusion(index, begin, middle, path);
+      inclusionProof(index, begin, middle, path);
       path.add(hash(middle, end));
     } else {
-      inclusion(index, middle, end, path);
+      inclusionProof(index, middle, end, path);
       path.add(hash(begin, middle));
     }
   }
@@ -132,16 +132,16 @@ public final class MerkleTree {
    * @return empty when the two are the same
    * @throws IllegalArgumentException unless 0 &lt; first ≤ size
    */
-  public List<byte[]> consistency(long first, long size) {
+  public List<byte[]> consistencyProof(long first, long size) {
     if (first <= 0 || first > size) {
       throw new IllegalArgumentException("a tree of size " + size + " cannot extend a tree of size " + first);
     }
     List<byte[]> proof = new ArrayList<>();
-    consistency(first, 0, size, true, proof);
+    consistencyProof(first, 0, size, true, proof);
     return proof;
   }
 
-  private void consistency(long first, long begin, long end, boolean known, List<byte[]> proof) {
+  private void consistencyProof(long first, long begin, long end, boolean known, List<byte[]> proof) {
     if (begin + first == end) {
       // The verifier already has the subtree that is the whole first tree.
       if (!known) {
@@ -152,10 +152,10 @@ public final class MerkleTree {
     long split = split(end - begin);
     long middle = begin + split;
     if (first <= split) {
-      consistency(first, begin, middle, known, proof);
+      consistencyProof(first, begin, middle, known, proof);
       proof.add(hash(middle, end));
     } else {
-      consistency(first - split, middle, end, false, proof);
+      consistencyProof(first - split, middle, end, false, proof);
       proof.add(hash(begin, middle));
     }
   }

@@ -14,7 +14,7 @@ public final class Proofs {
    *
    * @param leaf {@link TreeHash#leaf} of the entry
    */
-  public static boolean includes(byte[] root, long size, long index, byte[] leaf, List<byte[]> path) {
+  public static boolean verifyInclusion(byte[] root, long size, long index, byte[] leaf, List<byte[]> path) {
     if (index < 0 || index >= size) {
       return false;
     }
@@ -40,7 +40,7 @@ public final class Proofs {
   }
 
   /** Whether the second tree begins with all of the first, which is not empty (RFC 9162, section 2.1.4.2). */
-  public static boolean isPrefix(byte[] firstRoot, long first, byte[] secondRoot, long second, List<byte[]> proof) {
+  public static boolean verifyConsistency(byte[] firstRoot, long first, byte[] secondRoot, long second, List<byte[]> proof) {
     if (first <= 0 || first > second) {
       return false;
     }

@@ -43,7 +43,7 @@ final class AttributesFormat {
         decode(stored.hasExpirationDate(), stored.getExpirationDate()));
   }
 
-  static SecretTerms.Origin encode(MetadataFields.Origin origin) {
+  static SecretTerms.Origin encode(MetadataFields.SourceTimestamps origin) {
     SecretTerms.Origin.Builder stored = SecretTerms.Origin.newBuilder().setVersion(origin.version());
     if (origin.created() != null) {
       stored.setCreated(encode(origin.created()));
@@ -54,8 +54,8 @@ final class AttributesFormat {
     return stored.build();
   }
 
-  static MetadataFields.Origin decode(SecretTerms.Origin stored) {
-    return new MetadataFields.Origin(decode(stored.hasCreated(), stored.getCreated()),
+  static MetadataFields.SourceTimestamps decode(SecretTerms.Origin stored) {
+    return new MetadataFields.SourceTimestamps(decode(stored.hasCreated(), stored.getCreated()),
         decode(stored.hasUpdated(), stored.getUpdated()), stored.getVersion());
   }
 

@@ -16,9 +16,9 @@ public sealed interface MetadataCommand extends Command {
   /**
    * Writes or replaces a metadata record; its text is the mutation's value.
    *
-   * @param expected sequence of the entry with the text that the proposer saw, 0 for none; a mismatch is rejected
+   * @param expectedSequence sequence of the entry with the text that the proposer saw, 0 for none; a mismatch is rejected
    */
-  record WriteMetadata(long expected) implements MetadataCommand {
+  record WriteMetadata(long expectedSequence) implements MetadataCommand {
 
     @Override
     public EntryKind kind() {
@@ -31,15 +31,15 @@ public sealed interface MetadataCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getWriteNoteBuilder().setExpected(expected);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getWriteNoteBuilder().setExpected(expectedSequence);
     }
 
     @Override
     public Decision decide(LogView log) {
       byte[] head = log.head();
       long last = head == null ? 0 : MetadataHead.decode(head);
-      return last == expected
+      return last == expectedSequence
           ? Decision.accept(new MetadataEvent.MetadataWritten())
           : Decision.refuse(new Refusal.VersionConflict(last));
     }

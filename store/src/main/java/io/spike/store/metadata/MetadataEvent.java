@@ -2,7 +2,7 @@ package io.spike.store.metadata;
 
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 
 /** Events of metadata records: named, encrypted documents such as a secret's metadata or a token's expiry. */
@@ -17,19 +17,19 @@ public sealed interface MetadataEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return new byte[0];
     }
   }
 
   @Override
-  default long last(byte[] head) {
+  default long lastSequence(byte[] head) {
     return MetadataHead.decode(head);
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
-    fold.put(MetadataHead.encode(header.sequence()));
+  default void evolve(Header header, MutableState fold) {
+    fold.putHead(MetadataHead.encode(header.sequence()));
   }
 
   static MetadataEvent read(EntryKind kind) {

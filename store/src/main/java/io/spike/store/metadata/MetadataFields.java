@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata of a secret or, under {@link #ALL}, the defaults for all secrets of a tenant. Immutable. Times and durations are in
+ * The metadata of a secret or, under {@link #TENANT_DEFAULTS}, the defaults for all secrets of a tenant. Immutable. Times and durations are in
  * nanoseconds, times since 1970.
  *
  * <p>Every update starts from the stored protobuf message, so fields that a newer version has written survive it.
@@ -23,28 +23,28 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataFields {
 
   /** The name of the metadata record that holds a tenant's defaults. */
-  public static final String ALL = "secrets";
+  public static final String TENANT_DEFAULTS = "secrets";
   public static final MetadataFields NONE = new MetadataFields(SecretTerms.getDefaultInstance());
 
-  private static final String SECRET = "secret/";
+  private static final String SECRET_PREFIX = "secret/";
 
   private final SecretTerms message;
   private final SortedMap<String, String> customMetadata = new TreeMap<>();
   private final SortedMap<Long, Long> expiries = new TreeMap<>();
   private final SecretAttributes attributes;
-  private final Origin origin;
+  private final SourceTimestamps sourceTimestamps;
 
   /**
    * The timestamps that a secret had where it was exported; null for those that are unknown.
    *
    * @param version the version that was created with them
    */
-  public record Origin(@Nullable Instant created, @Nullable Instant updated, long version) {}
+  public record SourceTimestamps(@Nullable Instant created, @Nullable Instant updated, long version) {}
 
   private MetadataFields(SecretTerms message) {
     this.message = message;
     attributes = message.hasAttributes() ? AttributesFormat.decode(message.getAttributes()) : SecretAttributes.NONE;
-    origin = AttributesFormat.decode(message.getOrigin());
+    sourceTimestamps = AttributesFormat.decode(message.getOrigin());
     message.getLabelsList().forEach(label -> customMetadata.put(label.getName(), label.getValue()));
     message.getEndsList().forEach(end -> expiries.put(end.getVersion(), end.getTime()));
   }
@@ -54,13 +54,13 @@ public final class MetadataFields {
   }
 
   /** The name of the metadata record of the secret at a path inside its tenant. */
-  public static String name(String path) {
-    return SECRET + path;
+  public static String recordName(String path) {
+    return SECRET_PREFIX + path;
   }
 
-  /** The inverse of {@link #name}; empty for a record that does not belong to a secret. */
-  public static Optional<String> path(String name) {
-    return name.startsWith(SECRET) ? Optional.of(name.substring(SECRET.length())) : Optional.empty();
+  /** The inverse of {@link #recordName}; empty for a record that does not belong to a secret. */
+  public static Optional<String> secretPath(String name) {
+    return name.startsWith(SECRET_PREFIX) ? Optional.of(name.substring(SECRET_PREFIX.length())) : Optional.empty();
   }
 
   /** What deleting a secret with all its metadata leaves behind: the highest version number that it had. */
@@ -96,7 +96,7 @@ public final class MetadataFields {
   }
 
   /** Whether a write must state the version it expects. */
-  public boolean casRequired() {
+  public boolean isCasRequired() {
     return message.getCasRequired();
   }
 
@@ -122,7 +122,7 @@ public final class MetadataFields {
   }
 
   /** Whether a lifetime or an expiry time was ever set. */
-  public boolean mayExpire() {
+  public boolean canExpire() {
     return message.getLifetimesCount() > 0 || message.getEndsCount() > 0;
   }
 
@@ -163,11 +163,11 @@ public final class MetadataFields {
         : new MetadataFields(message.toBuilder().setAttributes(AttributesFormat.encode(message.getAttributes(), next)));
   }
 
-  public Origin origin() {
-    return origin;
+  public SourceTimestamps sourceTimestamps() {
+    return sourceTimestamps;
   }
 
-  public MetadataFields withOrigin(Origin next) {
+  public MetadataFields withSourceTimestamps(SourceTimestamps next) {
     return new MetadataFields(message.toBuilder().setOrigin(AttributesFormat.encode(next)));
   }
 
@@ -181,7 +181,7 @@ public final class MetadataFields {
   }
 
   /** Records an update at {@code now}. */
-  public MetadataFields at(long now) {
+  public MetadataFields withUpdateTime(long now) {
     return new MetadataFields(message.toBuilder().setCreated(created() == 0 ? now : created()).setUpdated(now));
   }
 

@@ -6,20 +6,20 @@ import io.spike.store.crypto.DecryptionException;
 /**
  * Overrides the expiry stated in a token.
  *
- * @param until nanoseconds since 1970; 0 if the token was revoked
+ * @param expiresAt nanoseconds since 1970; 0 if the token was revoked
  */
-public record TokenExpiry(long until) {
+public record TokenExpiry(long expiresAt) {
 
-  private static final String TOKEN = "token/";
+  private static final String TOKEN_PREFIX = "token/";
 
   /** The name of the metadata record for the token with this hash. */
-  public static String name(String hash) {
-    return TOKEN + hash;
+  public static String recordName(String hash) {
+    return TOKEN_PREFIX + hash;
   }
 
   /** The record's text: protobuf. */
   public byte[] encode() {
-    return io.spike.store.proto.TokenTerm.newBuilder().setUntil(until).build().toByteArray();
+    return io.spike.store.proto.TokenTerm.newBuilder().setUntil(expiresAt).build().toByteArray();
   }
 
   public static TokenExpiry decode(byte[] content) throws DecryptionException {

@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
 public record ImportKey(byte[] publicKey) {
 
   private static final Pattern TEXT = Pattern.compile("spike-import\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]{43}=)");
-  private static final int CHECK = 4;
+  private static final int CHECKSUM_BYTES = 4;
 
   /** Parses {@link #toString}; throws {@link IllegalArgumentException} with a one-clause message. */
   public static ImportKey parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (parts.matches()) {
       ImportKey key = new ImportKey(Base64.getDecoder().decode(parts.group(2)));
-      if (key.publicKey.length == Hpke.PUBLIC_KEY && key.toString().equals(text)) {
+      if (key.publicKey.length == Hpke.PUBLIC_KEY_BYTES && key.toString().equals(text)) {
         return key;
       }
     }
@@ -38,7 +38,7 @@ public record ImportKey(byte[] publicKey) {
   /** The text form that users copy. */
   @Override
   public String toString() {
-    byte[] check = Arrays.copyOf(Crypto.sha256("spike-import".getBytes(US_ASCII), publicKey), CHECK);
-    return "spike-import+" + HexFormat.of().formatHex(check) + "+" + Base64.getEncoder().encodeToString(publicKey);
+    byte[] checksum = Arrays.copyOf(Crypto.sha256("spike-import".getBytes(US_ASCII), publicKey), CHECKSUM_BYTES);
+    return "spike-import+" + HexFormat.of().formatHex(checksum) + "+" + Base64.getEncoder().encodeToString(publicKey);
   }
 }

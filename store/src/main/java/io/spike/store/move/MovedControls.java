@@ -7,9 +7,9 @@ import io.spike.store.audit.AuditEvent;
  *
  * @param accessDays retention of access records, 0 for unlimited
  * @param denialDays retention of denial records, 0 for unlimited
- * @param keyHeld whether the tenant holds its own key
+ * @param hasTenantHeldKey whether the tenant holds its own key
  */
-public record MovedControls(int accessDays, int denialDays, boolean keyHeld) {
+public record MovedControls(int accessDays, int denialDays, boolean hasTenantHeldKey) {
 
   /** The defaults, also used for exports from earlier releases. */
   public static final MovedControls NONE = new MovedControls(0, 0, false);

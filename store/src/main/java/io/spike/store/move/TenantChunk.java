@@ -34,14 +34,14 @@ import java.util.TreeMap;
  * @param controls in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantChunk(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
+public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
 
-  public TenantChunk(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
+  public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {
-    this(origin, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE);
+    this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE);
   }
 
   @Override
@@ -51,26 +51,26 @@ public record TenantChunk(Origin origin, long number, boolean last, TenantDescri
 
   /** Protobuf, for the caller to wipe. */
   public byte[] encode() {
-    var out = io.spike.store.proto.TenantPart.newBuilder().setLogKey(origin.logKey())
-        .setCheckpoint(origin.checkpoint()).setEpoch(origin.position().clusterEpoch())
-        .setSequence(origin.position().sequence()).setTime(origin.time()).setTenant(origin.tenant())
-        .setFile(ByteString.copyFrom(origin.file())).setNumber(number).setLast(last)
+    var out = io.spike.store.proto.TenantPart.newBuilder().setLogKey(source.logKey())
+        .setCheckpoint(source.checkpoint()).setEpoch(source.position().clusterEpoch())
+        .setSequence(source.position().sequence()).setTime(source.time()).setTenant(source.tenant())
+        .setFile(ByteString.copyFrom(source.fileId())).setNumber(number).setLast(last)
         .setDescription(ByteString.copyFrom(description.encode())).setTerms(ByteString.copyFrom(metadata));
     secrets.forEach(secret -> {
-      var moved = out.addSecretsBuilder().setPath(secret.path()).setCreated(secret.created())
+      var exported = out.addSecretsBuilder().setPath(secret.path()).setCreated(secret.created())
           .setMaxVersions(secret.maxVersions()).setTerms(ByteString.copyFrom(secret.metadata()));
       // Wrapped, not copied: there is no further copy to wipe.
-      secret.versions().forEach(version -> moved.addVersionsBuilder().setNumber(version.number())
+      secret.versions().forEach(version -> exported.addVersionsBuilder().setNumber(version.number())
           .setCreated(version.created()).setState(version.state().ordinal())
           .setValue(version.value().map(UnsafeByteOperations::unsafeWrap).orElse(ByteString.EMPTY))
           .setSequence(version.sequence()).setAuthor(version.author()));
     });
     policies.forEach(policy -> out.addPoliciesBuilder().setName(policy.name())
         .setText(ByteString.copyFrom(policy.text().encode())));
-    out.addAllSettings(settings.encoded());
-    scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.encoded()));
+    out.addAllSettings(settings.toProto());
+    scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.toProto()));
     out.setAnswerRetentionDays(controls.accessDays()).setDenialRetentionDays(controls.denialDays())
-        .setKeyHeld(controls.keyHeld());
+        .setKeyHeld(controls.hasTenantHeldKey());
     return out.setHistory(UnsafeByteOperations.unsafeWrap(history)).build().toByteArray();
   }
 
@@ -98,9 +98,9 @@ public record TenantChunk(Origin origin, long number, boolean last, TenantDescri
         }
       }
       require(scopes.values().stream().allMatch(each -> ScopeEvent.LIMITS.containsAll(each.values().keySet())));
-      require(in.getFile().size() == Origin.FILE && in.getTime() > 0);
+      require(in.getFile().size() == ExportSource.FILE_ID_BYTES && in.getTime() > 0);
       return new TenantChunk(
-          new Origin(in.getLogKey(), in.getCheckpoint(), new LogPosition(in.getEpoch(), in.getSequence()),
+          new ExportSource(in.getLogKey(), in.getCheckpoint(), new LogPosition(in.getEpoch(), in.getSequence()),
               in.getTime(), in.getTenant(), in.getFile().toByteArray()),
           in.getNumber(), in.getLast(), TenantDescription.decode(in.getDescription().toByteArray()),
           metadata(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
@@ -133,8 +133,8 @@ public record TenantChunk(Origin origin, long number, boolean last, TenantDescri
     return metadata;
   }
 
-  private static void require(boolean holds) {
-    if (!holds) {
+  private static void require(boolean condition) {
+    if (!condition) {
       throw new IllegalArgumentException("it contains a number that is out of range");
     }
   }

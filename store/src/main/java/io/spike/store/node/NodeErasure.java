@@ -1,7 +1,7 @@
 package io.spike.store.node;
 
 import io.spike.store.crypto.Crypto;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Fields;
 import io.spike.store.entry.Header;
 import java.nio.ByteBuffer;
@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
  * How far one node is known to have purged destroyed secrets and keys from its files on disk. Immutable.
  *
  * @param node its name
- * @param upTo its files hold nothing that entries up to this sequence removed
- * @param last sequence of the stream's newest entry
+ * @param purgedUpTo its files hold nothing that entries up to this sequence removed
+ * @param lastSequence sequence of the stream's newest entry
  */
-public record NodeErasure(String node, long upTo, long last) {
+public record NodeErasure(String node, long purgedUpTo, long lastSequence) {
 
   private static final int FORMAT = 1;
 
@@ -24,14 +24,14 @@ public record NodeErasure(String node, long upTo, long last) {
   private static final String LABEL = "spike/v1/node";
 
   /** Whether this is a valid node name: 1 to 63 letters, digits, dots, underscores and hyphens. */
-  public static boolean isName(String node) {
+  public static boolean isValidNodeName(String node) {
     return NAME.matcher(node).matches();
   }
 
   /** The stream of a node: SHA-256 of a label and its name, cut to 16 bytes, so that a sealed node can name it too. */
-  public static Blinded stream(String node) {
+  public static BlindedName stream(String node) {
     byte[] hash = Crypto.sha256(LABEL.getBytes(StandardCharsets.US_ASCII), node.getBytes(StandardCharsets.US_ASCII));
-    return Blinded.of(Arrays.copyOf(hash, Blinded.BYTES));
+    return BlindedName.of(Arrays.copyOf(hash, BlindedName.BYTES));
   }
 
   /** The state after an entry of the stream. */
@@ -42,8 +42,8 @@ public record NodeErasure(String node, long upTo, long last) {
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.US_ASCII);
-    return ByteBuffer.allocate(2 + 8 + 8 + 2 + name.length).putShort((short) FORMAT).putLong(upTo)
-        .putLong(last)
+    return ByteBuffer.allocate(2 + 8 + 8 + 2 + name.length).putShort((short) FORMAT).putLong(purgedUpTo)
+        .putLong(lastSequence)
         .putShort((short) name.length).put(name).array();
   }
 
@@ -51,10 +51,10 @@ public record NodeErasure(String node, long upTo, long last) {
   public static NodeErasure decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
     Fields.requireFormat(in, FORMAT, "node head");
-    long upTo = in.getLong();
-    long last = in.getLong();
+    long purgedUpTo = in.getLong();
+    long lastSequence = in.getLong();
     byte[] name = new byte[in.getShort()];
     in.get(name);
-    return new NodeErasure(new String(name, StandardCharsets.US_ASCII), upTo, last);
+    return new NodeErasure(new String(name, StandardCharsets.US_ASCII), purgedUpTo, lastSequence);
   }
 }

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
@@ -34,13 +34,13 @@ public sealed interface NodeEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       byte[] name = node.getBytes(US_ASCII);
-      return Fields.putName(ByteBuffer.allocate(8 + 2 + name.length).putLong(upTo), name).array();
+      return Fields.putNodeName(ByteBuffer.allocate(8 + 2 + name.length).putLong(upTo), name).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRecordErasureBuilder().setNode(node).setUpTo(upTo);
     }
   }
@@ -53,7 +53,7 @@ public sealed interface NodeEvent extends Event, Command {
           yield Decision.refuse(new Refusal.Malformed());
         }
         byte[] head = log.head();
-        long known = head == null ? 0 : NodeErasure.decode(head).upTo();
+        long known = head == null ? 0 : NodeErasure.decode(head).purgedUpTo();
         // 0 withdraws earlier reports, because the node received files from another node.
         boolean news = e.upTo() > known || e.upTo() == 0 && known > 0;
         yield news && e.upTo() <= log.sequence() ? Decision.accept(e) : Decision.refuse(new Refusal.NothingNew());
@@ -62,14 +62,14 @@ public sealed interface NodeEvent extends Event, Command {
   }
 
   @Override
-  default long last(byte[] head) {
-    return NodeErasure.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return NodeErasure.decode(head).lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     switch (this) {
-      case NodeErased e -> fold.put(NodeErasure.evolve(header, e).encode());
+      case NodeErased e -> fold.putHead(NodeErasure.evolve(header, e).encode());
     }
   }
 
@@ -78,11 +78,11 @@ public sealed interface NodeEvent extends Event, Command {
       throw new IllegalArgumentException("kind " + kind + " is not a node event");
     }
     long upTo = in.getLong();
-    return new NodeErased(Fields.name(in), upTo);
+    return new NodeErased(Fields.readNodeName(in), upTo);
   }
 
   static NodeEvent read(io.spike.store.proto.Command in) {
-    require(in.hasRecordErasure() && NodeErasure.isName(in.getRecordErasure().getNode()));
+    require(in.hasRecordErasure() && NodeErasure.isValidNodeName(in.getRecordErasure().getNode()));
     return new NodeErased(in.getRecordErasure().getNode(), in.getRecordErasure().getUpTo());
   }
 }

@@ -21,11 +21,11 @@ public final class ActivePolicies {
   private final Map<Integer, PolicySet> sets = new ConcurrentHashMap<>();
   private final AtomicReferenceArray<CachedDecision> cache = new AtomicReferenceArray<>(CACHE_SIZE);
 
-  private record CachedDecision(Object by, String caller, String path, Permission permission,
+  private record CachedDecision(Object setIdentity, String caller, String path, Permission permission,
       Optional<ActivePolicy> outcome) {
 
     private boolean matches(PolicySet set, String otherCaller, String otherPath, Permission otherPermission) {
-      return by == set.identity() && permission == otherPermission && caller.equals(otherCaller)
+      return setIdentity == set.identity() && permission == otherPermission && caller.equals(otherCaller)
           && path.equals(otherPath);
     }
   }
@@ -48,7 +48,7 @@ public final class ActivePolicies {
    * @param path SPIKE path as the caller sent it
    * @param tenant the path's tenant
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission permission) {
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {
     if (path.length() > MAX_PATH) {
       return Optional.empty();
     }
@@ -62,11 +62,11 @@ public final class ActivePolicies {
       return Optional.empty();
     }
     int slot = (31 * (31 * caller.hashCode() + path.hashCode()) + permission.code()) * 0x9E3779B1 >>> 18;
-    CachedDecision before = cache.get(slot);
-    if (before != null && before.matches(set, caller, path, permission)) {
-      return before.outcome;
+    CachedDecision cached = cache.get(slot);
+    if (cached != null && cached.matches(set, caller, path, permission)) {
+      return cached.outcome;
     }
-    Optional<ActivePolicy> outcome = set.allowing(caller, path, permission);
+    Optional<ActivePolicy> outcome = set.findAllowingPolicy(caller, path, permission);
     cache.set(slot, new CachedDecision(set.identity(), caller, path, permission, outcome));
     return outcome;
   }

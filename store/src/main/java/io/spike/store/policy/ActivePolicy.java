@@ -16,7 +16,7 @@ public final class ActivePolicy {
   private final Set<Permission> permissions;
   private final PolicyPattern spiffeId;
   private final PolicyPattern path;
-  private final Set<String> reserved;
+  private final Set<String> reservedPaths;
 
   /**
    * Compiles a policy.
@@ -38,20 +38,20 @@ public final class ActivePolicy {
     this.permissions.removeIf(permission -> !text.permits(permission));
     this.spiffeId = PolicyPattern.of(text.spiffeIdPattern());
     this.path = PolicyPattern.of(text.pathPattern());
-    this.reserved = ReservedPaths.reachable(path, text.spiffeIdPattern(), text.pathPattern());
+    this.reservedPaths = ReservedPaths.accessibleBy(path, text.spiffeIdPattern(), text.pathPattern());
   }
 
-  private ActivePolicy(ActivePolicy same, long created) {
-    this.name = same.name;
-    this.version = same.version;
-    this.sequence = same.sequence;
+  private ActivePolicy(ActivePolicy original, long created) {
+    this.name = original.name;
+    this.version = original.version;
+    this.sequence = original.sequence;
     this.created = created;
-    this.updated = same.updated;
-    this.text = same.text;
-    this.permissions = same.permissions;
-    this.spiffeId = same.spiffeId;
-    this.path = same.path;
-    this.reserved = same.reserved;
+    this.updated = original.updated;
+    this.text = original.text;
+    this.permissions = original.permissions;
+    this.spiffeId = original.spiffeId;
+    this.path = original.path;
+    this.reservedPaths = original.reservedPaths;
   }
 
   public ActivePolicy withCreated(long time) {
@@ -95,46 +95,46 @@ public final class ActivePolicy {
   /**
    * Whether it matches this caller and path.
    *
-   * @param full the SPIKE path
-   * @param inner the path relative to the policy's tenant
+   * @param fullPath the SPIKE path
+   * @param relativePath the path relative to the policy's tenant
    */
-  boolean matches(String caller, String full, String inner) {
-    String matched = text.form() == PatternForm.FULL ? full : inner;
-    return spiffeId.matches(caller) && path.matches(matched) && (!ReservedPaths.contains(full)
-        || reserved.contains(full));
+  boolean matches(String caller, String fullPath, String relativePath) {
+    String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
+    return spiffeId.matches(caller) && path.matches(matched) && (!ReservedPaths.contains(fullPath)
+        || reservedPaths.contains(fullPath));
   }
 
   /**
    * Whether it matches this caller and any path with this prefix.
    *
-   * @param full the SPIKE path prefix
-   * @param inner the prefix relative to the policy's tenant
+   * @param fullPath the SPIKE path prefix
+   * @param relativePath the prefix relative to the policy's tenant
    */
-  boolean matchesPrefix(String caller, String full, String inner) {
-    return spiffeId.matches(caller) && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? full : inner);
+  boolean matchesPrefix(String caller, String fullPath, String relativePath) {
+    return spiffeId.matches(caller) && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? fullPath : relativePath);
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */
-  Optional<Explanation.Missing> missing(String caller, String full, String inner, Permission permission) {
-    EnumSet<Explanation.Missing> missing = EnumSet.noneOf(Explanation.Missing.class);
+  Optional<Explanation.Mismatch> findSingleMismatch(String caller, String fullPath, String relativePath, Permission permission) {
+    EnumSet<Explanation.Mismatch> mismatches = EnumSet.noneOf(Explanation.Mismatch.class);
     if (!permits(permission)) {
-      missing.add(Explanation.Missing.PERMISSION);
+      mismatches.add(Explanation.Mismatch.PERMISSION);
     }
     if (!spiffeId.matches(caller)) {
-      missing.add(Explanation.Missing.CALLER);
+      mismatches.add(Explanation.Mismatch.CALLER);
     }
-    if (!path.matches(text.form() == PatternForm.FULL ? full : inner)) {
-      missing.add(Explanation.Missing.PATH);
-    } else if (ReservedPaths.contains(full) && !reserved.contains(full)) {
-      missing.add(Explanation.Missing.PRECISION);
+    if (!path.matches(text.form() == PatternForm.FULL ? fullPath : relativePath)) {
+      mismatches.add(Explanation.Mismatch.PATH);
+    } else if (ReservedPaths.contains(fullPath) && !reservedPaths.contains(fullPath)) {
+      mismatches.add(Explanation.Mismatch.PRECISION);
     }
-    return missing.size() == 1 ? missing.stream().findFirst() : Optional.empty();
+    return mismatches.size() == 1 ? mismatches.stream().findFirst() : Optional.empty();
   }
 
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
     return text.form() == other.text.form() && other.permissions.stream().allMatch(this::permits)
-        && reserved.containsAll(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
+        && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
   /**
@@ -150,8 +150,8 @@ public final class ActivePolicy {
   }
 
   /** The reserved paths that it may act on. */
-  public Set<String> reserved() {
-    return reserved;
+  public Set<String> reservedPaths() {
+    return reservedPaths;
   }
 
   /** A prefix of every caller ID that it matches; may be empty. */

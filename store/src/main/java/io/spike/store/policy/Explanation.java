@@ -17,7 +17,7 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
   public static final int MAX_NEAR_MISSES = 20;
 
   /** The single condition that a policy fails. */
-  public enum Missing {
+  public enum Mismatch {
     /** It does not grant the permission. */
     PERMISSION("does not grant this permission"),
     /** It does not match the path. */
@@ -27,20 +27,20 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     /** Its patterns are not precise enough for a reserved path. */
     PRECISION("has patterns that are too broad for a reserved path");
 
-    private final String words;
+    private final String description;
 
-    Missing(String words) {
-      this.words = words;
+    Mismatch(String description) {
+      this.description = description;
     }
 
     /** A clause whose subject is the policy. */
-    public String words() {
-      return words;
+    public String description() {
+      return description;
     }
   }
 
   /** A policy that would allow the request except for one condition. */
-  public record NearMiss(ActivePolicy policy, Missing missing) {}
+  public record NearMiss(ActivePolicy policy, Mismatch mismatch) {}
 
   /**
    * Explains a request against these sets; earlier sets take precedence.
@@ -51,13 +51,13 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
   public static Explanation of(Collection<PolicySet> sets, String caller, String path, Permission permission) {
     List<NearMiss> nearMisses = new ArrayList<>();
     for (PolicySet set : sets) {
-      Optional<ActivePolicy> allowing = set.allowing(caller, path, permission);
+      Optional<ActivePolicy> allowing = set.findAllowingPolicy(caller, path, permission);
       if (allowing.isPresent()) {
         return new Explanation(allowing, List.of());
       }
       nearMisses.addAll(set.nearMisses(caller, path, permission));
     }
     return new Explanation(Optional.empty(),
-        nearMisses.stream().sorted(Comparator.comparing(NearMiss::missing)).limit(MAX_NEAR_MISSES).toList());
+        nearMisses.stream().sorted(Comparator.comparing(NearMiss::mismatch)).limit(MAX_NEAR_MISSES).toList());
   }
 }

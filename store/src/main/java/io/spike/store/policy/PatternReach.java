@@ -19,8 +19,8 @@ public sealed interface PatternReach {
   /** An example of a matching path that is outside. */
   record Outside(String path) implements PatternReach {}
 
-  /** Undecidable; {@code why} is a clause whose subject is the pattern. */
-  record Unclear(String why) implements PatternReach {}
+  /** Undecidable; {@code reason} is a clause whose subject is the pattern. */
+  record Undecidable(String reason) implements PatternReach {}
 
   /** Pattern states to examine before giving up; takes tens of milliseconds. */
   int MAX_WORK = 5_000_000;
@@ -28,7 +28,7 @@ public sealed interface PatternReach {
   /**
    * Searches for a matching path outside {@code root}.
    *
-   * @param pattern without a {@linkplain PolicyPattern#fault fault}
+   * @param pattern without a {@linkplain PolicyPattern#validationError fault}
    * @param root the prefix of inside paths; ends with a slash, or is empty for everywhere
    * @param form whether paths are full or tenant-relative
    */
@@ -37,47 +37,47 @@ public sealed interface PatternReach {
       return new Inside();
     }
     try {
-      return search(new PatternSteps(pattern, TENANTS + root), root, form);
-    } catch (PatternSteps.UnsupportedPatternException e) {
-      return new Unclear(String.valueOf(e.getMessage()));
+      return search(new PatternAutomaton(pattern, TENANTS + root), root, form);
+    } catch (PatternAutomaton.UnsupportedPatternException e) {
+      return new Undecidable(String.valueOf(e.getMessage()));
     }
   }
 
   String TENANTS = "tenants/";
 
   /** The search state: everything that determines how a text can continue. */
-  record Reached(BitSet states, boolean found, int position) {}
+  record SearchState(BitSet states, boolean found, int position) {}
 
   /** A text and the state that it leads to. */
-  record Candidate(String text, Reached reached) {}
+  record Candidate(String text, SearchState state) {}
 
   /** Breadth-first, so the shortest text is found first. */
-  private static PatternReach search(PatternSteps steps, String root, PatternForm form) {
-    Deque<Candidate> open = new ArrayDeque<>();
-    Set<Reached> known = new HashSet<>();
-    BitSet begin = steps.begin();
-    open.add(new Candidate("", new Reached(begin, steps.isMatch(begin, true), 0)));
+  private static PatternReach search(PatternAutomaton automaton, String root, PatternForm form) {
+    Deque<Candidate> queue = new ArrayDeque<>();
+    Set<SearchState> visited = new HashSet<>();
+    BitSet begin = automaton.initialStates();
+    queue.add(new Candidate("", new SearchState(begin, automaton.isMatch(begin, true), 0)));
     long work = 0;
-    while (!open.isEmpty()) {
-      Candidate candidate = open.remove();
-      for (int character : steps.representatives()) {
-        String text = candidate.text + steps.character(character);
+    while (!queue.isEmpty()) {
+      Candidate candidate = queue.remove();
+      for (int character : automaton.representatives()) {
+        String text = candidate.text + automaton.character(character);
         if (text.startsWith(root)) {
           continue;
         }
-        work += steps.size();
-        BitSet states = steps.next(candidate.reached.states, character);
-        boolean found = candidate.reached.found || steps.isMatch(states, true);
-        if ((found || steps.isMatch(states, false)) && isPath(text, form)) {
+        work += automaton.size();
+        BitSet states = automaton.next(candidate.state.states, character);
+        boolean found = candidate.state.found || automaton.isMatch(states, true);
+        if ((found || automaton.isMatch(states, false)) && isPath(text, form)) {
           return new Outside(text);
         }
-        Reached reached = new Reached(found ? new BitSet() : states, found, position(text, root, form));
-        if (reached.position != NOWHERE && known.add(reached)) {
-          open.add(new Candidate(text, reached));
+        SearchState state = new SearchState(found ? new BitSet() : states, found, position(text, root, form));
+        if (state.position != DEAD_END && visited.add(state)) {
+          queue.add(new Candidate(text, state));
         }
       }
       if (work > MAX_WORK) {
-        return new Unclear("is too complex to analyze");
+        return new Undecidable("is too complex to analyze");
       }
     }
     return new Inside();
@@ -92,7 +92,7 @@ public sealed interface PatternReach {
   }
 
   /** No path has this prefix. */
-  int NOWHERE = -1;
+  int DEAD_END = -1;
 
   /** Equal for texts that can be extended in the same ways, to valid paths and to {@code root}. */
   private static int position(String text, String root, PatternForm form) {
@@ -106,7 +106,7 @@ public sealed interface PatternReach {
     int slash = text.indexOf('/', TENANTS.length());
     String name = text.substring(TENANTS.length(), slash < 0 ? text.length() : slash);
     return !TenantPath.NAME.matcher(name).matches()
-        ? NOWHERE
+        ? DEAD_END
         : elsewhere + (slash < 0 ? 1 : slash == text.length() - 1 ? 2 : 3);
   }
 }

@@ -58,12 +58,12 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
     private final String pattern;
     private final Deque<Group> groups = new ArrayDeque<>();
     private Group group = new Group();
-    private int at;
+    private int offset;
     private int nesting;
     /** Set by top-level alternatives, flags or quotes, which make all literal text uncertain. */
-    private boolean opaque;
+    private boolean literalsUncertain;
     private final StringBuilder literal = new StringBuilder();
-    private String longest = "";
+    private String longestLiteral = "";
     private String prefix = "";
     /** Only literal text has followed the pattern's leading start anchor. */
     private boolean inPrefix;
@@ -75,64 +75,64 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
 
     private PatternShape run() {
       if (pattern.startsWith("^")) {
-        at = 1;
+        offset = 1;
         inPrefix = true;
         group.add(1, 1);
       }
-      while (at < pattern.length()) {
+      while (offset < pattern.length()) {
         step();
       }
       endLiteral();
       while (!groups.isEmpty()) {
         close();
       }
-      return opaque
+      return literalsUncertain
           ? new PatternShape(nesting, group.repeats, group.atoms, "", "", false)
-          : new PatternShape(nesting, group.repeats, group.atoms, prefix, longest, exact);
+          : new PatternShape(nesting, group.repeats, group.atoms, prefix, longestLiteral, exact);
     }
 
     private void step() {
-      char c = pattern.charAt(at);
+      char c = pattern.charAt(offset);
       switch (c) {
         case '\\' -> escape();
         case '[' -> characterClass();
         case '(' -> open();
         case ')' -> {
-          at++;
+          offset++;
           close();
         }
         case '|' -> {
-          at++;
-          opaque |= groups.isEmpty();
-          other();
+          offset++;
+          literalsUncertain |= groups.isEmpty();
+          scanNonLiteral();
         }
         case '*', '+', '?' -> {
-          at++;
-          repeated(c == '+' ? 1 : 0, 1);
+          offset++;
+          applyRepeat(c == '+' ? 1 : 0, 1);
         }
-        case '{' -> counted();
+        case '{' -> scanCountedRepeat();
         case '.', '^' -> {
-          at++;
-          other();
+          offset++;
+          scanNonLiteral();
         }
         case '$' -> {
-          at++;
-          exact = groups.isEmpty() && inPrefix && at == pattern.length();
-          other();
+          offset++;
+          exact = groups.isEmpty() && inPrefix && offset == pattern.length();
+          scanNonLiteral();
         }
-        default -> literal(pattern.codePointAt(at));
+        default -> literal(pattern.codePointAt(offset));
       }
     }
 
     private void literal(int codePoint) {
-      at += Character.charCount(codePoint);
+      offset += Character.charCount(codePoint);
       group.add(1, 1);
       if (groups.isEmpty()) {
         literal.appendCodePoint(codePoint);
       }
     }
 
-    private void other() {
+    private void scanNonLiteral() {
       group.add(1, 1);
       endLiteral();
     }
@@ -145,13 +145,13 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
         prefix = literal.toString();
         inPrefix = false;
       }
-      if (literal.length() > longest.length()) {
-        longest = literal.toString();
+      if (literal.length() > longestLiteral.length()) {
+        longestLiteral = literal.toString();
       }
       literal.setLength(0);
     }
 
-    private void repeated(long min, long max) {
+    private void applyRepeat(long min, long max) {
       if (groups.isEmpty() && !literal.isEmpty() && min == 0) {
         literal.setLength(literal.offsetByCodePoints(literal.length(), -1));
       }
@@ -160,9 +160,9 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
     }
 
     /** A repeat such as {@code {2,5}}, or else a literal brace. */
-    private void counted() {
-      int end = pattern.indexOf('}', at);
-      String inside = end < 0 ? "" : pattern.substring(at + 1, end);
+    private void scanCountedRepeat() {
+      int end = pattern.indexOf('}', offset);
+      String inside = end < 0 ? "" : pattern.substring(offset + 1, end);
       int comma = inside.indexOf(',');
       String first = comma < 0 ? inside : inside.substring(0, comma);
       String second = comma < 0 ? inside : inside.substring(comma + 1);
@@ -170,10 +170,10 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
         literal('{');
         return;
       }
-      at = end + 1;
+      offset = end + 1;
       long min = Long.parseLong(first);
       long max = second.isEmpty() ? min + 1 : Long.parseLong(second);
-      repeated(min, Math.max(1, max));
+      applyRepeat(min, Math.max(1, max));
     }
 
     private static boolean isCount(String text) {
@@ -181,59 +181,59 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
     }
 
     private void escape() {
-      if (at + 1 == pattern.length()) {
-        at++;
-        other();
+      if (offset + 1 == pattern.length()) {
+        offset++;
+        scanNonLiteral();
         return;
       }
-      char c = pattern.charAt(at + 1);
+      char c = pattern.charAt(offset + 1);
       boolean punctuation = c < 0x80 && !Character.isLetterOrDigit(c);
       if (punctuation) {
-        at++;
+        offset++;
         literal(c);
         return;
       }
-      at += 2;
-      opaque |= CLASSES.indexOf(c) < 0;
+      offset += 2;
+      literalsUncertain |= CLASSES.indexOf(c) < 0;
       switch (c) {
-        case 'Q' -> quoted();
-        case 'p', 'P' -> named(1);
-        case 'x' -> named(2);
-        default -> other();
+        case 'Q' -> scanQuoted();
+        case 'p', 'P' -> scanNamedEscape(1);
+        case 'x' -> scanNamedEscape(2);
+        default -> scanNonLiteral();
       }
     }
 
     /** Up to {@code \\E}, or else to the end. */
-    private void quoted() {
-      int end = pattern.indexOf("\\E", at);
-      pattern.substring(at, end < 0 ? pattern.length() : end).codePoints().forEach(_ -> group.add(1, 1));
-      at = end < 0 ? pattern.length() : end + 2;
+    private void scanQuoted() {
+      int end = pattern.indexOf("\\E", offset);
+      pattern.substring(offset, end < 0 ? pattern.length() : end).codePoints().forEach(_ -> group.add(1, 1));
+      offset = end < 0 ? pattern.length() : end + 2;
     }
 
     /** A class or character named in braces or by {@code letters} letters. */
-    private void named(int letters) {
-      boolean braces = at < pattern.length() && pattern.charAt(at) == '{';
-      int end = braces ? pattern.indexOf('}', at) + 1 : at + letters;
-      at = end <= 0 ? pattern.length() : Math.min(pattern.length(), end);
-      other();
+    private void scanNamedEscape(int letters) {
+      boolean braces = offset < pattern.length() && pattern.charAt(offset) == '{';
+      int end = braces ? pattern.indexOf('}', offset) + 1 : offset + letters;
+      offset = end <= 0 ? pattern.length() : Math.min(pattern.length(), end);
+      scanNonLiteral();
     }
 
     private void characterClass() {
-      at = CharacterClass.end(pattern, at);
-      other();
+      offset = CharacterClass.end(pattern, offset);
+      scanNonLiteral();
     }
 
     private void open() {
       endLiteral();
-      boolean special = pattern.startsWith("(?", at);
-      at++;
+      boolean special = pattern.startsWith("(?", offset);
+      offset++;
       if (special) {
-        opaque = true;
-        int end = at;
+        literalsUncertain = true;
+        int end = offset;
         while (end < pattern.length() && ":)>".indexOf(pattern.charAt(end)) < 0) {
           end++;
         }
-        at = Math.min(pattern.length(), end + 1);
+        offset = Math.min(pattern.length(), end + 1);
         if (end < pattern.length() && pattern.charAt(end) == ')') {
           return;
         }

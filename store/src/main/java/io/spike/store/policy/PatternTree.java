@@ -9,22 +9,22 @@ import java.util.function.Predicate;
 sealed interface PatternTree {
 
   /** One character that matches {@code atom}, itself a pattern. */
-  record One(String atom) implements PatternTree {}
+  record Atom(String atom) implements PatternTree {}
 
   /** Concatenation. */
-  record All(List<PatternTree> parts) implements PatternTree {}
+  record Concatenation(List<PatternTree> parts) implements PatternTree {}
 
   /** Alternation. */
-  record Any(List<PatternTree> alternatives) implements PatternTree {}
+  record Alternation(List<PatternTree> alternatives) implements PatternTree {}
 
   /** Repetition; {@code max} is {@link #UNBOUNDED} if unbounded. */
-  record Repeated(PatternTree part, int min, int max) implements PatternTree {}
+  record Repeated(PatternTree parseElement, int min, int max) implements PatternTree {}
 
   /** The start or end anchor. */
-  record Edge(boolean end) implements PatternTree {}
+  record Anchor(boolean end) implements PatternTree {}
 
-  /** A character or assertion that is not analyzed; {@code why} is a clause whose subject is the pattern. */
-  record Unsupported(String why) implements PatternTree {}
+  /** A character or assertion that is not analyzed; {@code reason} is a clause whose subject is the pattern. */
+  record Unsupported(String reason) implements PatternTree {}
 
   /** No upper bound on repeats. */
   int UNBOUNDED = -1;
@@ -37,18 +37,18 @@ sealed interface PatternTree {
   /** Whether every alternative begins, or with {@code atEnd} ends, with an element that passes the test. */
   default boolean isBoundedBy(boolean atEnd, Predicate<PatternTree> test) {
     return test.test(this) || switch (this) {
-      case All(List<PatternTree> parts) ->
+      case Concatenation(List<PatternTree> parts) ->
         !parts.isEmpty() && (atEnd ? parts.getLast() : parts.getFirst()).isBoundedBy(atEnd, test);
-      case Any(List<PatternTree> alternatives) ->
+      case Alternation(List<PatternTree> alternatives) ->
         alternatives.stream().allMatch(alternative -> alternative.isBoundedBy(atEnd, test));
       case Repeated(PatternTree part, int min, int _) -> min > 0 && part.isBoundedBy(atEnd, test);
-      case One _,Edge _,Unsupported _ -> false;
+      case Atom _,Anchor _,Unsupported _ -> false;
     };
   }
 
   /** Whether every match begins at the start of the text, or with {@code atEnd} ends at its end. */
   default boolean isAnchored(boolean atEnd) {
-    return isBoundedBy(atEnd, new Edge(atEnd)::equals);
+    return isBoundedBy(atEnd, new Anchor(atEnd)::equals);
   }
 
   /** A single-pass, left-to-right parser. */
@@ -58,7 +58,7 @@ sealed interface PatternTree {
     private static final String IGNORING_CASE = "(?i)";
 
     private final String pattern;
-    private int at;
+    private int offset;
     private boolean ignoresCase;
 
     private Scan(String pattern) {
@@ -69,72 +69,72 @@ sealed interface PatternTree {
     private PatternTree alternatives() {
       List<PatternTree> alternatives = new ArrayList<>();
       List<PatternTree> parts = new ArrayList<>();
-      while (at < pattern.length() && pattern.charAt(at) != ')') {
-        if (pattern.charAt(at) == '|') {
-          at++;
-          alternatives.add(new All(List.copyOf(parts)));
+      while (offset < pattern.length() && pattern.charAt(offset) != ')') {
+        if (pattern.charAt(offset) == '|') {
+          offset++;
+          alternatives.add(new Concatenation(List.copyOf(parts)));
           parts.clear();
         } else {
-          part(parts);
+          parseElement(parts);
         }
       }
-      alternatives.add(new All(List.copyOf(parts)));
-      return alternatives.size() == 1 ? alternatives.getFirst() : new Any(alternatives);
+      alternatives.add(new Concatenation(List.copyOf(parts)));
+      return alternatives.size() == 1 ? alternatives.getFirst() : new Alternation(alternatives);
     }
 
-    private void part(List<PatternTree> parts) {
-      char c = pattern.charAt(at);
+    private void parseElement(List<PatternTree> parts) {
+      char c = pattern.charAt(offset);
       switch (c) {
         case '^', '$' -> {
-          at++;
-          parts.add(new Edge(c == '$'));
+          offset++;
+          parts.add(new Anchor(c == '$'));
         }
-        case '.' -> parts.add(one(1));
+        case '.' -> parts.add(parseAtom(1));
         case '(' -> group(parts);
         case '[' -> parts.add(characterClass());
         case '\\' -> escape(parts);
         case '*' -> repeat(parts, 0, UNBOUNDED);
         case '+' -> repeat(parts, 1, UNBOUNDED);
         case '?' -> repeat(parts, 0, 1);
-        case '{' -> counted(parts);
-        default -> parts.add(one(Character.charCount(pattern.codePointAt(at))));
+        case '{' -> parseCountedRepeat(parts);
+        default -> parts.add(parseAtom(Character.charCount(pattern.codePointAt(offset))));
       }
     }
 
     /** Parses the next {@code length} characters as one atom. */
-    private PatternTree one(int length) {
-      at += length;
-      return one(pattern.substring(at - length, at));
+    private PatternTree parseAtom(int length) {
+      offset += length;
+      return parseAtom(pattern.substring(offset - length, offset));
     }
 
-    private PatternTree one(String atom) {
+    private PatternTree parseAtom(String atom) {
       if (ignoresCase && atom.chars().anyMatch(c -> c > 0x7e)) {
         return new Unsupported("uses case-insensitive matching of non-ASCII letters");
       }
-      return new One(ignoresCase ? IGNORING_CASE + atom : atom);
+      return new Atom(ignoresCase ? IGNORING_CASE + atom : atom);
     }
 
     private void group(List<PatternTree> parts) {
       boolean outside = ignoresCase;
-      at++;
-      if (pattern.startsWith("?", at) && flags()) {
+      offset++;
+      if (pattern.startsWith("?", offset) && parseFlags()) {
         return;
       }
       parts.add(alternatives());
-      at++;
+      offset++;
       ignoresCase = outside;
     }
 
     /** Reads a group's name or flags; returns whether the flags apply to what follows the group. */
-    private boolean flags() {
-      at++;
-      if (pattern.startsWith("P<", at) || pattern.startsWith("<", at)) {
-        at = pattern.indexOf('>', at) + 1;
+    private boolean parseFlags() {
+      offset++;
+      if (pattern.startsWith("P<", offset) || pattern.startsWith("<", offset)) {
+        offset = pattern.indexOf('>', offset) + 1;
         return false;
       }
       boolean on = true;
       while (true) {
-        char flag = pattern.charAt(at++);
+        char flag = pattern.charAt(offset++);
         switch (flag) {
           case ')' -> {
             return true;
@@ -152,27 +152,27 @@ sealed interface PatternTree {
     }
 
     private PatternTree characterClass() {
-      int start = at;
-      at = CharacterClass.end(pattern, at);
-      for (int i = start; i < at; i++) {
+      int start = offset;
+      offset = CharacterClass.end(pattern, offset);
+      for (int i = start; i < offset; i++) {
         if (pattern.charAt(i) == '\\' && !isPlain(pattern.charAt(++i))) {
           return unsupported(pattern.charAt(i));
         }
       }
-      return one(pattern.substring(start, at));
+      return parseAtom(pattern.substring(start, offset));
     }
 
     private void escape(List<PatternTree> parts) {
-      char c = pattern.charAt(at + 1);
+      char c = pattern.charAt(offset + 1);
       switch (c) {
         case 'A', 'z' -> {
-          at += 2;
-          parts.add(new Edge(c == 'z'));
+          offset += 2;
+          parts.add(new Anchor(c == 'z'));
         }
-        case 'Q' -> quoted(parts);
+        case 'Q' -> parseQuoted(parts);
         default -> {
           // The rest of a longer escape, such as \x41, is parsed as literal text after the unsupported element.
-          PatternTree escape = one(2);
+          PatternTree escape = parseAtom(2);
           parts.add(isPlain(c) ? escape : unsupported(c));
         }
       }
@@ -186,26 +186,26 @@ sealed interface PatternTree {
       return new Unsupported("contains the escape \\" + escaped);
     }
 
-    private void quoted(List<PatternTree> parts) {
-      int end = pattern.indexOf("\\E", at);
-      for (int c : pattern.substring(at + 2, end < 0 ? pattern.length() : end).codePoints().toArray()) {
-        parts.add(one(c <= 0x7e ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c)));
+    private void parseQuoted(List<PatternTree> parts) {
+      int end = pattern.indexOf("\\E", offset);
+      for (int c : pattern.substring(offset + 2, end < 0 ? pattern.length() : end).codePoints().toArray()) {
+        parts.add(parseAtom(c <= 0x7e ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c)));
       }
-      at = end < 0 ? pattern.length() : end + 2;
+      offset = end < 0 ? pattern.length() : end + 2;
     }
 
-    private void counted(List<PatternTree> parts) {
-      int end = pattern.indexOf('}', at);
-      String[] counts = end < 0 ? new String[0] : pattern.substring(at + 1, end).split(",", -1);
+    private void parseCountedRepeat(List<PatternTree> parts) {
+      int end = pattern.indexOf('}', offset);
+      String[] counts = end < 0 ? new String[0] : pattern.substring(offset + 1, end).split(",", -1);
       boolean counted = counts.length >= 1 && counts.length <= 2 && isCount(counts[0])
           && (counts.length == 1 || counts[1].isEmpty() || isCount(counts[1]));
       if (!counted) {
         // A brace that starts no repeat is a literal.
-        at++;
-        parts.add(new One("\\{"));
+        offset++;
+        parts.add(new Atom("\\{"));
         return;
       }
-      at = end;
+      offset = end;
       int min = Integer.parseInt(counts[0]);
       repeat(parts, min, counts.length == 1 ? min : counts[1].isEmpty() ? UNBOUNDED : Integer.parseInt(counts[1]));
     }
@@ -216,9 +216,9 @@ sealed interface PatternTree {
     }
 
     private void repeat(List<PatternTree> parts, int min, int max) {
-      at++;
-      if (pattern.startsWith("?", at)) {
-        at++;
+      offset++;
+      if (pattern.startsWith("?", offset)) {
+        offset++;
       }
       parts.add(new Repeated(parts.removeLast(), min, max));
     }

@@ -19,11 +19,11 @@ public enum Permission {
   PUT(6, "put");
 
   private final int code;
-  private final String word;
+  private final String wireName;
 
-  Permission(int code, String word) {
+  Permission(int code, String wireName) {
     this.code = code;
-    this.word = word;
+    this.wireName = wireName;
   }
 
   /** The stored code, 1 to 255. */
@@ -32,8 +32,8 @@ public enum Permission {
   }
 
   /** SPIKE's name on the wire. */
-  public String word() {
-    return word;
+  public String wireName() {
+    return wireName;
   }
 
   /** Whether a policy that grants this permission also grants {@code other}. */
@@ -48,7 +48,7 @@ public enum Permission {
   }
 
   /** Looks up a permission by its exact SPIKE name. */
-  public static Optional<Permission> ofWord(String word) {
-    return Arrays.stream(values()).filter(permission -> permission.word.equals(word)).findFirst();
+  public static Optional<Permission> ofWireName(String wireName) {
+    return Arrays.stream(values()).filter(permission -> permission.wireName.equals(wireName)).findFirst();
   }
 }

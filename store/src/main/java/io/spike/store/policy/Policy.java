@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
  * The stored current state of a policy: its version numbers, and the log entries that hold its encrypted name and text.
  * Immutable. Times are nanoseconds since 1970.
  *
- * @param current the active version, 0 for none
- * @param highest the largest version ever assigned; numbering continues when a deleted policy is recreated
- * @param text sequence of the entry with the active text, 0 for none
+ * @param currentVersion the active version, 0 for none
+ * @param highestVersion the largest version ever assigned; numbering continues when a deleted policy is recreated
+ * @param textSequence sequence of the entry with the active text, 0 for none
  * @param created when it was created, or recreated after its last deletion
  * @param updated log time of the newest entry
- * @param named sequence of the first entry
- * @param last sequence of the newest entry
+ * @param firstSequence sequence of the first entry
+ * @param lastSequence sequence of the newest entry
  */
-public record Policy(long current, long highest, long text, long created, long updated, long named, long last) {
+public record Policy(long currentVersion, long highestVersion, long textSequence, long created, long updated, long firstSequence, long lastSequence) {
 
   private static final int FORMAT = 1;
 
   public boolean isActive() {
-    return current != 0;
+    return currentVersion != 0;
   }
 
   /**
@@ -34,21 +34,21 @@ public record Policy(long current, long highest, long text, long created, long u
     return switch (event) {
       case PolicyEvent.PolicyWritten _ -> new Policy(header.version(), header.version(), header.sequence(),
           policy != null && policy.isActive() ? policy.created : header.logTime(), header.logTime(),
-          policy == null ? header.sequence() : policy.named, header.sequence());
+          policy == null ? header.sequence() : policy.firstSequence, header.sequence());
       case PolicyEvent.PolicyDeleted _ -> {
         if (policy == null) {
           throw new IllegalArgumentException("the first event of a policy must write it");
         }
-        yield new Policy(0, policy.highest, 0, policy.created, header.logTime(), policy.named, header.sequence());
+        yield new Policy(0, policy.highestVersion, 0, policy.created, header.logTime(), policy.firstSequence, header.sequence());
       }
     };
   }
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 * 7).putShort((short) FORMAT).putLong(current).putLong(highest)
-        .putLong(text).putLong(created).putLong(updated).putLong(named)
-        .putLong(last).array();
+    return ByteBuffer.allocate(2 + 8 * 7).putShort((short) FORMAT).putLong(currentVersion).putLong(highestVersion)
+        .putLong(textSequence).putLong(created).putLong(updated).putLong(firstSequence)
+        .putLong(lastSequence).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */

@@ -23,7 +23,7 @@ public sealed interface PolicyCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.setWritePolicy(expecting(expectedVersion));
     }
   }
@@ -37,7 +37,7 @@ public sealed interface PolicyCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.setDeletePolicy(expecting(expectedVersion));
     }
   }

@@ -24,11 +24,11 @@ final class PolicyDecider {
 
   /** Creates or replaces; {@code policy} is null while nothing was ever written. */
   private static Decision write(@Nullable Policy policy, PolicyCommand.WritePolicy command) {
-    long current = policy == null ? 0 : policy.current();
-    if (isAnother(command.expectedVersion(), current)) {
+    long current = policy == null ? 0 : policy.currentVersion();
+    if (isVersionConflict(command.expectedVersion(), current)) {
       return Decision.refuse(new Refusal.VersionConflict(current));
     }
-    return Decision.write(policy == null ? 1 : policy.highest() + 1, GENERATION, new PolicyEvent.PolicyWritten());
+    return Decision.acceptWrite(policy == null ? 1 : policy.highestVersion() + 1, GENERATION, new PolicyEvent.PolicyWritten());
   }
 
   /** Rejected if the policy is not active. */
@@ -36,12 +36,12 @@ final class PolicyDecider {
     if (policy == null || !policy.isActive()) {
       return Decision.refuse(new Refusal.PolicyUnknown());
     }
-    return isAnother(command.expectedVersion(), policy.current())
-        ? Decision.refuse(new Refusal.VersionConflict(policy.current()))
-        : Decision.change(GENERATION, new PolicyEvent.PolicyDeleted(policy.current()));
+    return isVersionConflict(command.expectedVersion(), policy.currentVersion())
+        ? Decision.refuse(new Refusal.VersionConflict(policy.currentVersion()))
+        : Decision.acceptChange(GENERATION, new PolicyEvent.PolicyDeleted(policy.currentVersion()));
   }
 
-  private static boolean isAnother(OptionalLong expected, long current) {
+  private static boolean isVersionConflict(OptionalLong expected, long current) {
     return expected.isPresent() && expected.getAsLong() != current;
   }
 }

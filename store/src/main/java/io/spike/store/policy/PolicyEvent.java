@@ -5,7 +5,7 @@ import java.util.function.LongUnaryOperator;
 import io.spike.store.entry.Usage;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import java.nio.ByteBuffer;
 
@@ -21,7 +21,7 @@ public sealed interface PolicyEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return new byte[0];
     }
   }
@@ -35,14 +35,14 @@ public sealed interface PolicyEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(8).putLong(version).array();
     }
   }
 
   @Override
-  default long last(byte[] head) {
-    return Policy.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return Policy.decode(head).lastSequence();
   }
 
   @Override
@@ -53,10 +53,10 @@ public sealed interface PolicyEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     byte[] head = fold.head();
-    fold.put((Policy.evolve(head == null ? null : Policy.decode(head), header, this)).encode());
-    fold.changePermissions(header.tenant());
+    fold.putHead((Policy.evolve(head == null ? null : Policy.decode(head), header, this)).encode());
+    fold.markPermissionsChanged(header.tenant());
   }
 
   static PolicyEvent read(EntryKind kind, ByteBuffer in) {

@@ -36,10 +36,10 @@ public record PolicyHistory(List<Change> changes, long next) {
    * @return empty when {@code from} is not an entry of this stream
    */
   public static Optional<PolicyHistory> of(Policy head, long from, int limit, LongFunction<Entry> log) {
-    if (from != 0 && (from < head.named() || from > head.last())) {
+    if (from != 0 && (from < head.firstSequence() || from > head.lastSequence())) {
       return Optional.empty();
     }
-    Entry newest = log.apply(head.last());
+    Entry newest = log.apply(head.lastSequence());
     Entry first = from == 0 ? newest : log.apply(from);
     // The caller chooses the entry, so it must not lead to another policy's history.
     if (!isOfOneStream(first.header(), newest.header())) {
@@ -47,11 +47,11 @@ public record PolicyHistory(List<Change> changes, long next) {
     }
     List<Change> changes = new ArrayList<>();
     changes.add(change(first));
-    long next = first.header().previous();
+    long next = first.header().previousSequence();
     while (next != 0 && changes.size() < limit) {
       Entry entry = log.apply(next);
       changes.add(change(entry));
-      next = entry.header().previous();
+      next = entry.header().previousSequence();
     }
     return Optional.of(new PolicyHistory(changes, next));
   }

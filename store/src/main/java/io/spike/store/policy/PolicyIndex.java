@@ -13,13 +13,13 @@ final class PolicyIndex {
   private final Prefixes byCaller;
   private final Prefixes byPath;
 
-  /** Keeps the order of the policies; {@code root} is the prefix of every full path in their tenant. */
-  PolicyIndex(List<ActivePolicy> policies, String root) {
+  /** Keeps the order of the policies; {@code tenantPrefix} is the prefix of every full path in their tenant. */
+  PolicyIndex(List<ActivePolicy> policies, String tenantPrefix) {
     all = policies;
     byCaller = new Prefixes(policies, ActivePolicy::callerPrefix);
     byPath = new Prefixes(policies, policy -> policy.text().form() == PatternForm.FULL
         ? policy.pathPrefix()
-        : root + policy.pathPrefix());
+        : tenantPrefix + policy.pathPrefix());
   }
 
   List<ActivePolicy> all() {

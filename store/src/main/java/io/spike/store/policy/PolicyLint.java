@@ -28,15 +28,15 @@ public final class PolicyLint {
     /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
     OPERATOR_WRITTEN("operator-written");
 
-    private final String word;
+    private final String ruleId;
 
-    Rule(String word) {
-      this.word = word;
+    Rule(String ruleId) {
+      this.ruleId = ruleId;
     }
 
     /** Its name, which never changes. */
-    public String word() {
-      return word;
+    public String ruleId() {
+      return ruleId;
     }
   }
 
@@ -52,16 +52,16 @@ public final class PolicyLint {
    *
    * @param policies the policies to check
    * @param all all active policies of that tenant, including these
-   * @param used whether a policy matches any existing secret; may return true if unknown
+   * @param isUsed whether a policy matches any existing secret; may return true if unknown
    */
-  public static List<Finding> of(Collection<ActivePolicy> policies, PolicySet all, Predicate<ActivePolicy> used) {
+  public static List<Finding> of(Collection<ActivePolicy> policies, PolicySet all, Predicate<ActivePolicy> isUsed) {
     List<Finding> findings = new ArrayList<>();
     for (ActivePolicy policy : policies) {
       String id = policy.text().spiffeIdPattern();
       String path = policy.text().pathPattern();
-      unanchored("spiffeidPattern", id)
+      checkAnchors("spiffeidPattern", id)
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
-      unanchored("pathPattern", path)
+      checkAnchors("pathPattern", path)
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
       if (hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
@@ -72,23 +72,23 @@ public final class PolicyLint {
             "pathPattern can match more than one tenant; start it with ^" + TENANTS
                 + "<name>/ or another fixed prefix"));
       }
-      all.covering(policy).ifPresent(other -> findings.add(new Finding(policy.name(), Rule.SHADOWED,
+      all.findCoveringPolicy(policy).ifPresent(other -> findings.add(new Finding(policy.name(), Rule.SHADOWED,
           "policy " + other.name() + " already grants everything that this policy grants")));
       if (isForOldCipherPaths(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern names a cipher path of SPIKE 0.8.0, "
             + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
-      } else if (!used.test(policy)) {
+      } else if (!isUsed.test(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern does not match any existing secret"));
       }
     }
     return findings;
   }
 
-  private static Optional<String> unanchored(String field, String pattern) {
+  private static Optional<String> checkAnchors(String field, String pattern) {
     PatternTree tree = PatternTree.of(pattern);
     boolean start = isDelimited(tree, false);
     boolean end = isDelimited(tree, true);
-    if (!(start && end) && tree instanceof PatternTree.Any) {
+    if (!(start && end) && tree instanceof PatternTree.Alternation) {
       return Optional.of(field + " has alternatives outside parentheses, so ^ and $ each anchor only one alternative");
     }
     return start && end
@@ -105,7 +105,7 @@ public final class PolicyLint {
 
   /** Whether each alternative has an anchor there, or says with {@code .*} that any text is intended. */
   private static boolean isDelimited(PatternTree tree, boolean atEnd) {
-    return tree.isBoundedBy(atEnd, element -> element.equals(new PatternTree.Edge(atEnd))
+    return tree.isBoundedBy(atEnd, element -> element.equals(new PatternTree.Anchor(atEnd))
         || (element instanceof PatternTree.Repeated(PatternTree part, int min, int max) && isDot(part) && min == 0
             && max == PatternTree.UNBOUNDED));
   }
@@ -113,15 +113,15 @@ public final class PolicyLint {
   /** Whether a dot is neither escaped nor repeated. */
   private static boolean hasBareDot(PatternTree tree) {
     return switch (tree) {
-      case PatternTree.All(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
-      case PatternTree.Any(List<PatternTree> alternatives) -> alternatives.stream().anyMatch(PolicyLint::hasBareDot);
-      case PatternTree.Repeated repeated -> !isDot(repeated.part()) && hasBareDot(repeated.part());
+      case PatternTree.Concatenation(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Alternation(List<PatternTree> alternatives) -> alternatives.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Repeated repeated -> !isDot(repeated.parseElement()) && hasBareDot(repeated.parseElement());
       default -> isDot(tree);
     };
   }
 
   private static boolean isDot(PatternTree tree) {
-    return tree instanceof PatternTree.One(String atom) && (atom.equals(".") || atom.equals("(?i)."));
+    return tree instanceof PatternTree.Atom(String atom) && (atom.equals(".") || atom.equals("(?i)."));
   }
 
   private static boolean crossesTenants(String prefix) {

@@ -35,7 +35,7 @@ public final class PolicyPattern {
    *
    * @param maxBytes maximum length in UTF-8
    */
-  public static @Nullable String fault(String field, String pattern, int maxBytes) {
+  public static @Nullable String validationError(String field, String pattern, int maxBytes) {
     int bytes = pattern.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0 || bytes > maxBytes) {
       return field + " must be 1 to " + maxBytes + " bytes long, not " + bytes;
@@ -94,8 +94,8 @@ public final class PolicyPattern {
       return false;
     }
     try {
-      return new PatternSteps(text, start).matchesAnyWithPrefix(start);
-    } catch (PatternSteps.UnsupportedPatternException _) {
+      return new PatternAutomaton(text, start).matchesAnyWithPrefix(start);
+    } catch (PatternAutomaton.UnsupportedPatternException _) {
       return true;
     }
   }

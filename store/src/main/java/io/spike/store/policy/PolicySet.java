@@ -19,12 +19,12 @@ public final class PolicySet {
 
   /** Identifies this set without keeping it reachable. */
   private final Object identity = new Object();
-  private final String root;
+  private final String tenantPrefix;
   private final Map<String, ActivePolicy> byName;
   private volatile @Nullable PolicyIndex index;
 
-  private PolicySet(String root, Map<String, ActivePolicy> byName) {
-    this.root = root;
+  private PolicySet(String tenantPrefix, Map<String, ActivePolicy> byName) {
+    this.tenantPrefix = tenantPrefix;
     this.byName = byName;
   }
 
@@ -44,13 +44,13 @@ public final class PolicySet {
   public PolicySet with(Collection<ActivePolicy> policies) {
     Map<String, ActivePolicy> next = new HashMap<>(byName);
     policies.forEach(policy -> next.put(policy.name(), policy));
-    return new PolicySet(root, next);
+    return new PolicySet(tenantPrefix, next);
   }
 
   public PolicySet without(String name) {
     Map<String, ActivePolicy> next = new HashMap<>(byName);
     next.remove(name);
-    return new PolicySet(root, next);
+    return new PolicySet(tenantPrefix, next);
   }
 
   public Optional<ActivePolicy> policy(String name) {
@@ -64,7 +64,7 @@ public final class PolicySet {
 
   /** Whether they are the system tenant's, which are not confined to its own secrets. */
   boolean isSystem() {
-    return root.isEmpty();
+    return tenantPrefix.isEmpty();
   }
 
   public int size() {
@@ -77,13 +77,13 @@ public final class PolicySet {
    * @param caller SPIFFE ID
    * @param path SPIKE path; for a tenant's set, a path in that tenant
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, Permission permission) {
-    if (byName.isEmpty() || !path.startsWith(root)) {
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
+    if (byName.isEmpty() || !path.startsWith(tenantPrefix)) {
       return Optional.empty();
     }
-    String inner = path.substring(root.length());
+    String relativePath = path.substring(tenantPrefix.length());
     for (ActivePolicy policy : index().candidates(caller, path)) {
-      if (policy.permits(permission) && policy.matches(caller, path, inner)) {
+      if (policy.permits(permission) && policy.matches(caller, path, relativePath)) {
         return Optional.of(policy);
       }
     }
@@ -96,20 +96,20 @@ public final class PolicySet {
    *
    * @param location empty for everywhere
    */
-  public boolean allowsWithin(String caller, String location, Permission permission) {
+  public boolean allowsAnyPathUnder(String caller, String location, Permission permission) {
     if (byName.isEmpty()) {
       return false;
     }
-    if (allowing(caller, location, permission).isPresent()) {
+    if (findAllowingPolicy(caller, location, permission).isPresent()) {
       return true;
     }
-    String below = location.isEmpty() || location.endsWith("/") ? location : location + "/";
-    if (!below.startsWith(root) && !root.startsWith(below)) {
+    String folder = location.isEmpty() || location.endsWith("/") ? location : location + "/";
+    if (!folder.startsWith(tenantPrefix) && !tenantPrefix.startsWith(folder)) {
       return false;
     }
-    String start = below.length() > root.length() ? below : root;
+    String start = folder.length() > tenantPrefix.length() ? folder : tenantPrefix;
     for (ActivePolicy policy : index().candidates(caller)) {
-      if (policy.permits(permission) && policy.matchesPrefix(caller, start, start.substring(root.length()))) {
+      if (policy.permits(permission) && policy.matchesPrefix(caller, start, start.substring(tenantPrefix.length()))) {
         return true;
       }
     }
@@ -118,11 +118,11 @@ public final class PolicySet {
 
   /** The policies that miss by one condition, sorted by name. */
   List<Explanation.NearMiss> nearMisses(String caller, String path, Permission permission) {
-    if (!path.startsWith(root)) {
+    if (!path.startsWith(tenantPrefix)) {
       return List.of();
     }
-    String inner = path.substring(root.length());
-    return all().stream().flatMap(policy -> policy.missing(caller, path, inner, permission).stream()
+    String relativePath = path.substring(tenantPrefix.length());
+    return all().stream().flatMap(policy -> policy.findSingleMismatch(caller, path, relativePath, permission).stream()
         .map(missing -> new Explanation.NearMiss(policy, missing))).toList();
   }
 
@@ -130,9 +130,9 @@ public final class PolicySet {
    * Another policy that provably allows everything that this one does. Of two equivalent policies, the one whose name
    * sorts first covers the other.
    */
-  Optional<ActivePolicy> covering(ActivePolicy policy) {
+  Optional<ActivePolicy> findCoveringPolicy(ActivePolicy policy) {
     // A covering policy's prefix is a prefix of this one's.
-    String path = policy.text().form() == PatternForm.FULL ? policy.pathPrefix() : root + policy.pathPrefix();
+    String path = policy.text().form() == PatternForm.FULL ? policy.pathPrefix() : tenantPrefix + policy.pathPrefix();
     for (ActivePolicy other : index().candidates(policy.callerPrefix(), path)) {
       if (!other.name().equals(policy.name()) && other.covers(policy)
           && (!policy.covers(other) || other.name().compareTo(policy.name()) < 0)) {
@@ -149,7 +149,7 @@ public final class PolicySet {
   private PolicyIndex index() {
     PolicyIndex built = index;
     if (built == null) {
-      built = new PolicyIndex(byName.values().stream().sorted(Comparator.comparing(ActivePolicy::name)).toList(), root);
+      built = new PolicyIndex(byName.values().stream().sorted(Comparator.comparing(ActivePolicy::name)).toList(), tenantPrefix);
       index = built;
     }
     return built;

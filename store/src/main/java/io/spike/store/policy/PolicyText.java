@@ -19,8 +19,8 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
   }
 
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
-  public int since() {
-    return Math.max(SpiffeIdPatterns.since(spiffeIdPattern),
+  public int minFeatureLevel() {
+    return Math.max(SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
         permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
   }
 

@@ -21,7 +21,7 @@ public final class ReservedPaths {
   public static final String CIPHER = "spike/system/cipher/exec";
 
   private static final List<String> ALL = List.of(ACL, SECRETS, CIPHER);
-  private static final Set<String> ANYBODY = Set.of(".*", "^.*", ".*$");
+  private static final Set<String> WILDCARD_PATTERNS = Set.of(".*", "^.*", ".*$");
 
   private ReservedPaths() {}
 
@@ -31,23 +31,23 @@ public final class ReservedPaths {
   }
 
   /** The reserved paths that a policy with these patterns may act on. */
-  static Set<String> reachable(PolicyPattern path, String spiffeIdPattern, String pathPattern) {
-    return ALL.stream().filter(reserved -> path.matches(reserved) && isWhole(pathPattern, reserved)
-        && isPrecise(spiffeIdPattern)).collect(Collectors.toUnmodifiableSet());
+  static Set<String> accessibleBy(PolicyPattern path, String spiffeIdPattern, String pathPattern) {
+    return ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
+        && isAnchoredOrWildcard(spiffeIdPattern)).collect(Collectors.toUnmodifiableSet());
   }
 
   /**
    * Why a new policy is rejected: its patterns are not precise enough for the first reserved path that it matches. Null
    * if it is acceptable. Both patterns must compile.
    */
-  public static @Nullable String fault(String spiffeIdPattern, String pathPattern) {
+  public static @Nullable String validationError(String spiffeIdPattern, String pathPattern) {
     Pattern path = Pattern.compile(pathPattern);
     for (String reserved : ALL) {
       if (path.matcher(reserved).find()) {
-        return !isWhole(pathPattern, reserved)
+        return !matchesEntirely(pathPattern, reserved)
             ? "pathPattern matches a substring of the reserved path " + reserved
                 + "; anchor the pattern or use the full path"
-            : !isPrecise(spiffeIdPattern)
+            : !isAnchoredOrWildcard(spiffeIdPattern)
                 ? "spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path "
                     + reserved + "; this applies to every alternative"
                 : null;
@@ -56,12 +56,12 @@ public final class ReservedPaths {
     return null;
   }
 
-  private static boolean isPrecise(String spiffeIdPattern) {
+  private static boolean isAnchoredOrWildcard(String spiffeIdPattern) {
     PatternTree tree = PatternTree.of(spiffeIdPattern);
-    return (tree.isAnchored(false) && tree.isAnchored(true)) || ANYBODY.contains(spiffeIdPattern);
+    return (tree.isAnchored(false) && tree.isAnchored(true)) || WILDCARD_PATTERNS.contains(spiffeIdPattern);
   }
 
-  private static boolean isWhole(String pattern, String text) {
+  private static boolean matchesEntirely(String pattern, String text) {
     try {
       return Pattern.compile("^(?:" + pattern + ")$").matcher(text).find();
     } catch (PatternSyntaxException _) {

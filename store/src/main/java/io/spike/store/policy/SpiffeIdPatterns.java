@@ -20,9 +20,9 @@ public final class SpiffeIdPatterns {
    * Requires every alternative to begin with the scheme, so that a stray bar, as in {@code ^spiffe://a/web|pay$}, cannot admit
    * identities of any trust domain. Returns null if it does.
    *
-   * @param pattern without a {@linkplain PolicyPattern#fault fault}
+   * @param pattern without a {@linkplain PolicyPattern#validationError fault}
    */
-  public static @Nullable String fault(String pattern) {
+  public static @Nullable String validationError(String pattern) {
     return RESTRICTED.matches(pattern) || schemeLength(PatternTree.of(pattern), 0) == SCHEME.length()
         ? null
         : "spiffeidPattern must begin with 'spiffe://' or '^spiffe://' in every alternative; put alternatives in "
@@ -30,35 +30,35 @@ public final class SpiffeIdPatterns {
   }
 
   /** The feature level from which all nodes agree on what a policy with this pattern may do on {@link ReservedPaths}. */
-  static int since(String pattern) {
+  static int minFeatureLevel(String pattern) {
     // Older versions accept \z, but do not count it as an anchor.
     return RESTRICTED.matches(pattern) && !pattern.contains("\\z") ? FeatureLevel.FIRST : FeatureLevel.RE2_ID_PATTERNS;
   }
 
-  /** How much of the scheme every match has spelled out after {@code tree}, given {@code before} characters ahead of it. */
-  private static int schemeLength(PatternTree tree, int before) {
-    if (before == MISMATCH || before == SCHEME.length()) {
-      return before;
+  /** How much of the scheme every match has spelled out after {@code tree}, given {@code matchedLength} characters ahead of it. */
+  private static int schemeLength(PatternTree tree, int matchedLength) {
+    if (matchedLength == MISMATCH || matchedLength == SCHEME.length()) {
+      return matchedLength;
     }
     return switch (tree) {
-      case PatternTree.Edge _ -> before;
-      case PatternTree.One(String atom) -> Pattern.matches(atom, SCHEME.substring(before, before + 1))
-          && !Pattern.matches(atom, "x") ? before + 1 : MISMATCH;
-      case PatternTree.All(List<PatternTree> parts) -> {
-        int length = before;
+      case PatternTree.Anchor _ -> matchedLength;
+      case PatternTree.Atom(String atom) -> Pattern.matches(atom, SCHEME.substring(matchedLength, matchedLength + 1))
+          && !Pattern.matches(atom, "x") ? matchedLength + 1 : MISMATCH;
+      case PatternTree.Concatenation(List<PatternTree> parts) -> {
+        int length = matchedLength;
         for (PatternTree part : parts) {
           length = schemeLength(part, length);
         }
         yield length;
       }
-      case PatternTree.Any(List<PatternTree> alternatives) -> {
-        int length = schemeLength(alternatives.getFirst(), before);
-        yield alternatives.stream().skip(1).allMatch(alternative -> schemeLength(alternative, before) == length)
+      case PatternTree.Alternation(List<PatternTree> alternatives) -> {
+        int length = schemeLength(alternatives.getFirst(), matchedLength);
+        yield alternatives.stream().skip(1).allMatch(alternative -> schemeLength(alternative, matchedLength) == length)
             ? length
             : MISMATCH;
       }
       case PatternTree.Repeated(PatternTree part, int min, int _) -> {
-        int length = before;
+        int length = matchedLength;
         for (int i = 0; i < min; i++) {
           length = schemeLength(part, length);
         }

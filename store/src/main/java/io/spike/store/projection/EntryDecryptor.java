@@ -27,16 +27,16 @@ public final class EntryDecryptor {
   }
 
   public Descriptor descriptor(Header header, byte[] stored) throws DecryptionException {
-    return parsed(header, openSalted(header, PayloadType.DESCRIPTOR, stored).content());
+    return parseDescriptor(header, decryptWithSalt(header, PayloadType.DESCRIPTOR, stored).verifiedContent());
   }
 
   /** Decrypts a descriptor with a cipher that is reused across entries. */
   Descriptor descriptor(Header header, byte[] stored, PayloadCipher cipher) throws DecryptionException {
-    return parsed(header, cipher.decrypt(payloadKey(header, stored), context(header, PayloadType.DESCRIPTOR),
+    return parseDescriptor(header, cipher.decrypt(payloadKey(header, stored), context(header, PayloadType.DESCRIPTOR),
         commitment(header, PayloadType.DESCRIPTOR), stored));
   }
 
-  private static Descriptor parsed(Header header, byte[] content) throws DecryptionException {
+  private static Descriptor parseDescriptor(Header header, byte[] content) throws DecryptionException {
     try {
       return Descriptor.parseFrom(content);
     } catch (InvalidProtocolBufferException _) {
@@ -45,23 +45,23 @@ public final class EntryDecryptor {
   }
 
   /** Decrypts an entry's descriptor with its salt, for use in a proof. */
-  public OpenedDescriptor openedDescriptor(Header header, byte[] stored) throws DecryptionException {
-    Payload.Opened opened = openSalted(header, PayloadType.DESCRIPTOR, stored);
-    return OpenedDescriptor.of(opened, parsed(header, opened.content()));
+  public DecryptedDescriptor descriptorWithSalt(Header header, byte[] stored) throws DecryptionException {
+    Payload.SaltedContent salted = decryptWithSalt(header, PayloadType.DESCRIPTOR, stored);
+    return DecryptedDescriptor.of(salted, parseDescriptor(header, salted.verifiedContent()));
   }
 
   /** Decrypts a policy text in committed form with its salt, for use in a proof; rejects any other value. */
-  public Payload.Opened policyText(Header header, byte[] stored) throws DecryptionException {
+  public Payload.SaltedContent policyText(Header header, byte[] stored) throws DecryptionException {
     if (header.kind() != EntryKind.POLICY_WRITTEN) {
       throw new DecryptionException("entry " + header.sequence() + " is not a policy entry");
     }
-    return openSalted(header, PayloadType.VALUE, stored);
+    return decryptWithSalt(header, PayloadType.VALUE, stored);
   }
 
   /** The name of a tenant or policy. The log identifies them only by blinded name, so the descriptor must match it. */
   String name(Header header, byte[] storedDescriptor) throws DecryptionException {
     String name = descriptor(header, storedDescriptor).getPath();
-    if (!of(header).stream(header.kind().subject(), name).equals(header.stream())) {
+    if (!tenantKeys(header).blindPath(header.kind().subject(), name).equals(header.stream())) {
       throw new DecryptionException("the name in the descriptor does not match the entry's stream");
     }
     return name;
@@ -69,7 +69,7 @@ public final class EntryDecryptor {
 
   /** Decrypts an entry's value: JSON text (null or an object). The caller wipes it; there is no other copy. */
   public byte[] value(Header header, byte[] stored) throws DecryptionException {
-    byte[] content = openSalted(header, PayloadType.VALUE, stored).content();
+    byte[] content = decryptWithSalt(header, PayloadType.VALUE, stored).verifiedContent();
     try {
       // Reads within the array instead of copying out of it.
       CodedInputStream in = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
@@ -83,29 +83,29 @@ public final class EntryDecryptor {
   }
 
   /** Re-encrypts a payload with its tenant's current key and returns the new stored form. */
-  public byte[] reencrypted(Header header, PayloadType type, byte[] stored) throws DecryptionException {
-    TenantKeys tenant = of(header);
+  public byte[] reencrypt(Header header, PayloadType type, byte[] stored) throws DecryptionException {
+    TenantKeys tenant = tenantKeys(header);
     var subject = header.kind().subject();
     return Payload.reencrypt(tenant.payloadKey(subject, epoch(stored)), tenant.payloadKey(subject),
         tenant.epoch(), context(header, type), commitment(header, type), stored);
   }
 
-  private Payload.Opened openSalted(Header header, PayloadType type, byte[] stored) throws DecryptionException {
-    return Payload.openSalted(payloadKey(header, stored), context(header, type), commitment(header, type), stored);
+  private Payload.SaltedContent decryptWithSalt(Header header, PayloadType type, byte[] stored) throws DecryptionException {
+    return Payload.decryptWithSalt(payloadKey(header, stored), context(header, type), commitment(header, type), stored);
   }
 
   private SecretBytes payloadKey(Header header, byte[] stored) throws DecryptionException {
-    return of(header).payloadKey(header.kind().subject(), epoch(stored));
+    return tenantKeys(header).payloadKey(header.kind().subject(), epoch(stored));
   }
 
   private static int epoch(byte[] stored) throws DecryptionException {
-    if (stored.length < Payload.STORED_PREFIX) {
+    if (stored.length < Payload.STORED_PREFIX_BYTES) {
       throw new DecryptionException("payload is shorter than its suite and epoch");
     }
     return Payload.epoch(stored);
   }
 
-  private TenantKeys of(Header header) throws DecryptionException {
+  private TenantKeys tenantKeys(Header header) throws DecryptionException {
     return keys.of(header.tenant())
         .orElseThrow(() -> new DecryptionException("the keys of tenant " + header.tenant() + " are not loaded"));
   }

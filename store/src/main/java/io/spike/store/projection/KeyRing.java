@@ -3,7 +3,7 @@ package io.spike.store.projection;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.CipherKeys;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.HoldersKey;
+import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  * one that the tenant supplies, which wraps its keys in addition to the root key. One thread writes; any thread may
  * read. Closing wipes every key.
  */
-public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoCloseable {
+public final class KeyRing extends SynchronousProjection implements KeyWrapping, AutoCloseable {
 
   /** Longer than any read. */
-  private static final Duration GRACE = Duration.ofMinutes(1);
+  private static final Duration RETIREMENT_DELAY = Duration.ofMinutes(1);
 
   private final LogStore log;
   private volatile RootKeys roots;
@@ -61,20 +61,20 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   private final Map<Integer, CipherKeys> ciphers = new ConcurrentHashMap<>();
 
   /** Tenants that are sealed or erased, or whose tenant-held key is missing. Their new keys stay wrapped. */
-  private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> unavailableTenants = ConcurrentHashMap.newKeySet();
 
   /** Tenants with a tenant-held key, mapped to the sequence of the entry that introduced it. */
-  private final Map<Integer, Long> held = new ConcurrentHashMap<>();
-  private final HoldersKeys holders;
+  private final Map<Integer, Long> heldKeySequences = new ConcurrentHashMap<>();
+  private final TenantHeldKeys tenantHeldKeys;
 
   private record TenantEpoch(int tenant, int epoch) {}
 
-  /** Takes ownership of {@code roots} but not of {@code holders}; holds no other keys yet. */
-  public KeyRing(LogStore log, RootKeys roots, HoldersKeys holders, SkippedEntries skipped) {
+  /** Takes ownership of {@code roots} but not of {@code tenantHeldKeys}; holds no other keys yet. */
+  public KeyRing(LogStore log, RootKeys roots, TenantHeldKeys tenantHeldKeys, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.roots = roots;
-    this.holders = holders;
+    this.tenantHeldKeys = tenantHeldKeys;
   }
 
   @Override
@@ -94,15 +94,15 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
 
   /** The log's private key, PKCS#8, for the caller to close. */
   public SecretBytes logKey() throws DecryptionException {
-    return unwrapped(logKey, "log key");
+    return unwrapRequired(logKey, "log key");
   }
 
   /** The private key for what sealed nodes encrypted, PKCS#8; the caller closes it. */
   public SecretBytes sealTimeKey() throws DecryptionException {
-    return unwrapped(sealTimeKey, "seal-time key");
+    return unwrapRequired(sealTimeKey, "seal-time key");
   }
 
-  private SecretBytes unwrapped(@Nullable WrappedKey wrapped, String name) throws DecryptionException {
+  private SecretBytes unwrapRequired(@Nullable WrappedKey wrapped, String name) throws DecryptionException {
     if (wrapped == null) {
       throw new DecryptionException("the log contains no " + name);
     }
@@ -115,66 +115,66 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** The tenant's decrypted cipher keys; empty for a tenant that is not known yet. */
-  public Optional<CipherKeys> cipherOf(int tenant) {
+  public Optional<CipherKeys> cipherKeysOf(int tenant) {
     return Optional.ofNullable(ciphers.get(tenant));
   }
 
   @Override
-  void learn(LogState now) {
+  void updateFrom(LogState now) {
     for (Tenant tenant : now.tenants().values()) {
-      if (tenant.isHeld()) {
-        held.put(tenant.number(), tenant.lifecycle().holders().since());
+      if (tenant.hasTenantHeldKey()) {
+        heldKeySequences.put(tenant.number(), tenant.lifecycle().heldKeyShares().switchSequence());
       }
-      if (tenant.isWithoutKeys()) {
+      if (tenant.isSealedOrErased()) {
         close(tenant.number());
-      } else if (lacksHoldersKey(tenant.number())) {
-        closed.add(tenant.number());
+      } else if (isTenantHeldKeyMissing(tenant.number())) {
+        unavailableTenants.add(tenant.number());
       }
     }
-    log.keys((sequence, stored) -> {
+    log.scanWrappedKeys((sequence, stored) -> {
       add(log.requireEntry(sequence), stored);
       return true;
     });
   }
 
   @Override
-  void learn(StoredEntry next) throws DecryptionException {
+  void updateFrom(StoredEntry next) throws DecryptionException {
     switch (next.entry().event()) {
       case TenantEvent.TenantCreated e -> {
-        if (next.stored(PayloadType.KEYS).isEmpty() && of(e.number()).isEmpty() && !isClosed(e.number())) {
+        if (next.storedPayload(PayloadType.KEYS).isEmpty() && of(e.number()).isEmpty() && !isUnavailable(e.number())) {
           throw new IllegalStateException(
               "the keys of tenant " + e.number() + " were rewrapped while the store was being unsealed");
         }
-        addMovable(next);
+        addKeysIfPresent(next);
       }
       case ClusterEvent.RootRotationStarted _ ->
-        roots = roots.rotated(keys(next.header(), next.stored(PayloadType.KEYS).orElseThrow()));
-      case ClusterEvent.RootRotationClosed _ -> roots = roots.closed();
+        roots = roots.afterRotationStart(keys(next.header(), next.storedPayload(PayloadType.KEYS).orElseThrow()));
+      case ClusterEvent.RootRotationClosed _ -> roots = roots.afterRotationClose();
       case TenantEvent.CipherKeyImported _,TenantEvent.CipherKeyRotated _,ClusterEvent.Initialized _,ClusterEvent.KeysRewrapped _,TenantEvent.TenantKeyRotated _ ->
-        addMovable(next);
+        addKeysIfPresent(next);
       case TenantEvent.TenantErased e -> close(e.tenant());
       case TenantEvent.TenantChanged e -> {
         Long sealed = e.changes().values().get(TenantSetting.SEALED);
         if (sealed != null && sealed == 1) {
           close(e.tenant());
         } else if (sealed != null) {
-          reopen(e.tenant());
+          reloadTenant(e.tenant());
         }
       }
       case TenantEvent.TenantKeysMoved e -> {
         // The decrypted keys do not change, so the tenant's users are not affected.
         if (e.threshold() == 0) {
-          held.remove(e.tenant());
-          holders.forget(e.tenant());
+          heldKeySequences.remove(e.tenant());
+          tenantHeldKeys.wipe(e.tenant());
         } else {
-          held.put(e.tenant(), next.header().sequence());
-          holders.moved(e.tenant(), next.header().sequence(), root().clusterId(), e.keyCheck());
+          heldKeySequences.put(e.tenant(), next.header().sequence());
+          tenantHeldKeys.adoptStaged(e.tenant(), next.header().sequence(), root().clusterId(), e.keyCheck());
         }
-        addMovable(next);
+        addKeysIfPresent(next);
       }
-      case TenantEvent.TenantKeysErased _ -> addMovable(next);
+      case TenantEvent.TenantKeysErased _ -> addKeysIfPresent(next);
       case TenantEvent.TenantKeyRetired e -> {
-        addMovable(next);
+        addKeysIfPresent(next);
         retire(e.tenant(), e.epoch());
       }
       default -> {
@@ -183,14 +183,14 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** Whether a tenant's keys stay wrapped, so that none of its data can be decrypted. */
-  boolean isClosed(int tenant) {
-    return closed.contains(tenant);
+  boolean isUnavailable(int tenant) {
+    return unavailableTenants.contains(tenant);
   }
 
   /** Wipes a tenant's keys even while they are in use; requests that fail are authorized again. */
   private synchronized void close(int tenant) {
-    closed.add(tenant);
-    holders.forget(tenant);
+    unavailableTenants.add(tenant);
+    tenantHeldKeys.wipe(tenant);
     keys.remove(tenant);
     Optional.ofNullable(nameKeys.remove(tenant)).ifPresent(SecretBytes::close);
     Optional.ofNullable(epochKeys.remove(tenant))
@@ -199,25 +199,25 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** Whether a tenant needs a tenant-held key that this node does not have. */
-  private boolean lacksHoldersKey(int tenant) {
-    return held.containsKey(tenant) && holdersKey(tenant).isEmpty();
+  private boolean isTenantHeldKeyMissing(int tenant) {
+    return heldKeySequences.containsKey(tenant) && tenantHeldKey(tenant).isEmpty();
   }
 
   /** The tenant-held key; still owned by this object. Empty if the tenant has none or this node lacks it. */
-  public Optional<HoldersKey> holdersKey(int tenant) {
-    return Optional.ofNullable(held.get(tenant)).flatMap(since -> holders.find(tenant, since));
+  public Optional<TenantHeldKey> tenantHeldKey(int tenant) {
+    return Optional.ofNullable(heldKeySequences.get(tenant)).flatMap(since -> tenantHeldKeys.find(tenant, since));
   }
 
   /** Unwraps the keys of a tenant that is unsealed in the log, unless its tenant-held key is missing. */
-  void reopen(int tenant) {
-    if (lacksHoldersKey(tenant) || !closed.remove(tenant)) {
+  void reloadTenant(int tenant) {
+    if (isTenantHeldKeyMissing(tenant) || !unavailableTenants.remove(tenant)) {
       return;
     }
-    log.keys((sequence, stored) -> {
+    log.scanWrappedKeys((sequence, stored) -> {
       Entry entry = log.requireEntry(sequence);
       try {
         for (WrappedKey key : keys(entry.header(), stored)) {
-          if (key.tenant() == tenant && mayIntroduce(entry.event(), key)) {
+          if (key.tenant() == tenant && canIntroduce(entry.event(), key)) {
             add(entry.header(), key);
           }
         }
@@ -229,15 +229,15 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** Adds an entry's keys, unless they have since been rewrapped into a later entry. */
-  private void addMovable(StoredEntry entry) {
-    entry.stored(PayloadType.KEYS).ifPresent(keys -> add(entry.entry(), keys));
+  private void addKeysIfPresent(StoredEntry entry) {
+    entry.storedPayload(PayloadType.KEYS).ifPresent(keys -> add(entry.entry(), keys));
   }
 
   /** Unwraps the tenant keys in an entry's stored keys payload, skipping those that fail. */
   public void add(Entry entry, byte[] storedKeys) {
     try {
       for (WrappedKey key : keys(entry.header(), storedKeys)) {
-        if (mayIntroduce(entry.event(), key)) {
+        if (canIntroduce(entry.event(), key)) {
           add(entry.header(), key);
         }
       }
@@ -247,7 +247,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** Whether an entry may introduce this key: an entry for one tenant must not affect another. */
-  public static boolean mayIntroduce(Event event, WrappedKey key) {
+  public static boolean canIntroduce(Event event, WrappedKey key) {
     return switch (event) {
       case TenantEvent.TenantCreated e -> key.tenant() == e.number() && TenantDecider.FIRST_KEYS.contains(key.type());
       case TenantEvent.CipherKeyImported e ->
@@ -257,7 +257,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   private void add(Header header, WrappedKey key) {
-    if (closed.contains(key.tenant()) || key.isHeld() && holdersKey(key.tenant()).isEmpty()) {
+    if (unavailableTenants.contains(key.tenant()) || key.needsTenantHeldKey() && tenantHeldKey(key.tenant()).isEmpty()) {
       return;
     }
     try {
@@ -265,12 +265,12 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
         case TENANT -> addTenantKey(key);
         case NAME -> addNameKey(key);
         case CIPHER -> {
-          SecretBytes opened = symmetric(key);
-          ofCipher(key).addOwn(key.keyEpoch(), opened);
+          SecretBytes plainKey = unwrapSymmetric(key);
+          cipherKeysFor(key).addOwn(key.keyEpoch(), plainKey);
         }
         case IMPORTED_CIPHER -> {
-          SecretBytes opened = symmetric(key);
-          ofCipher(key).addImported(opened);
+          SecretBytes plainKey = unwrapSymmetric(key);
+          cipherKeysFor(key).addImported(plainKey);
         }
         case LOG -> logKey = key;
         case SEAL_TIME -> sealTimeKey = key;
@@ -291,47 +291,47 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
    */
   @Override
   public WrappedKey wrap(WrappedKey.Type type, int tenant, int keyEpoch, SecretBytes key) {
-    return held.containsKey(tenant)
-        ? holdersKey(tenant)
+    return heldKeySequences.containsKey(tenant)
+        ? tenantHeldKey(tenant)
             .orElseThrow(() -> new SealedException("this node does not have the tenant-held key of tenant " + tenant))
             .wrap(root(), type, tenant, keyEpoch, key)
         : root().wrap(type, tenant, keyEpoch, key);
   }
 
   /** Unwraps a tenant's key; the caller closes it. */
-  public SecretBytes open(WrappedKey key) throws DecryptionException {
-    return symmetric(key);
+  public SecretBytes unwrap(WrappedKey key) throws DecryptionException {
+    return unwrapSymmetric(key);
   }
 
-  private SecretBytes opened(WrappedKey key) throws DecryptionException {
-    SecretBytes opened = roots.unwrap(key);
-    if (!key.isHeld()) {
-      return opened;
+  private SecretBytes unwrapAllLayers(WrappedKey key) throws DecryptionException {
+    SecretBytes plainKey = roots.unwrap(key);
+    if (!key.needsTenantHeldKey()) {
+      return plainKey;
     }
-    try (opened) {
-      return holdersKey(key.tenant())
+    try (plainKey) {
+      return tenantHeldKey(key.tenant())
           .orElseThrow(() -> new DecryptionException("this node does not have the tenant-held key"))
-          .unwrap(key, opened);
+          .unwrap(key, plainKey);
     }
   }
 
-  private SecretBytes symmetric(WrappedKey key) throws DecryptionException {
-    SecretBytes opened = opened(key);
-    if (opened.length() != Crypto.KEY) {
-      opened.close();
-      throw new DecryptionException("it has " + opened.length() + " bytes instead of " + Crypto.KEY);
+  private SecretBytes unwrapSymmetric(WrappedKey key) throws DecryptionException {
+    SecretBytes plainKey = unwrapAllLayers(key);
+    if (plainKey.length() != Crypto.KEY_BYTES) {
+      plainKey.close();
+      throw new DecryptionException("it has " + plainKey.length() + " bytes instead of " + Crypto.KEY_BYTES);
     }
-    return opened;
+    return plainKey;
   }
 
   private static List<WrappedKey> keys(Header header, byte[] storedKeys) throws DecryptionException {
     PayloadInfo info = header.payload(PayloadType.KEYS)
         .orElseThrow(
             () -> new DecryptionException("entry " + header.sequence() + " has no payload " + PayloadType.KEYS));
-    return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, info.commitment(), storedKeys));
+    return WrappedKey.decode(Payload.readUnencrypted(PayloadType.KEYS, info.commitment(), storedKeys));
   }
 
-  private CipherKeys ofCipher(WrappedKey key) {
+  private CipherKeys cipherKeysFor(WrappedKey key) {
     return ciphers.computeIfAbsent(key.tenant(), _ -> new CipherKeys());
   }
 
@@ -340,11 +340,11 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
    * needed.
    */
   private void addTenantKey(WrappedKey key) throws DecryptionException {
-    try (SecretBytes opened = symmetric(key)) {
+    try (SecretBytes plainKey = unwrapSymmetric(key)) {
       var ofTenant = epochKeys.computeIfAbsent(key.tenant(),
           _ -> new ConcurrentSkipListMap<>(Integer::compareUnsigned));
       if (!ofTenant.containsKey(key.keyEpoch())) {
-        ofTenant.put(key.keyEpoch(), TenantKeys.EpochKeys.of(root().clusterId(), opened));
+        ofTenant.put(key.keyEpoch(), TenantKeys.EpochKeys.of(root().clusterId(), plainKey));
         publish(key.tenant());
       }
     }
@@ -357,7 +357,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   private void retire(int tenant, int epoch) {
     NavigableMap<Integer, TenantKeys.EpochKeys> ofTenant = epochKeys.get(tenant);
     if (ofTenant != null && retired.add(new TenantEpoch(tenant, epoch))) {
-      CompletableFuture.delayedExecutor(GRACE.toSeconds(), TimeUnit.SECONDS).execute(() -> {
+      CompletableFuture.delayedExecutor(RETIREMENT_DELAY.toSeconds(), TimeUnit.SECONDS).execute(() -> {
         TenantKeys.EpochKeys old = ofTenant.remove(epoch);
         if (old != null) {
           publish(tenant);
@@ -368,7 +368,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** The epoch of the oldest tenant key that is neither current nor retired; empty if there is none. */
-  public OptionalInt retirable(int tenant) {
+  public OptionalInt oldestUnusedEpoch(int tenant) {
     TenantKeys known = keys.get(tenant);
     return known == null
         ? OptionalInt.empty()
@@ -378,11 +378,11 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   private void addNameKey(WrappedKey key) throws DecryptionException {
-    SecretBytes opened = symmetric(key);
-    if (nameKeys.putIfAbsent(key.tenant(), opened) == null) {
+    SecretBytes plainKey = unwrapSymmetric(key);
+    if (nameKeys.putIfAbsent(key.tenant(), plainKey) == null) {
       publish(key.tenant());
     } else {
-      opened.close();
+      plainKey.close();
     }
   }
 

@@ -3,7 +3,7 @@ package io.spike.store.projection;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
@@ -34,15 +34,15 @@ import java.util.function.Consumer;
  * <p>A tenant is counted on first use. After that, the apply thread only marks what has changed and readers count it
  * again, so that neither unsealing nor writes wait for it. Thread-safe.
  */
-public final class MetadataUsage extends KeyedProjection {
+public final class MetadataUsage extends SynchronousProjection {
 
   /** Bytes of the message that a payload wraps the text in, at most. */
-  private static final int FRAMING = 8;
+  private static final int FRAMING_BYTES = 8;
 
   private final LogStore log;
   private final KeyRing keys;
   private final EntryDecryptor decryptor;
-  private final Map<Integer, Ledger> ledgers = new ConcurrentHashMap<>();
+  private final Map<Integer, TenantCounts> countsByTenant = new ConcurrentHashMap<>();
 
   MetadataUsage(LogStore log, KeyRing keys, EntryDecryptor decryptor, SkippedEntries skipped) {
     super(skipped);
@@ -64,7 +64,7 @@ public final class MetadataUsage extends KeyedProjection {
     MetadataFields counted = metadata.withExpiries(Map.of());
     return counted.equals(MetadataFields.removed(metadata.removed()))
         ? 0
-        : Payload.sizeOf(counted.encode().length + FRAMING);
+        : Payload.sizeOf(counted.encode().length + FRAMING_BYTES);
   }
 
   /** What metadata of this size adds for a path. */
@@ -77,74 +77,74 @@ public final class MetadataUsage extends KeyedProjection {
    *
    * @param prefix a folder inside the tenant with its trailing slash; empty for the whole tenant
    */
-  public Usage below(int tenant, String prefix) {
-    return ledger(tenant).map(ledger -> ledger.below(prefix)).orElse(Usage.NONE);
+  public Usage usageUnder(int tenant, String prefix) {
+    return countsOf(tenant).map(counts -> counts.usageUnder(prefix)).orElse(Usage.NONE);
   }
 
   /** What the metadata of one path inside a tenant adds. */
-  public Usage at(int tenant, String path) {
-    return ledger(tenant).map(ledger -> ledger.at(path)).orElse(Usage.NONE);
+  public Usage usageAt(int tenant, String path) {
+    return countsOf(tenant).map(counts -> counts.usageAt(path)).orElse(Usage.NONE);
   }
 
   /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
   public List<String> paths(int tenant, String prefix) {
-    return ledger(tenant).map(ledger -> ledger.paths(prefix)).orElse(List.of());
+    return countsOf(tenant).map(counts -> counts.paths(prefix)).orElse(List.of());
   }
 
-  private Optional<Ledger> ledger(int tenant) {
+  private Optional<TenantCounts> countsOf(int tenant) {
     // Registered before the keys are checked, so that a seal in between still finds it.
-    Ledger ledger = ledgers.computeIfAbsent(tenant, Ledger::new);
-    if (keys.isClosed(tenant) || keys.of(tenant).isEmpty()) {
-      ledgers.remove(tenant);
+    TenantCounts counts = countsByTenant.computeIfAbsent(tenant, TenantCounts::new);
+    if (keys.isUnavailable(tenant) || keys.of(tenant).isEmpty()) {
+      countsByTenant.remove(tenant);
       return Optional.empty();
     }
-    return Optional.of(ledger);
+    return Optional.of(counts);
   }
 
   void clear() {
-    ledgers.clear();
+    countsByTenant.clear();
   }
 
   @Override
-  void learn(LogState now) {
+  void updateFrom(LogState now) {
     clear();
   }
 
   @Override
-  void learn(StoredEntry next) {
+  void updateFrom(StoredEntry next) {
     switch (next.entry().event()) {
-      case TenantEvent.TenantErased e -> ledgers.remove(e.tenant());
+      case TenantEvent.TenantErased e -> countsByTenant.remove(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) ->
-        ledgers.remove(e.tenant());
+        countsByTenant.remove(e.tenant());
       default -> {
-        Ledger ledger = ledgers.get(next.header().tenant());
-        if (ledger != null) {
-          ledger.changed(next.header());
+        TenantCounts counts = countsByTenant.get(next.header().tenant());
+        if (counts != null) {
+          counts.markStale(next.header());
         }
       }
     }
   }
 
   /** The counts of one tenant. */
-  private final class Ledger {
+  private final class TenantCounts {
 
     private final int tenant;
     /** Streams of metadata records that must be counted again. */
-    private final Set<Blinded> stale = ConcurrentHashMap.newKeySet();
+    private final Set<BlindedName> stale = ConcurrentHashMap.newKeySet();
     /** Maps a secret's stream to that of its metadata record. */
-    private final Map<Blinded, Blinded> metadataStreams = new ConcurrentHashMap<>();
+    private final Map<BlindedName, BlindedName> metadataStreams = new ConcurrentHashMap<>();
     private final NavigableMap<String, Usage> byPath = new TreeMap<>();
     /** Sums for the prefixes requested so far. */
     private final Map<String, Usage> sums = new HashMap<>();
     private boolean loaded;
 
-    Ledger(int tenant) {
+    TenantCounts(int tenant) {
       this.tenant = tenant;
     }
 
     /** Takes no lock: this runs on the apply thread, after the entry's rows were written. */
-    void changed(Header header) {
-      Blinded stream = switch (header.kind().subject()) {
+    void markStale(Header header) {
+      BlindedName stream = switch (header.kind().subject()) {
         case NOTE -> header.stream();
         case SECRET -> metadataStreams.get(header.stream());
         default -> null;
@@ -154,14 +154,14 @@ public final class MetadataUsage extends KeyedProjection {
       }
     }
 
-    synchronized Usage below(String prefix) {
+    synchronized Usage usageUnder(String prefix) {
       refresh();
       return sums.computeIfAbsent(prefix, _ -> byPath.tailMap(prefix).entrySet().stream()
           .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
           .reduce(Usage.NONE, Usage::plus));
     }
 
-    synchronized Usage at(String path) {
+    synchronized Usage usageAt(String path) {
       refresh();
       return byPath.getOrDefault(path, Usage.NONE);
     }
@@ -173,12 +173,12 @@ public final class MetadataUsage extends KeyedProjection {
 
     private void refresh() {
       if (!loaded) {
-        List<Blinded> all = new ArrayList<>();
+        List<BlindedName> all = new ArrayList<>();
         log.forEachMetadataRecord(tenant, all::add);
         all.forEach(this::count);
         loaded = true;
       }
-      for (Blinded stream : List.copyOf(stale)) {
+      for (BlindedName stream : List.copyOf(stale)) {
         // Removed first: a change during the count marks it again.
         stale.remove(stream);
         try {
@@ -190,22 +190,22 @@ public final class MetadataUsage extends KeyedProjection {
       }
     }
 
-    private void count(Blinded stream) {
+    private void count(BlindedName stream) {
       long sequence = MetadataHead.decode(log.metadataHead(tenant, stream).orElseThrow());
       Header header = log.requireEntry(sequence).header();
       try {
         Optional<String> path = MetadataFields
-            .path(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());
-        Optional<TenantKeys> own = keys.of(tenant);
-        if (path.isPresent() && own.isPresent()) {
-          Blinded secret = own.get().stream(Subject.SECRET, path.get());
+            .secretPath(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());
+        Optional<TenantKeys> tenantKeys = keys.of(tenant);
+        if (path.isPresent() && tenantKeys.isPresent()) {
+          BlindedName secret = tenantKeys.get().blindPath(Subject.SECRET, path.get());
           metadataStreams.put(secret, stream);
           set(path.get(),
               usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
                   log.hasValue(tenant, secret)));
         }
       } catch (DecryptionException e) {
-        if (!keys.isClosed(tenant) && keys.of(tenant).isPresent()) {
+        if (!keys.isUnavailable(tenant) && keys.of(tenant).isPresent()) {
           skip(header, e);
         }
       }

@@ -36,7 +36,7 @@ final class PathIndex {
   /** Guarded by this. */
   private boolean merging;
   /** Used only by the adding thread. */
-  private int added;
+  private int recentCount;
 
   /** Replaces the contents; {@code runs} must have no duplicates. */
   void set(PathRun[] runs) {
@@ -68,12 +68,12 @@ final class PathIndex {
   /** Adds a path that is not present yet. */
   void add(SecretPath path) {
     ConcurrentSkipListMap<String, SecretPath> recent = view.recent;
-    recent.put(path.full(), path);
-    added++;
-    if (added == PathRun.MAX) {
-      added = 0;
+    recent.put(path.fullPath(), path);
+    recentCount++;
+    if (recentCount == PathRun.MAX_PATHS) {
+      recentCount = 0;
       SecretPath[] paths = recent.values().toArray(SecretPath[]::new);
-      settle(recent, SortedPaths.of(new PathRun[]{PathRun.of(paths, paths.length)}));
+      flushRecent(recent, SortedPaths.of(new PathRun[]{PathRun.of(paths, paths.length)}));
     }
   }
 
@@ -81,14 +81,14 @@ final class PathIndex {
    * Replaces {@code recent} with its equivalent {@code sorted} and a new map, unless the contents were replaced
    * meanwhile.
    */
-  private synchronized void settle(ConcurrentSkipListMap<String, SecretPath> recent, SortedPaths sorted) {
+  private synchronized void flushRecent(ConcurrentSkipListMap<String, SecretPath> recent, SortedPaths sorted) {
     if (view.recent != recent) {
       return;
     }
     List<SortedPaths> all = new ArrayList<>(view.sorted);
     all.add(sorted);
     view = new View(List.copyOf(all), new ConcurrentSkipListMap<>());
-    if (!merging && !neighbours().isEmpty()) {
+    if (!merging && !findMergeablePair().isEmpty()) {
       try {
         Thread.ofPlatform().daemon().name("path-index").start(this::merge);
         merging = true;
@@ -100,21 +100,21 @@ final class PathIndex {
   }
 
   private void merge() {
-    for (List<SortedPaths> two = next(); !two.isEmpty(); two = next()) {
-      replace(two, two.getFirst().with(two.getLast()));
+    for (List<SortedPaths> pair = nextPairToMerge(); !pair.isEmpty(); pair = nextPairToMerge()) {
+      replace(pair, pair.getFirst().mergeWith(pair.getLast()));
     }
   }
 
-  private synchronized List<SortedPaths> next() {
-    List<SortedPaths> two = neighbours();
-    merging = !two.isEmpty();
-    return two;
+  private synchronized List<SortedPaths> nextPairToMerge() {
+    List<SortedPaths> pair = findMergeablePair();
+    merging = !pair.isEmpty();
+    return pair;
   }
 
   /**
    * The last two adjacent arrays of which the first is less than twice as long as the second; empty if there are none.
    */
-  private List<SortedPaths> neighbours() {
+  private List<SortedPaths> findMergeablePair() {
     List<SortedPaths> sorted = view.sorted;
     for (int i = sorted.size() - 2; i >= 0; i--) {
       if (sorted.get(i).size() < 2L * sorted.get(i + 1).size()) {
@@ -125,9 +125,9 @@ final class PathIndex {
   }
 
   /** Does nothing if the contents were replaced meanwhile. */
-  private synchronized void replace(List<SortedPaths> two, SortedPaths merged) {
+  private synchronized void replace(List<SortedPaths> pair, SortedPaths merged) {
     List<SortedPaths> sorted = new ArrayList<>(view.sorted);
-    int at = sorted.indexOf(two.getFirst());
+    int at = sorted.indexOf(pair.getFirst());
     if (at >= 0) {
       sorted.remove(at);
       sorted.set(at, merged);
@@ -135,15 +135,15 @@ final class PathIndex {
     }
   }
 
-  int arrays() {
+  int arrayCount() {
     return view.sorted.size();
   }
 
   List<String> find(String prefix, long upTo) {
     List<String> found = new ArrayList<>();
     search(prefix, prefix, path -> {
-      if (path.first() <= upTo) {
-        found.add(path.full());
+      if (path.firstSequence() <= upTo) {
+        found.add(path.fullPath());
       }
       return false;
     });
@@ -151,13 +151,13 @@ final class PathIndex {
   }
 
   boolean anyMatch(String prefix, Predicate<String> condition) {
-    return search(prefix, prefix, path -> condition.test(path.full()));
+    return search(prefix, prefix, path -> condition.test(path.fullPath()));
   }
 
   Optional<String> first(String prefix, String from, long upTo) {
     List<String> found = new ArrayList<>();
     search(prefix, from.compareTo(prefix) < 0 ? prefix : from,
-        path -> path.first() <= upTo && found.add(path.full()));
+        path -> path.firstSequence() <= upTo && found.add(path.fullPath()));
     return found.stream().findFirst();
   }
 
@@ -168,11 +168,11 @@ final class PathIndex {
    */
   private boolean search(String prefix, String from, Predicate<SecretPath> condition) {
     View now = view;
-    PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(cursor -> cursor.next.full()));
+    PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(cursor -> cursor.nextPairToMerge.fullPath()));
     now.sorted.forEach(paths -> advance(paths.from(from), cursors));
     advance(now.recent.tailMap(from, true).values().iterator(), cursors);
-    for (Cursor first = cursors.poll(); first != null && first.next.full().startsWith(prefix); first = cursors.poll()) {
-      if (condition.test(first.next)) {
+    for (Cursor first = cursors.poll(); first != null && first.nextPairToMerge.fullPath().startsWith(prefix); first = cursors.poll()) {
+      if (condition.test(first.nextPairToMerge)) {
         return true;
       }
       advance(first.rest, cursors);
@@ -181,7 +181,7 @@ final class PathIndex {
   }
 
   /** A position in sorted paths: the next path and all after it. */
-  private record Cursor(SecretPath next, Iterator<SecretPath> rest) {}
+  private record Cursor(SecretPath nextPairToMerge, Iterator<SecretPath> rest) {}
 
   private static void advance(Iterator<SecretPath> paths, PriorityQueue<Cursor> cursors) {
     if (paths.hasNext()) {

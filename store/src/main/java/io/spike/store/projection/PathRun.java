@@ -12,39 +12,39 @@ import java.util.Comparator;
 final class PathRun {
 
   /** Maximum paths per run. */
-  public static final int MAX = 1 << 12;
+  public static final int MAX_PATHS = 1 << 12;
 
   private final byte[] text;
   private final int[] ends;
-  private final long[] firsts;
+  private final long[] firstSequences;
 
-  private PathRun(byte[] text, int[] ends, long[] firsts) {
+  private PathRun(byte[] text, int[] ends, long[] firstSequences) {
     this.text = text;
     this.ends = ends;
-    this.firsts = firsts;
+    this.firstSequences = firstSequences;
   }
 
-  /** Sorts the first {@code count} paths; throws {@link IllegalArgumentException} for more than {@link #MAX}. */
+  /** Sorts the first {@code count} paths; throws {@link IllegalArgumentException} for more than {@link #MAX_PATHS}. */
   public static PathRun of(SecretPath[] paths, int count) {
-    if (count > MAX) {
-      throw new IllegalArgumentException("a run holds at most " + MAX + " paths, not " + count);
+    if (count > MAX_PATHS) {
+      throw new IllegalArgumentException("a run holds at most " + MAX_PATHS + " paths, not " + count);
     }
-    Arrays.sort(paths, 0, count, Comparator.comparing(SecretPath::full));
+    Arrays.sort(paths, 0, count, Comparator.comparing(SecretPath::fullPath));
     byte[][] encoded = new byte[count][];
     int[] ends = new int[count];
-    long[] firsts = new long[count];
+    long[] firstSequences = new long[count];
     int length = 0;
     for (int i = 0; i < count; i++) {
-      encoded[i] = paths[i].full().getBytes(UTF_8);
+      encoded[i] = paths[i].fullPath().getBytes(UTF_8);
       length += encoded[i].length;
       ends[i] = length;
-      firsts[i] = paths[i].first();
+      firstSequences[i] = paths[i].firstSequence();
     }
     byte[] text = new byte[length];
     for (int i = 0; i < count; i++) {
       System.arraycopy(encoded[i], 0, text, ends[i] - encoded[i].length, encoded[i].length);
     }
-    return new PathRun(text, ends, firsts);
+    return new PathRun(text, ends, firstSequences);
   }
 
   int size() {
@@ -56,8 +56,8 @@ final class PathRun {
     return new String(text, begin, ends[index] - begin, UTF_8);
   }
 
-  long first(int index) {
-    return firsts[index];
+  long firstSequence(int index) {
+    return firstSequences[index];
   }
 
   /** Overwrites a path that is no longer referenced. */
@@ -75,10 +75,10 @@ final class PathRun {
     int otherBegin = other.begin(otherIndex);
     int length = ends[index] - begin;
     int otherLength = other.ends[otherIndex] - otherBegin;
-    int same = Arrays.mismatch(text, begin, begin + length, other.text, otherBegin, otherBegin + otherLength);
-    return same < 0 || same == length || same == otherLength
+    int mismatch = Arrays.mismatch(text, begin, begin + length, other.text, otherBegin, otherBegin + otherLength);
+    return mismatch < 0 || mismatch == length || mismatch == otherLength
         ? Integer.compare(length, otherLength)
-        : Integer.compare(rank(text[begin + same]), rank(other.text[otherBegin + same]));
+        : Integer.compare(rank(text[begin + mismatch]), rank(other.text[otherBegin + mismatch]));
   }
 
   /**

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * State derived from the event log. It can be discarded and rebuilt at any time.
  *
- * <p>There are two kinds. Those that every request needs extend {@link KeyedProjection}, are listed in {@link Unsealed}
+ * <p>There are two kinds. Those that every request needs extend {@link SynchronousProjection}, are listed in {@link UnsealedState}
  * and receive entries on the apply thread. Optional ones are registered with {@link Projections} and run on their own
  * threads, where they may be slow, fail and lag.
  *

@@ -27,7 +27,7 @@ final class ProjectionFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProjectionFeed.class);
   /** Entries per batch: enough to amortize a disk write, few enough to fit in memory. */
-  private static final int MAX = 1000;
+  private static final int MAX_BATCH_SIZE = 1000;
   private static final Duration SEALED_PAUSE = Duration.ofSeconds(1);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(30));
   /** How long closing waits for a projection that ignores the interrupt. */
@@ -44,20 +44,20 @@ final class ProjectionFeed implements AutoCloseable {
   private volatile Progress progress;
 
   /** Number of rebuilds done. This and the following fields are used only by the feed thread. */
-  private long rebuilds;
+  private long rebuildsDone;
   private long retries;
   /** The entry at the projection's position; null at the start, and while the log does not have it yet. */
-  private @Nullable Entry last;
+  private @Nullable Entry lastDelivered;
 
   /** @param target the position at which the projection has everything that existed when it started */
-  private record Progress(State state, long position, long target, String fault) {}
+  private record Progress(State state, long position, long target, String error) {}
 
   ProjectionFeed(LogStore log, Projection projection) {
     this.log = log;
     this.projection = projection;
     long position = projection.position();
     this.progress = new Progress(State.BUILDING, position, log.state().sequence(), "");
-    this.last = log.entry(position).orElse(null);
+    this.lastDelivered = log.entry(position).orElse(null);
     this.thread = Thread.ofPlatform().daemon().name("projection-" + projection.name()).unstarted(this::run);
   }
 
@@ -72,7 +72,7 @@ final class ProjectionFeed implements AutoCloseable {
   ProjectionProgress progress() {
     Progress now = progress;
     return new ProjectionProgress(projection.name(), now.state, now.position,
-        Math.max(0, log.state().sequence() - now.position), now.fault);
+        Math.max(0, log.state().sequence() - now.position), now.error);
   }
 
   /** Requests an asynchronous rebuild. */
@@ -82,7 +82,7 @@ final class ProjectionFeed implements AutoCloseable {
   }
 
   /** Makes the feed recheck the log, which was replaced by another log or by a newer state of the same one. */
-  void replaced() {
+  void onLogReplaced() {
     wake.release();
   }
 
@@ -103,34 +103,34 @@ final class ProjectionFeed implements AutoCloseable {
       long position = projection.position();
       long newest = log.state().sequence();
       List<StoredEntry> next = position < newest
-          ? log.withPayloads(position + 1, Math.min(newest, position + MAX))
+          ? log.readEntries(position + 1, Math.min(newest, position + MAX_BATCH_SIZE))
           : List.of();
       // Checked after reading, since the log may be replaced at any time.
-      if (rebuildsRequested.get() != rebuilds || !isOfThisLog()) {
+      if (rebuildsRequested.get() != rebuildsDone || !matchesCurrentLog()) {
         restart();
       } else if (next.isEmpty()) {
-        advanced(position);
+        recordProgress(position);
         log.await(position + 1).thenRun(wake::release);
         wake.acquire();
       } else {
         projection.apply(next);
-        last = next.getLast().entry();
-        advanced(projection.position());
+        lastDelivered = next.getLast().entry();
+        recordProgress(projection.position());
       }
     } catch (SealedException _) {
       progress = new Progress(State.SEALED, progress.position, progress.target, "");
       pause(SEALED_PAUSE);
     } catch (RuntimeException | Error e) {
       // Errors too: the thread would otherwise die unnoticed.
-      failed(e);
+      recordFailure(e);
       pause(BACKOFF.delay(retries++));
     }
   }
 
   /** Whether the log's entry at the projection's position is the one that the projection received. */
-  private boolean isOfThisLog() {
-    Entry known = last;
-    return known == null || log.stored(known.header().sequence())
+  private boolean matchesCurrentLog() {
+    Entry known = lastDelivered;
+    return known == null || log.entryBytes(known.header().sequence())
         .filter(stored -> Arrays.equals(stored, EntryCodec.encode(known))).isPresent();
   }
 
@@ -140,11 +140,11 @@ final class ProjectionFeed implements AutoCloseable {
     Optional<Entry> newest = log.entry(state.sequence());
     progress = new Progress(State.BUILDING, 0, state.sequence(), "");
     projection.rebuild(state);
-    last = newest.filter(entry -> entry.header().sequence() == projection.position()).orElse(null);
-    rebuilds = now;
+    lastDelivered = newest.filter(entry -> entry.header().sequence() == projection.position()).orElse(null);
+    rebuildsDone = now;
   }
 
-  private void advanced(long position) {
+  private void recordProgress(long position) {
     Progress before = progress;
     if (before.state == State.FAILED) {
       LOG.info("projection {} resumed at entry {}", name(), position);
@@ -153,7 +153,7 @@ final class ProjectionFeed implements AutoCloseable {
     progress = new Progress(position < before.target ? State.BUILDING : State.FOLLOWING, position, before.target, "");
   }
 
-  private void failed(Throwable e) {
+  private void recordFailure(Throwable e) {
     Progress before = progress;
     if (before.state != State.FAILED && !closed) {
       LOG.error("projection {} failed after entry {} and will retry; other work is not blocked", name(),

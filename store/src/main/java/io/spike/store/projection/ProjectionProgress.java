@@ -4,10 +4,10 @@ package io.spike.store.projection;
  * How far an asynchronous consumer of the log, such as the audit index, has progressed.
  *
  * @param position sequence of the newest entry that it holds
- * @param behind number of entries that it lags behind the view
- * @param fault why it failed, in one sentence; otherwise empty
+ * @param lag number of entries that it lags behind the view
+ * @param error why it failed, in one sentence; otherwise empty
  */
-public record ProjectionProgress(String name, State state, long position, long behind, String fault) {
+public record ProjectionProgress(String name, State state, long position, long lag, String error) {
 
   /** What a projection is doing. */
   public enum State {

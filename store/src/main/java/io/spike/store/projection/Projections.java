@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * after entries are applied. It may be slow, fail or be rebuilt while the store serves requests, and blocks neither
  * apply nor other projections. Thread-safe.
  */
-public final class Projections implements LogStore.Follower, AutoCloseable {
+public final class Projections implements LogStore.ApplyListener, AutoCloseable {
 
   private final LogStore log;
   private final List<ProjectionFeed> feeds = new CopyOnWriteArrayList<>();
@@ -42,8 +42,8 @@ public final class Projections implements LogStore.Follower, AutoCloseable {
   }
 
   @Override
-  public void replaced() {
-    feeds.forEach(ProjectionFeed::replaced);
+  public void afterStateReplaced() {
+    feeds.forEach(ProjectionFeed::onLogReplaced);
   }
 
   @Override

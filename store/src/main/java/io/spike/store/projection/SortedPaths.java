@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 /** Many paths of secrets, sorted as strings. Immutable. */
 final class SortedPaths {
 
-  private static final int RUN = Integer.numberOfTrailingZeros(PathRun.MAX);
+  private static final int INDEX_BITS = Integer.numberOfTrailingZeros(PathRun.MAX_PATHS);
   /** Smaller inputs are merged on one core. */
   private static final int PARALLEL_THRESHOLD = 1 << 14;
 
   private final PathRun[] runs;
-  /** Positions in sorted order: the run's number, and the index within it in the low {@link #RUN} bits. */
+  /** Positions in sorted order: the run's number, and the index within it in the low {@link #INDEX_BITS} bits. */
   private final int[] order;
 
   private SortedPaths(PathRun[] runs, int[] order) {
@@ -29,32 +29,32 @@ final class SortedPaths {
   }
 
   /** Merges both on the calling thread. */
-  SortedPaths with(SortedPaths other) {
+  SortedPaths mergeWith(SortedPaths other) {
     PathRun[] all = Arrays.copyOf(runs, runs.length + other.runs.length);
     System.arraycopy(other.runs, 0, all, runs.length, other.runs.length);
-    int[] moved = other.order.clone();
-    for (int i = 0; i < moved.length; i++) {
-      moved[i] += runs.length << RUN;
+    int[] shifted = other.order.clone();
+    for (int i = 0; i < shifted.length; i++) {
+      shifted[i] += runs.length << INDEX_BITS;
     }
-    int[] merged = new int[order.length + moved.length];
-    fromBegin(all, order, moved, merged, merged.length);
+    int[] merged = new int[order.length + shifted.length];
+    mergeFromStart(all, order, shifted, merged, merged.length);
     return new SortedPaths(all, merged);
   }
 
   /** All but those that begin with {@code prefix}, whose text is overwritten. */
   SortedPaths without(String prefix) {
-    int from = firstFrom(prefix);
+    int from = lowerBound(prefix);
     int to = from;
     while (to < order.length && path(to).startsWith(prefix)) {
       to++;
     }
-    int[] left = new int[order.length - (to - from)];
-    System.arraycopy(order, 0, left, 0, from);
-    System.arraycopy(order, to, left, from, order.length - to);
+    int[] remaining = new int[order.length - (to - from)];
+    System.arraycopy(order, 0, remaining, 0, from);
+    System.arraycopy(order, to, remaining, from, order.length - to);
     for (int i = from; i < to; i++) {
-      runs[order[i] >>> RUN].wipe(order[i] & PathRun.MAX - 1);
+      runs[order[i] >>> INDEX_BITS].wipe(order[i] & PathRun.MAX_PATHS - 1);
     }
-    return new SortedPaths(runs, left);
+    return new SortedPaths(runs, remaining);
   }
 
   int size() {
@@ -63,10 +63,10 @@ final class SortedPaths {
 
   /** All from the first that is not before {@code start}. */
   Iterator<SecretPath> from(String start) {
-    return IntStream.range(firstFrom(start), order.length).mapToObj(i -> new SecretPath(path(i), first(i))).iterator();
+    return IntStream.range(lowerBound(start), order.length).mapToObj(i -> new SecretPath(path(i), firstSequence(i))).iterator();
   }
 
-  private int firstFrom(String start) {
+  private int lowerBound(String start) {
     int low = 0;
     int high = order.length;
     while (low < high) {
@@ -81,15 +81,15 @@ final class SortedPaths {
   }
 
   private String path(int index) {
-    return runs[order[index] >>> RUN].path(order[index] & PathRun.MAX - 1);
+    return runs[order[index] >>> INDEX_BITS].path(order[index] & PathRun.MAX_PATHS - 1);
   }
 
-  private long first(int index) {
-    return runs[order[index] >>> RUN].first(order[index] & PathRun.MAX - 1);
+  private long firstSequence(int index) {
+    return runs[order[index] >>> INDEX_BITS].firstSequence(order[index] & PathRun.MAX_PATHS - 1);
   }
 
   private static int compare(PathRun[] runs, int a, int b) {
-    return runs[a >>> RUN].compare(a & PathRun.MAX - 1, runs[b >>> RUN], b & PathRun.MAX - 1);
+    return runs[a >>> INDEX_BITS].compare(a & PathRun.MAX_PATHS - 1, runs[b >>> INDEX_BITS], b & PathRun.MAX_PATHS - 1);
   }
 
   private static final class Merge extends RecursiveTask<int[]> {
@@ -110,22 +110,22 @@ final class SortedPaths {
       if (to - from == 1) {
         int[] order = new int[runs[from].size()];
         for (int i = 0; i < order.length; i++) {
-          order[i] = from << RUN | i;
+          order[i] = from << INDEX_BITS | i;
         }
         return order;
       }
       int middle = (from + to) >>> 1;
       ForkJoinTask<int[]> second = new Merge(runs, middle, to).fork();
       int[] first = new Merge(runs, from, middle).compute();
-      return merged(runs, first, second.join());
+      return merge(runs, first, second.join());
     }
   }
 
   /** One core merges from the start and another from the end, until they meet. */
-  private static int[] merged(PathRun[] runs, int[] a, int[] b) {
+  private static int[] merge(PathRun[] runs, int[] a, int[] b) {
     int[] all = new int[a.length + b.length];
     if (all.length < PARALLEL_THRESHOLD) {
-      fromBegin(runs, a, b, all, all.length);
+      mergeFromStart(runs, a, b, all, all.length);
       return all;
     }
     int middle = all.length / 2;
@@ -134,15 +134,15 @@ final class SortedPaths {
 
       @Override
       protected void compute() {
-        fromEnd(runs, a, b, all, middle);
+        mergeFromEnd(runs, a, b, all, middle);
       }
     }.fork();
-    fromBegin(runs, a, b, all, middle);
+    mergeFromStart(runs, a, b, all, middle);
     end.join();
     return all;
   }
 
-  private static void fromBegin(PathRun[] runs, int[] a, int[] b, int[] all, int to) {
+  private static void mergeFromStart(PathRun[] runs, int[] a, int[] b, int[] all, int to) {
     int i = 0;
     int j = 0;
     for (int k = 0; k < to; k++) {
@@ -150,7 +150,7 @@ final class SortedPaths {
     }
   }
 
-  private static void fromEnd(PathRun[] runs, int[] a, int[] b, int[] all, int from) {
+  private static void mergeFromEnd(PathRun[] runs, int[] a, int[] b, int[] all, int from) {
     int i = a.length;
     int j = b.length;
     for (int k = all.length - 1; k >= from; k--) {

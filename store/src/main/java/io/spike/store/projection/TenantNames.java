@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Maps tenant numbers to their decrypted names and back; the system tenant's name is "". One thread writes; any thread
  * may read.
  */
-public final class TenantNames extends KeyedProjection {
+public final class TenantNames extends SynchronousProjection {
 
   private static final int SYSTEM = 0;
 
@@ -47,12 +47,12 @@ public final class TenantNames extends KeyedProjection {
   }
 
   @Override
-  void learn(LogState now) {
+  void updateFrom(LogState now) {
     for (Tenant tenant : now.tenants().values()) {
       if (tenant.number() != SYSTEM) {
-        Header header = log.requireEntry(tenant.named()).header();
+        Header header = log.requireEntry(tenant.firstSequence()).header();
         try {
-          add(tenant.number(), header, log.payload(tenant.named(), PayloadType.DESCRIPTOR).orElseThrow());
+          add(tenant.number(), header, log.payload(tenant.firstSequence(), PayloadType.DESCRIPTOR).orElseThrow());
         } catch (DecryptionException e) {
           skip(header, e);
         }
@@ -61,9 +61,9 @@ public final class TenantNames extends KeyedProjection {
   }
 
   @Override
-  void learn(StoredEntry next) throws DecryptionException {
+  void updateFrom(StoredEntry next) throws DecryptionException {
     if (next.entry().event() instanceof TenantEvent.TenantCreated created) {
-      add(created.number(), next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow());
+      add(created.number(), next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Holds and evaluates the active policies of all tenants. One thread writes; any thread may read. */
-public final class TenantPolicies extends KeyedProjection {
+public final class TenantPolicies extends SynchronousProjection {
 
   private final LogStore log;
   private final KeyRing keys;
@@ -44,21 +44,21 @@ public final class TenantPolicies extends KeyedProjection {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
-  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission permission) {
-    return sets.allowing(caller, path, tenant, permission);
+  public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {
+    return sets.findAllowingPolicy(caller, path, tenant, permission);
   }
 
   @Override
-  void learn(LogState now) {
+  void updateFrom(LogState now) {
     now.tenants().keySet().forEach(this::learn);
   }
 
   private void learn(int tenant) {
-    if (!keys.isClosed(tenant)) {
+    if (!keys.isUnavailable(tenant)) {
       List<ActivePolicy> policies = new ArrayList<>();
-      log.policies(tenant, policy -> {
+      log.forEachPolicy(tenant, policy -> {
         if (policy.isActive()) {
-          read(policy.text(), policy.created()).ifPresent(policies::add);
+          read(policy.textSequence(), policy.created()).ifPresent(policies::add);
         }
       });
       if (!policies.isEmpty()) {
@@ -75,17 +75,17 @@ public final class TenantPolicies extends KeyedProjection {
   public Optional<ActivePolicy> read(long sequence, long created) {
     Header header = log.requireEntry(sequence).header();
     try {
-      return Optional.of(open(header, log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow(),
+      return Optional.of(decryptPolicy(header, log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow(),
           log.payload(sequence, PayloadType.VALUE).orElseThrow(), created));
     } catch (DecryptionException e) {
-      if (!keys.isClosed(header.tenant())) {
+      if (!keys.isUnavailable(header.tenant())) {
         skip(header, e);
       }
       return Optional.empty();
     }
   }
 
-  private ActivePolicy open(Header header, byte[] descriptor, byte[] value, long created) throws DecryptionException {
+  private ActivePolicy decryptPolicy(Header header, byte[] descriptor, byte[] value, long created) throws DecryptionException {
     String name = decryptor.name(header, descriptor);
     PolicyText text = PolicyText.decode(decryptor.value(header, value));
     try {
@@ -96,30 +96,30 @@ public final class TenantPolicies extends KeyedProjection {
   }
 
   @Override
-  void learn(StoredEntry next) throws DecryptionException {
-    if (keys.isClosed(next.header().tenant())) {
+  void updateFrom(StoredEntry next) throws DecryptionException {
+    if (keys.isUnavailable(next.header().tenant())) {
       return;
     }
     switch (next.entry().event()) {
-      case PolicyEvent.PolicyWritten _ -> add(next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow(),
-          next.stored(PayloadType.VALUE).orElseThrow());
-      case TenantEvent.TenantErased e -> forget(e.tenant());
+      case PolicyEvent.PolicyWritten _ -> add(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow(),
+          next.storedPayload(PayloadType.VALUE).orElseThrow());
+      case TenantEvent.TenantErased e -> removeTenant(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
-        reopen(e.tenant());
+        reloadTenant(e.tenant());
       }
-      case PolicyEvent.PolicyDeleted _ -> remove(next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow());
+      case PolicyEvent.PolicyDeleted _ -> remove(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
       default -> {
       }
     }
   }
 
   /** Reloads a tenant's active policies, after it may have been sealed or unsealed. */
-  void reopen(int tenant) {
-    forget(tenant);
+  void reloadTenant(int tenant) {
+    removeTenant(tenant);
     learn(tenant);
   }
 
-  private void forget(int tenant) {
+  private void removeTenant(int tenant) {
     sets.set(tenant, PolicySet.of(names.name(tenant).orElse(""), List.of()));
   }
 
@@ -130,7 +130,7 @@ public final class TenantPolicies extends KeyedProjection {
   private void add(Header header, byte[] descriptor, byte[] value) throws DecryptionException {
     PolicySet before = of(header.tenant());
     try {
-      ActivePolicy written = open(header, descriptor, value, header.logTime());
+      ActivePolicy written = decryptPolicy(header, descriptor, value, header.logTime());
       sets.set(header.tenant(),
           before.with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
     } catch (DecryptionException e) {
@@ -148,7 +148,7 @@ public final class TenantPolicies extends KeyedProjection {
     } catch (DecryptionException e) {
       skip(header, e);
       name = before.all().stream().map(ActivePolicy::name).filter(known -> keys.of(header.tenant())
-          .filter(keys -> keys.stream(header.kind().subject(), known).equals(header.stream())).isPresent())
+          .filter(keys -> keys.blindPath(header.kind().subject(), known).equals(header.stream())).isPresent())
           .findFirst().orElse("");
     }
     sets.set(header.tenant(), before.without(name));

@@ -26,23 +26,23 @@ import java.util.concurrent.ConcurrentHashMap;
  * any thread may read. Throws {@link SealedException} for a tenant whose scopes are not loaded, since writes made
  * without them would bypass the limits.
  */
-public final class TenantScopes extends KeyedProjection {
+public final class TenantScopes extends SynchronousProjection {
 
   private final LogStore log;
   private final KeyRing keys;
   private final EntryDecryptor decryptor;
-  private final Map<Integer, Known> tenants = new ConcurrentHashMap<>();
-  private final Set<ScopeId> uncounted = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, ScopeTable> tenants = new ConcurrentHashMap<>();
+  private final Set<ScopeId> uncountedScopes = ConcurrentHashMap.newKeySet();
 
   /**
    * One tenant's scopes. Immutable.
    *
-   * @param largest the largest number ever assigned, even if its folder is unknown
+   * @param largestNumber the largest number ever assigned, even if its folder is unknown
    * @param numbers by folder
    */
-  private record Known(int largest, SortedMap<String, Integer> numbers) {
+  private record ScopeTable(int largestNumber, SortedMap<String, Integer> numbers) {
 
-    static final Known NONE = new Known(0, Collections.emptySortedMap());
+    static final ScopeTable NONE = new ScopeTable(0, Collections.emptySortedMap());
   }
 
   /** A scope. */
@@ -62,13 +62,13 @@ public final class TenantScopes extends KeyedProjection {
 
   /** The number of the scope at {@code folder}, a path inside the tenant; the next free number if there is none. */
   public int number(int tenant, String folder) {
-    Known known = known(tenant);
-    return known.numbers.getOrDefault(folder, known.largest + 1);
+    ScopeTable table = requireTable(tenant);
+    return table.numbers.getOrDefault(folder, table.largestNumber + 1);
   }
 
   /** Numbers of the scopes that the secret at {@code path} inside the tenant is in, outermost first. */
   public List<Integer> of(int tenant, String path) {
-    SortedMap<String, Integer> numbers = known(tenant).numbers;
+    SortedMap<String, Integer> numbers = requireTable(tenant).numbers;
     if (numbers.isEmpty()) {
       return List.of();
     }
@@ -84,91 +84,91 @@ public final class TenantScopes extends KeyedProjection {
 
   /** All of a tenant's scopes, by folder. */
   public SortedMap<String, Integer> of(int tenant) {
-    return known(tenant).numbers;
+    return requireTable(tenant).numbers;
   }
 
   /** The folder of a scope; empty for one that is not known. */
   public Optional<String> folder(ScopeId id) {
-    return tenants.getOrDefault(id.tenant, Known.NONE).numbers.entrySet().stream()
+    return tenants.getOrDefault(id.tenant, ScopeTable.NONE).numbers.entrySet().stream()
         .filter(each -> each.getValue() == id.scope).map(Map.Entry::getKey).findFirst();
   }
 
   /** Scopes whose usage does not yet include the secrets that predate them. */
-  public Set<ScopeId> uncounted() {
-    return Set.copyOf(uncounted);
+  public Set<ScopeId> uncountedScopes() {
+    return Set.copyOf(uncountedScopes);
   }
 
-  private Known known(int tenant) {
-    Known known = tenants.get(tenant);
-    if (known == null) {
+  private ScopeTable requireTable(int tenant) {
+    ScopeTable table = tenants.get(tenant);
+    if (table == null) {
       throw new SealedException("the scopes of tenant " + tenant + " are not loaded on this node");
     }
-    return known;
+    return table;
   }
 
   @Override
-  void learn(LogState now) {
-    now.tenants().keySet().forEach(this::reopen);
+  void updateFrom(LogState now) {
+    now.tenants().keySet().forEach(this::reloadTenant);
   }
 
   /** Reloads a tenant's scopes, after it may have been sealed or unsealed. */
-  void reopen(int tenant) {
-    forget(tenant);
-    if (keys.isClosed(tenant)) {
+  void reloadTenant(int tenant) {
+    removeTenant(tenant);
+    if (keys.isUnavailable(tenant)) {
       return;
     }
     SortedMap<String, Integer> numbers = new TreeMap<>();
     // Scope numbers have no gaps.
     int scope = 1;
     for (Optional<ScopeHead> head = log.scope(tenant, scope); head.isPresent(); head = log.scope(tenant, scope)) {
-      long named = head.get().named();
-      Header header = log.requireEntry(named).header();
+      long firstSequence = head.get().firstSequence();
+      Header header = log.requireEntry(firstSequence).header();
       try {
-        numbers.put(folder(header, log.payload(named, PayloadType.DESCRIPTOR).orElseThrow()), scope);
-        if (head.get().counted() == 0) {
-          uncounted.add(new ScopeId(tenant, scope));
+        numbers.put(folder(header, log.payload(firstSequence, PayloadType.DESCRIPTOR).orElseThrow()), scope);
+        if (head.get().countSequence() == 0) {
+          uncountedScopes.add(new ScopeId(tenant, scope));
         }
       } catch (DecryptionException e) {
         skip(header, e);
       }
       scope++;
     }
-    tenants.put(tenant, new Known(scope - 1, numbers));
+    tenants.put(tenant, new ScopeTable(scope - 1, numbers));
   }
 
-  private void forget(int tenant) {
+  private void removeTenant(int tenant) {
     tenants.remove(tenant);
-    uncounted.removeIf(id -> id.tenant == tenant);
+    uncountedScopes.removeIf(id -> id.tenant == tenant);
   }
 
   @Override
-  void learn(StoredEntry next) throws DecryptionException {
+  void updateFrom(StoredEntry next) throws DecryptionException {
     Header header = next.header();
-    if (keys.isClosed(header.tenant())) {
+    if (keys.isUnavailable(header.tenant())) {
       return;
     }
     switch (next.entry().event()) {
-      case ScopeEvent.ScopeLimited e when header.previous() == 0 ->
-        add(header.tenant(), e.scope(), header, next.stored(PayloadType.DESCRIPTOR).orElseThrow());
-      case ScopeEvent.ScopeCounted e -> uncounted.remove(new ScopeId(header.tenant(), e.scope()));
-      case TenantEvent.TenantCreated e -> tenants.putIfAbsent(e.number(), Known.NONE);
-      case TenantEvent.TenantErased e -> forget(e.tenant());
+      case ScopeEvent.ScopeLimited e when header.previousSequence() == 0 ->
+        add(header.tenant(), e.scope(), header, next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
+      case ScopeEvent.ScopeCounted e -> uncountedScopes.remove(new ScopeId(header.tenant(), e.scope()));
+      case TenantEvent.TenantCreated e -> tenants.putIfAbsent(e.number(), ScopeTable.NONE);
+      case TenantEvent.TenantErased e -> removeTenant(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) ->
-        reopen(e.tenant());
+        reloadTenant(e.tenant());
       default -> {
       }
     }
   }
 
   private void add(int tenant, int scope, Header header, byte[] descriptor) throws DecryptionException {
-    Known known = known(tenant);
+    ScopeTable table = requireTable(tenant);
     // A scope loaded from its head may arrive again through its entry.
-    int largest = Math.max(known.largest, scope);
-    tenants.put(tenant, new Known(largest, known.numbers));
-    SortedMap<String, Integer> numbers = new TreeMap<>(known.numbers);
+    int largestNumber = Math.max(table.largestNumber, scope);
+    tenants.put(tenant, new ScopeTable(largestNumber, table.numbers));
+    SortedMap<String, Integer> numbers = new TreeMap<>(table.numbers);
     numbers.put(folder(header, descriptor), scope);
-    uncounted.add(new ScopeId(tenant, scope));
-    tenants.put(tenant, new Known(largest, numbers));
+    uncountedScopes.add(new ScopeId(tenant, scope));
+    tenants.put(tenant, new ScopeTable(largestNumber, numbers));
   }
 
   private String folder(Header header, byte[] descriptor) throws DecryptionException {

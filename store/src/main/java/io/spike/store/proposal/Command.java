@@ -1,6 +1,6 @@
 package io.spike.store.proposal;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import java.util.List;
 import java.util.Optional;
@@ -20,28 +20,28 @@ public interface Command {
   EntryKind kind();
 
   /** The feature level from which all nodes interpret this command alike. */
-  default int since() {
-    return kind().since();
+  default int minFeatureLevel() {
+    return kind().minFeatureLevel();
   }
 
   /** Sets the body of the wire format. */
-  void write(io.spike.store.proto.Command.Builder out);
+  void writeTo(io.spike.store.proto.Command.Builder out);
 
   /** Turns this into an event or rejects it, using only the log. */
   Decision decide(LogView log);
 
   /** The single stream that such commands go to; empty if there are many. */
-  default Optional<Blinded> onlyStream() {
+  default Optional<BlindedName> fixedStream() {
     return Optional.empty();
   }
 
   /**
    * Whether this command is still well-formed once the log has reached {@link
-   * io.spike.store.cluster.FeatureLevel#OWN_KEYS}.
+   * io.spike.store.cluster.FeatureLevel#STRICT_VALIDATION}.
    *
    * @param isLast whether it is the proposal's last command
    */
-  default boolean isSafe(boolean isLast) {
+  default boolean passesStrictValidation(boolean isLast) {
     return true;
   }
 
@@ -55,7 +55,7 @@ public interface Command {
    *
    * @param path the mutation's path
    */
-  default Command completed(String path, LogAtEncryption log) {
+  default Command resolve(String path, EncryptionContext log) {
     return this;
   }
 

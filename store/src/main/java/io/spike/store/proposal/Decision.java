@@ -17,12 +17,12 @@ public sealed interface Decision {
   record Refused(Refusal refusal) implements Decision {}
 
   /** Accepts a command that writes version {@code version} of a stream. */
-  static Decision write(long version, long generation, Event event) {
+  static Decision acceptWrite(long version, long generation, Event event) {
     return new Accepted(event, version, generation);
   }
 
   /** Accepts a command that changes versions of a stream without writing one. */
-  static Decision change(long generation, Event event) {
+  static Decision acceptChange(long generation, Event event) {
     return new Accepted(event, 0, generation);
   }
 
@@ -31,9 +31,9 @@ public sealed interface Decision {
     return new Accepted(event, 0, 0);
   }
 
-  /** Accepts if {@code holds}; otherwise rejects it as a command that no correct node would propose. */
-  static Decision accept(Event event, boolean holds) {
-    return holds ? accept(event) : refuse(new Refusal.Malformed());
+  /** Accepts if {@code valid}; otherwise rejects it as a command that no correct node would propose. */
+  static Decision accept(Event event, boolean valid) {
+    return valid ? accept(event) : refuse(new Refusal.Malformed());
   }
 
   static Decision refuse(Refusal refusal) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import java.nio.ByteBuffer;
 
 /**
@@ -14,16 +14,16 @@ import java.nio.ByteBuffer;
 final class Fingerprint {
 
   /** Not the code of any subject, which a canonical command begins with. */
-  private static final byte REQUEST = (byte) 0xff;
+  private static final byte REQUEST_HASH_MARKER = (byte) 0xff;
 
   private Fingerprint() {}
 
   /** Takes the proposal's first mutation, and its command as it is submitted. */
-  static byte[] of(TenantKeys keys, Blinded requestId, Mutation first, Command command) {
+  static byte[] of(TenantKeys keys, BlindedName requestId, Mutation first, Command command) {
     if (first instanceof Mutation.Planned planned) {
-      return ofRequest(keys, requestId, planned.requestDigest());
+      return ofRequestHash(keys, requestId, planned.requestHash());
     }
-    byte[] canonical = canonical(first, command);
+    byte[] canonical = canonicalBytes(first, command);
     try {
       return keys.fingerprint(requestId, canonical);
     } finally {
@@ -31,12 +31,12 @@ final class Fingerprint {
     }
   }
 
-  static byte[] ofRequest(TenantKeys keys, Blinded requestId, byte[] digest) {
-    return keys.fingerprint(requestId, ByteBuffer.allocate(1 + digest.length).put(REQUEST).put(digest).array());
+  static byte[] ofRequestHash(TenantKeys keys, BlindedName requestId, byte[] requestHash) {
+    return keys.fingerprint(requestId, ByteBuffer.allocate(1 + requestHash.length).put(REQUEST_HASH_MARKER).put(requestHash).array());
   }
 
   /** The same mutation yields the same bytes, whichever API it came through. */
-  private static byte[] canonical(Mutation mutation, Command command) {
+  private static byte[] canonicalBytes(Mutation mutation, Command command) {
     byte[] path = mutation.path().getBytes(UTF_8);
     byte[] content = mutation.content();
     byte[] salt = mutation.salt();

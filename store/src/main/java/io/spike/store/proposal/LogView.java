@@ -1,7 +1,7 @@
 package io.spike.store.proposal;
 
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.Subject;
@@ -24,7 +24,7 @@ public interface LogView {
   int rootEpoch();
 
   /** Blinded name of the command's stream. */
-  Blinded stream();
+  BlindedName stream();
 
   /** The wrapped keys that came with it. */
   List<WrappedKey> keys();
@@ -33,13 +33,13 @@ public interface LogView {
   byte @Nullable [] head();
 
   /** The stored head of another stream in the system tenant; null if nothing was ever written. */
-  byte @Nullable [] head(Subject subject, Blinded stream);
+  byte @Nullable [] head(Subject subject, BlindedName stream);
 
   /** Sequence of the newest entry. */
   long sequence();
 
   /** The state root after it, 32 bytes, not copied. */
-  byte[] root();
+  byte[] stateRoot();
 
   /** The log time that the command's entry would have, nanoseconds since 1970. */
   long logTime();

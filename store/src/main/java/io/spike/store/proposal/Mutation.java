@@ -13,7 +13,7 @@ public interface Mutation {
   /** The path, or the name of a tenant or policy, that the descriptor will hold and the stream is blinded from. */
   String path();
 
-  /** The command that the decider sees, once it is {@link Command#completed}. */
+  /** The command that the decider sees, once it is {@link Command#resolve}. */
   Command command();
 
   /** The value, for kinds that have one, and anything else that a retry must repeat exactly; not copied. */
@@ -64,24 +64,24 @@ public interface Mutation {
     return new Salted(path, command, value, Crypto.random(16));
   }
 
-  static Mutation because(String reason, String path, Command command) {
-    return because(reason, path, command, Plain.NOTHING);
+  static Mutation withReason(String reason, String path, Command command) {
+    return withReason(reason, path, command, Plain.NOTHING);
   }
 
   /** A mutation with a reason and a value, as in {@link #of(String, Command, byte[])}. */
-  static Mutation because(String reason, String path, Command command, byte[] value) {
-    return new Reasoned(path, command, value, reason);
+  static Mutation withReason(String reason, String path, Command command, byte[] value) {
+    return new WithReason(path, command, value, reason);
   }
 
   /**
    * The first of the mutations that were derived from a request and the state. Requires {@link
    * io.spike.store.cluster.FeatureLevel#PRECONDITIONS}.
    *
-   * @param requestDigest a hash of the request as its caller sent it. The log recognizes a retry by it, whatever mutations the retry has
+   * @param requestHash a hash of the request as its caller sent it. The log recognizes a retry by it, whatever mutations the retry has
    * @param precondition the proposal is refused unless all of these are still current
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Planned(String path, Command command, byte[] content, byte[] requestDigest, List<Revision> precondition)
+  record Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition)
       implements
         Mutation {}
 
@@ -89,9 +89,9 @@ public interface Mutation {
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
   record Salted(String path, Command command, byte[] content, byte[] salt) implements Mutation {}
 
-  /** See {@link #because}. */
+  /** See {@link #withReason}. */
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
-  record Reasoned(String path, Command command, byte[] content, String reason) implements Mutation {}
+  record WithReason(String path, Command command, byte[] content, String reason) implements Mutation {}
 
   /** See {@link #of(String, Command, byte[])}. */
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared

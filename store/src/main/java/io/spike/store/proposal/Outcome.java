@@ -19,9 +19,9 @@ public sealed interface Outcome {
    * @param clusterEpoch cluster epoch of the first entry
    * @param sequence sequence of the first entry; the others are consecutive
    * @param versions the version each command wrote, 0 for none
-   * @param repeated whether an earlier proposal with this request ID wrote them
+   * @param duplicate whether an earlier proposal with this request ID wrote them
    */
-  record Accepted(long clusterEpoch, long sequence, long logTime, List<Long> versions, boolean repeated)
+  record Accepted(long clusterEpoch, long sequence, long logTime, List<Long> versions, boolean duplicate)
       implements
         Outcome {}
 
@@ -33,7 +33,7 @@ public sealed interface Outcome {
     return switch (this) {
       case Accepted a -> {
         ByteBuffer out = ByteBuffer.allocate(1 + 1 + 8 * 3 + 2 + 8 * a.versions.size());
-        out.put((byte) 1).put((byte) (a.repeated ? 1 : 0));
+        out.put((byte) 1).put((byte) (a.duplicate ? 1 : 0));
         out.putLong(a.clusterEpoch).putLong(a.sequence).putLong(a.logTime).putShort((short) a.versions.size());
         a.versions.forEach(out::putLong);
         yield out.array();

@@ -2,7 +2,7 @@ package io.spike.store.proposal;
 
 import static io.spike.store.proposal.ProtoFields.wrap;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
@@ -21,14 +21,14 @@ import java.util.Optional;
  * @param commands at least one
  * @param precondition the revisions that must be current
  */
-public record Proposal(int tenant, Blinded actor, Blinded request, long validUntil, long tenantAuthorization,
+public record Proposal(int tenant, BlindedName actor, BlindedName request, long validUntil, long tenantAuthorization,
     long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands, List<Revision> precondition) {
 
   /** The only form so far. */
   public static final int FORMAT = 1;
 
   /** A proposal without a precondition. */
-  public Proposal(int tenant, Blinded actor, Blinded request, long validUntil, long tenantAuthorization,
+  public Proposal(int tenant, BlindedName actor, BlindedName request, long validUntil, long tenantAuthorization,
       long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands) {
     this(tenant, actor, request, validUntil, tenantAuthorization, systemAuthorization, rootEpoch, commands, List.of());
   }
@@ -41,7 +41,7 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
    * @param scopes numbers of the scopes that contain the path
    * @param payloads in ascending order of their codes
    */
-  public record EncryptedCommand(Command command, Blinded stream, int keyEpoch, List<Integer> scopes,
+  public record EncryptedCommand(Command command, BlindedName stream, int keyEpoch, List<Integer> scopes,
       List<EncryptedPayload> payloads) {
 
     public Optional<EncryptedPayload> payload(PayloadType type) {
@@ -84,7 +84,7 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
           .setSize(payload.info.size()).setCommitment(wrap(payload.info.commitment()))
           .setPayload(wrap(payload.stored)));
     }
-    encrypted.command.write(out);
+    encrypted.command.writeTo(out);
     return out.build();
   }
 }

@@ -20,14 +20,14 @@ public final class ProtoFields {
   }
 
   /** The bytes, which must have exactly this length. */
-  public static byte[] exactly(ByteString bytes, int length) {
+  public static byte[] requireLength(ByteString bytes, int length) {
     require(bytes.size() == length);
     return bytes.toByteArray();
   }
 
   /** Throws unless it holds. */
-  public static void require(boolean holds) {
-    if (!holds) {
+  public static void require(boolean condition) {
+    if (!condition) {
       throw new IllegalArgumentException("malformed proposal");
     }
   }

@@ -1,7 +1,7 @@
 package io.spike.store.proposal;
 
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import java.security.MessageDigest;
 
 /** A recently committed request, found by its ID, with the means to check whether a new request is a retry of it. */
@@ -9,13 +9,13 @@ public final class RecordedRequest {
 
   private final Outcome.Accepted outcome;
   private final TenantKeys keys;
-  private final Blinded id;
+  private final BlindedName requestId;
   private final byte[] fingerprint;
 
-  public RecordedRequest(Outcome.Accepted outcome, TenantKeys keys, Blinded id, byte[] fingerprint) {
+  public RecordedRequest(Outcome.Accepted outcome, TenantKeys keys, BlindedName requestId, byte[] fingerprint) {
     this.outcome = outcome;
     this.keys = keys;
-    this.id = id;
+    this.requestId = requestId;
     this.fingerprint = fingerprint.clone();
   }
 
@@ -24,12 +24,12 @@ public final class RecordedRequest {
   }
 
   /** Whether it was submitted as {@link Mutation.Planned} with this digest. */
-  public boolean hasDigest(byte[] requestDigest) {
-    return MessageDigest.isEqual(fingerprint, Fingerprint.ofRequest(keys, id, requestDigest));
+  public boolean matchesRequestHash(byte[] requestHash) {
+    return MessageDigest.isEqual(fingerprint, Fingerprint.ofRequestHash(keys, requestId, requestHash));
   }
 
   /** Whether the log would accept a proposal that begins with {@code first} as a retry of it. */
-  public boolean beganWith(Mutation first) {
-    return MessageDigest.isEqual(fingerprint, Fingerprint.of(keys, id, first, first.command()));
+  public boolean matchesFirstMutation(Mutation first) {
+    return MessageDigest.isEqual(fingerprint, Fingerprint.of(keys, requestId, first, first.command()));
   }
 }

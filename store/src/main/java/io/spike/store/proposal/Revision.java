@@ -1,6 +1,6 @@
 package io.spike.store.proposal;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 
 /**
@@ -9,7 +9,7 @@ import io.spike.store.entry.Subject;
  *
  * @param sequence the newest entry of its stream; 0 if it has none
  */
-public record Revision(int tenant, Subject subject, Blinded stream, long sequence) {
+public record Revision(int tenant, Subject subject, BlindedName stream, long sequence) {
 
   public Revision {
     if (subject != Subject.SECRET && subject != Subject.NOTE) {

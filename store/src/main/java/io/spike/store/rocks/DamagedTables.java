@@ -20,8 +20,8 @@ import org.rocksdb.Status;
  */
 final class DamagedTables {
 
-  private static final Pattern NAMED = Pattern.compile("\\S+\\.sst");
-  private static final Pattern BLAME = Pattern.compile(" The file \\S+ may be corrupted$");
+  private static final Pattern TABLE_NAME = Pattern.compile("\\S+\\.sst");
+  private static final Pattern MANIFEST_HINT = Pattern.compile(" The file \\S+ may be corrupted$");
 
   private DamagedTables() {}
 
@@ -33,17 +33,17 @@ final class DamagedTables {
     if (status == null || status.getCode() != Status.Code.Corruption) {
       return Optional.empty();
     }
-    String message = Database.clause(failure);
-    Matcher blame = BLAME.matcher(message);
-    if (NAMED.matcher(message).find()) {
-      return Optional.of(blame.replaceFirst(""));
+    String message = Database.describe(failure);
+    Matcher manifestHint = MANIFEST_HINT.matcher(message);
+    if (TABLE_NAME.matcher(message).find()) {
+      return Optional.of(manifestHint.replaceFirst(""));
     }
     for (Path table : tables(directory)) {
       try (Options options = new Options(); SstFileReader reader = new SstFileReader(options)) {
         reader.open(table.toString());
         reader.verifyChecksum();
       } catch (RocksDBException e) {
-        return Optional.of("table " + table + " is damaged: " + Database.clause(e));
+        return Optional.of("table " + table + " is damaged: " + Database.describe(e));
       }
     }
     return Optional.empty();

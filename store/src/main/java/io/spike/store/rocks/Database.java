@@ -64,22 +64,22 @@ public final class Database implements AutoCloseable {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
 
   private final Path directory;
-  private final DiskWatch watch;
+  private final DiskFaultHook faultHook;
   private final RocksDB db;
   private final Map<Family, ColumnFamilyHandle> handles = new EnumMap<>(Family.class);
   private final List<AutoCloseable> resources;
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
   /** Range deletes are never used, so RocksDB need not check each file for them. */
-  private final ReadOptions withoutRanges = new ReadOptions().setIgnoreRangeDeletions(true);
-  private final Consumer<DamagedException> damage;
+  private final ReadOptions withoutRangeDeletes = new ReadOptions().setIgnoreRangeDeletions(true);
+  private final Consumer<DamagedException> damageListener;
 
-  private Database(Path directory, DiskWatch watch, RocksDB db, List<ColumnFamilyHandle> handles,
-      List<AutoCloseable> resources, Consumer<DamagedException> damage) {
+  private Database(Path directory, DiskFaultHook faultHook, RocksDB db, List<ColumnFamilyHandle> handles,
+      List<AutoCloseable> resources, Consumer<DamagedException> damageListener) {
     this.directory = directory;
-    this.watch = watch;
+    this.faultHook = faultHook;
     this.db = db;
     this.resources = resources;
-    this.damage = damage;
+    this.damageListener = damageListener;
     for (Family family : Family.values()) {
       this.handles.put(family, handles.get(family.ordinal() + 1));
     }
@@ -90,20 +90,20 @@ public final class Database implements AutoCloseable {
     return open(directory, _ -> {});
   }
 
-  public static Database open(Path directory, Consumer<DamagedException> damage) throws IOException {
-    return open(directory, damage, DiskWatch.NONE);
+  public static Database open(Path directory, Consumer<DamagedException> damageListener) throws IOException {
+    return open(directory, damageListener, DiskFaultHook.NONE);
   }
 
   /**
    * Opens or creates the database. Exception messages are one sentence that names the directory.
    *
-   * @param damage notified of corruption on the thread that detects it, before that call fails; not for corruption
+   * @param damageListener notified of corruption on the thread that detects it, before that call fails; not for corruption
    *     found while opening
-   * @param watch sees every change of its files
+   * @param faultHook sees every change of its files
    * @throws DamagedException if its files are corrupt
    * @throws IOException for any other failure
    */
-  public static Database open(Path directory, Consumer<DamagedException> damage, DiskWatch watch) throws IOException {
+  public static Database open(Path directory, Consumer<DamagedException> damageListener, DiskFaultHook faultHook) throws IOException {
     NativeLibrary.load();
     Files.createDirectories(directory);
     requireManifest(directory);
@@ -112,7 +112,7 @@ public final class Database implements AutoCloseable {
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try {
       RocksDB db = RocksDB.open(setup.options, directory.toString(), setup.families, handles);
-      return new Database(directory, watch, db, handles, resources, damage);
+      return new Database(directory, faultHook, db, handles, resources, damageListener);
     } catch (RocksDBException e) {
       closeAll(resources);
       throw DamagedTables.find(directory, e)
@@ -173,19 +173,19 @@ public final class Database implements AutoCloseable {
 
     static Setup of(List<AutoCloseable> resources) {
       // RocksDB's default of 64 shards makes each too small for a large file's filter plus its share of the memtables.
-      Cache cache = own(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
-      DBOptions options = own(resources, new DBOptions()).setCreateIfMissing(true).setCreateMissingColumnFamilies(true)
+      Cache cache = track(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
+      DBOptions options = track(resources, new DBOptions()).setCreateIfMissing(true).setCreateMissingColumnFamilies(true)
           .setAtomicFlush(true)
-          .setWriteBufferManager(own(resources, new WriteBufferManager(MEMTABLE_BYTES, cache)))
+          .setWriteBufferManager(track(resources, new WriteBufferManager(MEMTABLE_BYTES, cache)))
           .setMaxBackgroundJobs(2).setKeepLogFileNum(3).setMaxLogFileSize(4L << 20)
           .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(512);
       BlockBasedTableConfig table = table(resources, cache, 10);
       ColumnFamilyOptions family = family(resources, table);
       // Most lookups during apply are misses (new secrets). Each checks a dozen files, so false positives must be rare.
-      ColumnFamilyOptions heads = seldomMerged(resources, table(resources, cache, 16), 24)
+      ColumnFamilyOptions heads = rarelyCompacted(resources, table(resources, cache, 16), 24)
           .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
       // Hardly any request id is looked up.
-      ColumnFamilyOptions requests = seldomMerged(resources, table, 32);
+      ColumnFamilyOptions requests = rarelyCompacted(resources, table, 32);
       List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
       descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
       for (Family f : Family.values()) {
@@ -200,12 +200,12 @@ public final class Database implements AutoCloseable {
 
     private static BlockBasedTableConfig table(List<AutoCloseable> resources, Cache cache, int filterBits) {
       return new BlockBasedTableConfig().setBlockCache(cache)
-          .setFilterPolicy(own(resources, new BloomFilter(filterBits))).setCacheIndexAndFilterBlocks(true)
+          .setFilterPolicy(track(resources, new BloomFilter(filterBits))).setCacheIndexAndFilterBlocks(true)
           .setPinL0FilterAndIndexBlocksInCache(true);
     }
 
     /** For random keys, where each compaction rewrites all files. */
-    private static ColumnFamilyOptions seldomMerged(List<AutoCloseable> resources, BlockBasedTableConfig table,
+    private static ColumnFamilyOptions rarelyCompacted(List<AutoCloseable> resources, BlockBasedTableConfig table,
         int flushes) {
       return family(resources, table).setLevel0FileNumCompactionTrigger(flushes)
           .setLevel0SlowdownWritesTrigger(2 * flushes)
@@ -214,7 +214,7 @@ public final class Database implements AutoCloseable {
 
     private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
       // Ciphertext does not compress; what is left is small.
-      return own(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
+      return track(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
           .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(MEMTABLE_BYTES / 3);
     }
   }
@@ -232,11 +232,11 @@ public final class Database implements AutoCloseable {
   public List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     try {
       List<byte @Nullable []> values = new ArrayList<>(keys.size());
-      values.addAll(db.multiGetAsList(withoutRanges, Collections.nCopies(keys.size(), handle(family)), keys));
+      values.addAll(db.multiGetAsList(withoutRangeDeletes, Collections.nCopies(keys.size(), handle(family)), keys));
       for (int i = 0; i < values.size(); i++) {
         if (values.get(i) == null) {
           // RocksDB also returns null for a read error. Only a single lookup tells them apart; filters make it cheap.
-          values.set(i, db.get(handle(family), withoutRanges, keys.get(i)));
+          values.set(i, db.get(handle(family), withoutRangeDeletes, keys.get(i)));
         }
       }
       return values;
@@ -246,8 +246,8 @@ public final class Database implements AutoCloseable {
   }
 
   /** A cursor for looking up ascending keys in the current contents. */
-  public Walk walk(Family family) {
-    return new Walk(read -> db.newIterator(handle(family), read),
+  public ForwardCursor cursor(Family family) {
+    return new ForwardCursor(read -> db.newIterator(handle(family), read),
         e -> new UncheckedIOException(report(failure("cannot be read", directory, e))));
   }
 
@@ -262,20 +262,20 @@ public final class Database implements AutoCloseable {
 
   /** What a scan calls for each row; return false to stop. */
   @FunctionalInterface
-  public interface Row {
+  public interface RowVisitor {
     /** Receives one row, in key order; the callee owns the arrays. */
     boolean visit(byte[] key, byte[] value);
   }
 
   /** Walks rows whose key starts with {@code prefix}, from {@code from} on, over one consistent view. */
-  public void scan(Family family, byte[] prefix, byte[] from, Row row) {
+  public void scan(Family family, byte[] prefix, byte[] from, RowVisitor row) {
     try (ReadOptions read = new ReadOptions()) {
       scan(family, prefix, from, row, read);
     }
   }
 
-  public Frozen freeze() {
-    return new Frozen(this, db);
+  public DatabaseSnapshot snapshot() {
+    return new DatabaseSnapshot(this, db);
   }
 
   byte @Nullable [] get(Family family, byte[] key, ReadOptions read) {
@@ -286,7 +286,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  void scan(Family family, byte[] prefix, byte[] from, Row row, ReadOptions read) {
+  void scan(Family family, byte[] prefix, byte[] from, RowVisitor row, ReadOptions read) {
     try (RocksIterator rows = db.newIterator(handle(family), read)) {
       for (rows.seek(from); rows.isValid(); rows.next()) {
         byte[] key = rows.key();
@@ -306,7 +306,7 @@ public final class Database implements AutoCloseable {
 
   /** Writes all changes atomically; faster if they are grouped by family and sorted by key. */
   public void write(List<Change> changes) throws IOException {
-    watch.at(DiskStep.BEFORE_BATCH);
+    faultHook.onStep(DiskStep.BEFORE_BATCH);
     try (WriteBatch batch = new WriteBatch()) {
       for (Change change : changes) {
         byte[] value = change.value();
@@ -320,7 +320,7 @@ public final class Database implements AutoCloseable {
     } catch (RocksDBException e) {
       throw report(failure("cannot be written", directory, e));
     }
-    watch.at(DiskStep.AFTER_BATCH);
+    faultHook.onStep(DiskStep.AFTER_BATCH);
   }
 
   /** Flushes and writes a consistent, fsynced copy to a directory that does not exist yet. */
@@ -331,15 +331,15 @@ public final class Database implements AutoCloseable {
     } catch (RocksDBException e) {
       throw report(failure("cannot be copied to " + copy, directory, e));
     }
-    watch.at(DiskStep.COPY_WRITTEN);
+    faultHook.onStep(DiskStep.COPY_WRITTEN);
     // Table files are hard links to files that RocksDB has synced; the rest are copies.
     FileTrees.forceAll(copy, file -> !file.toString().endsWith(".sst"));
-    watch.at(DiskStep.COPY_FORCED);
+    faultHook.onStep(DiskStep.COPY_FORCED);
   }
 
   /** Compacts a column family to the bottom level, so that its files hold no deleted or overwritten data. */
   public void compact(Family family) throws IOException {
-    watch.at(DiskStep.BEFORE_COMPACTION);
+    faultHook.onStep(DiskStep.BEFORE_COMPACTION);
     try (CompactRangeOptions options = new CompactRangeOptions()
         .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
         .setExclusiveManualCompaction(false)) {
@@ -347,18 +347,18 @@ public final class Database implements AutoCloseable {
     } catch (RocksDBException e) {
       throw report(failure("cannot be compacted", directory, e));
     }
-    watch.at(DiskStep.AFTER_COMPACTION);
+    faultHook.onStep(DiskStep.AFTER_COMPACTION);
   }
 
   /** Flushes all column families atomically, while writes continue. */
   public void flush() throws IOException {
-    watch.at(DiskStep.BEFORE_FLUSH);
+    faultHook.onStep(DiskStep.BEFORE_FLUSH);
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       db.flush(flush, List.copyOf(handles.values()));
     } catch (RocksDBException e) {
       throw report(failure("cannot be flushed", directory, e));
     }
-    watch.at(DiskStep.AFTER_FLUSH);
+    faultHook.onStep(DiskStep.AFTER_FLUSH);
   }
 
   /** The size of its tables on disk. */
@@ -367,7 +367,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** Whether RocksDB is throttling or stalling writes because compaction is not keeping up. */
-  public boolean slowsWrites() {
+  public boolean isThrottlingWrites() {
     return sum("rocksdb.is-write-stopped") + sum("rocksdb.actual-delayed-write-rate") > 0;
   }
 
@@ -399,12 +399,12 @@ public final class Database implements AutoCloseable {
       handles.values().forEach(ColumnFamilyHandle::close);
       db.close();
       withoutWal.close();
-      withoutRanges.close();
+      withoutRangeDeletes.close();
       closeAll(resources);
     }
   }
 
-  private static <T extends AutoCloseable> T own(List<AutoCloseable> resources, T resource) {
+  private static <T extends AutoCloseable> T track(List<AutoCloseable> resources, T resource) {
     resources.add(resource);
     return resource;
   }
@@ -421,7 +421,7 @@ public final class Database implements AutoCloseable {
 
   private IOException report(IOException failure) {
     if (failure instanceof DamagedException damaged) {
-      damage.accept(damaged);
+      damageListener.accept(damaged);
     }
     return failure;
   }
@@ -432,7 +432,7 @@ public final class Database implements AutoCloseable {
 
   /** A one-sentence exception for a failure, which distinguishes corruption from other errors. */
   static IOException failure(String what, RocksDBException e) {
-    String message = what + ": " + clause(e);
+    String message = what + ": " + describe(e);
     return isDamage(e) ? new DamagedException(message, e) : new IOException(message, e);
   }
 
@@ -444,7 +444,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** RocksDB's message as one clause. */
-  static String clause(RocksDBException e) {
+  static String describe(RocksDBException e) {
     return String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " ").replaceAll("\\.+$", "");
   }
 }

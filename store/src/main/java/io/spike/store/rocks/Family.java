@@ -44,7 +44,7 @@ public enum Family {
   }
 
   /** The family of a {@link #number} from 1 on; throws {@link IllegalArgumentException} for another. */
-  public static Family numbered(int number) {
+  public static Family ofNumber(int number) {
     for (Family family : values()) {
       if (number > 0 && family.number() == number) {
         return family;

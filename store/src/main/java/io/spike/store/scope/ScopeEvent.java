@@ -2,16 +2,16 @@ package io.spike.store.scope;
 
 import static io.spike.store.proposal.ProtoFields.require;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.TenantSetting;
@@ -48,13 +48,13 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
+    public Command resolve(String path, EncryptionContext log) {
       return scope == AT_PATH ? new ScopeLimited(log.scope(path), changes) : this;
     }
 
     /** Later commands in the same proposal would not know the scope and would not be counted. */
     @Override
-    public boolean isSafe(boolean isLast) {
+    public boolean passesStrictValidation(boolean isLast) {
       return isLast;
     }
 
@@ -70,8 +70,8 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public byte[] facts() {
-      return changes.put(ByteBuffer.allocate(4 + changes.size()).putInt(scope)).array();
+    public byte[] encodeData() {
+      return changes.put(ByteBuffer.allocate(4 + changes.encodedSize()).putInt(scope)).array();
     }
 
     @Override
@@ -81,8 +81,8 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getLimitScopeBuilder().setScope(scope).addAllLimits(changes.encoded());
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getLimitScopeBuilder().setScope(scope).addAllLimits(changes.toProto());
     }
   }
 
@@ -97,13 +97,13 @@ public sealed interface ScopeEvent extends Event, Command {
     @Override
     public Decision decide(LogView log) {
       byte[] head = log.head();
-      return head != null && ScopeHead.decode(head).counted() != 0
+      return head != null && ScopeHead.decode(head).countSequence() != 0
           ? Decision.refuse(new Refusal.NothingNew())
           : Decision.accept(this, head != null);
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 8 * 3).putInt(scope).putLong(use.secrets()).putLong(use.versions())
           .putLong(use.bytes()).array();
     }
@@ -114,40 +114,40 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getCountScopeBuilder().setScope(scope).setSecrets(use.secrets()).setVersions(use.versions())
           .setBytes(use.bytes());
     }
   }
 
   @Override
-  default Optional<Blinded> onlyStream() {
+  default Optional<BlindedName> fixedStream() {
     return Optional.of(ScopeHead.stream(scope()));
   }
 
   @Override
-  default long last(byte[] head) {
-    return ScopeHead.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return ScopeHead.decode(head).lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     long sequence = header.sequence();
     byte[] head = fold.head();
-    Blinded use = Usage.stream(header.tenant(), scope());
+    BlindedName use = Usage.stream(header.tenant(), scope());
     if (head == null) {
-      fold.put(Subject.USE, use, Usage.NONE.encode());
+      fold.putHead(Subject.USE, use, Usage.NONE.encode());
       // Proposals in flight do not name this scope, so they must be authorized and encrypted again.
-      fold.changePermissions(header.tenant());
+      fold.markPermissionsChanged(header.tenant());
     }
     ScopeHead old = head == null ? new ScopeHead(sequence, 0, 0, TenantSettings.NONE) : ScopeHead.decode(head);
     switch (this) {
       case ScopeLimited e ->
-        fold.put(new ScopeHead(old.named(), sequence, old.counted(), old.limits().with(e.changes)).encode());
+        fold.putHead(new ScopeHead(old.firstSequence(), sequence, old.countSequence(), old.limits().with(e.changes)).encode());
       case ScopeCounted e -> {
-        fold.put(new ScopeHead(old.named(), sequence, sequence, old.limits()).encode());
+        fold.putHead(new ScopeHead(old.firstSequence(), sequence, sequence, old.limits()).encode());
         byte[] since = fold.head(Subject.USE, use);
-        fold.put(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
+        fold.putHead(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
       }
     }
   }

@@ -2,7 +2,7 @@ package io.spike.store.scrub;
 
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.ScrubRange;
-import io.spike.store.log.FrozenRows;
+import io.spike.store.log.StoreSnapshot;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.rocks.Family;
 import java.nio.ByteBuffer;
@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 public final class Scrub {
 
   /** Bytes read between two rate checks, while the store is held open. */
-  private static final int CHUNK = 256 * 1024;
+  private static final int MAX_CHUNK_BYTES = 256 * 1024;
 
-  private final FrozenRows rows;
+  private final StoreSnapshot snapshot;
   private final ScrubRange range;
   private final Throttle throttle;
   private final MessageDigest digest = Crypto.sha256();
-  private long left;
-  private int chunk;
+  private long remainingBytes;
+  private int chunkBytes;
   private int family;
   private byte[] from;
-  private @Nullable String fault;
+  private @Nullable String corruption;
 
-  private Scrub(FrozenRows rows, ScrubRange range, Throttle throttle) {
-    this.rows = rows;
+  private Scrub(StoreSnapshot snapshot, ScrubRange range, Throttle throttle) {
+    this.snapshot = snapshot;
     this.range = range;
     this.throttle = throttle;
-    this.left = range.limit();
+    this.remainingBytes = range.limit();
     this.family = range.family();
     this.from = range.from();
   }
@@ -46,51 +46,51 @@ public final class Scrub {
    * @throws IllegalStateException if the snapshot was closed
    * @throws java.io.UncheckedIOException if the store cannot be read, which is also a finding
    */
-  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Throttle throttle)
+  public static Optional<RowDigest> hash(StoreSnapshot snapshot, ScrubRange range, Throttle throttle)
       throws InterruptedException {
-    return new Scrub(rows, range, throttle).run();
+    return new Scrub(snapshot, range, throttle).run();
   }
 
   private Optional<RowDigest> run() throws InterruptedException {
-    while (left > 0 && family <= ScrubRange.FAMILIES) {
-      chunk = 0;
-      boolean[] ended = {true};
-      rows.scan(Family.numbered(family), from, (key, value) -> {
-        take(key, value);
-        ended[0] = left > 0 && chunk < CHUNK;
-        return ended[0];
+    while (remainingBytes > 0 && family <= ScrubRange.FAMILIES) {
+      chunkBytes = 0;
+      boolean[] familyFinished = {true};
+      snapshot.scan(Family.ofNumber(family), from, (key, value) -> {
+        hashRow(key, value);
+        familyFinished[0] = remainingBytes > 0 && chunkBytes < MAX_CHUNK_BYTES;
+        return familyFinished[0];
       });
-      if (ended[0]) {
+      if (familyFinished[0]) {
         family++;
         from = new byte[0];
       }
-      if (!throttle.read(chunk)) {
+      if (!throttle.acquire(chunkBytes)) {
         return Optional.empty();
       }
     }
     Optional<ScrubRange> next = family > ScrubRange.FAMILIES
         ? Optional.empty()
         : Optional.of(new ScrubRange(family, from, range.limit()));
-    return Optional.of(new RowDigest(digest.digest(), next, Optional.ofNullable(fault)));
+    return Optional.of(new RowDigest(digest.digest(), next, Optional.ofNullable(corruption)));
   }
 
-  private void take(byte[] key, byte[] value) {
+  private void hashRow(byte[] key, byte[] value) {
     digest.update(ByteBuffer.allocate(5).put((byte) family).putInt(key.length).flip());
     digest.update(key);
     digest.update(ByteBuffer.allocate(4).putInt(value.length).flip());
     digest.update(value);
-    if (fault == null && family == Family.ENTRIES.number()) {
+    if (corruption == null && family == Family.ENTRIES.number()) {
       checkLeaf(ByteBuffer.wrap(key).getLong(), value);
     }
-    left -= key.length + value.length;
-    chunk += key.length + value.length;
+    remainingBytes -= key.length + value.length;
+    chunkBytes += key.length + value.length;
     from = Arrays.copyOf(key, key.length + 1);
   }
 
   private void checkLeaf(long sequence, byte[] stored) {
-    byte[] leaf = rows.leaf(sequence);
+    byte[] leaf = snapshot.merkleLeaf(sequence);
     if (leaf == null || !Arrays.equals(leaf, TreeHash.leaf(stored))) {
-      fault = "entry " + sequence + " does not match its leaf hash in the Merkle tree";
+      corruption = "entry " + sequence + " does not match its leaf hash in the Merkle tree";
     }
   }
 }

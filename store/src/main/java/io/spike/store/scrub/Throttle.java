@@ -7,14 +7,14 @@ public final class Throttle {
 
   private final long bytesPerSecond;
   private final long limitNanos;
-  private final long began = System.nanoTime();
-  private long read;
+  private final long startNanos = System.nanoTime();
+  private long bytesRead;
 
   /**
    * Starts now.
    *
    * @param bytesPerSecond maximum average rate
-   * @param limitSeconds {@link #read} returns false after this time
+   * @param limitSeconds {@link #bytesRead} returns false after this time
    */
   public Throttle(long bytesPerSecond, long limitSeconds) {
     this.bytesPerSecond = bytesPerSecond;
@@ -22,14 +22,14 @@ public final class Throttle {
   }
 
   /** Records that {@code bytes} were read and waits until more are allowed; false if the time is up. */
-  public boolean read(long bytes) throws InterruptedException {
-    read += bytes;
-    long due = (long) ((double) read / bytesPerSecond * TimeUnit.SECONDS.toNanos(1));
-    long now = System.nanoTime() - began;
-    if (Math.max(due, now) > limitNanos) {
+  public boolean acquire(long bytes) throws InterruptedException {
+    bytesRead += bytes;
+    long dueNanos = (long) ((double) bytesRead / bytesPerSecond * TimeUnit.SECONDS.toNanos(1));
+    long elapsedNanos = System.nanoTime() - startNanos;
+    if (Math.max(dueNanos, elapsedNanos) > limitNanos) {
       return false;
     }
-    TimeUnit.NANOSECONDS.sleep(due - now);
+    TimeUnit.NANOSECONDS.sleep(dueNanos - elapsedNanos);
     return true;
   }
 }

@@ -23,7 +23,7 @@ public final class PruneDecider {
    * The history period: how long a value is kept after its version was soft-deleted or dropped. 30 days of log time, in
    * nanoseconds.
    */
-  public static final long HISTORY = 30L * 24 * 60 * 60 * 1_000_000_000;
+  public static final long HISTORY_PERIOD_NANOS = 30L * 24 * 60 * 60 * 1_000_000_000;
 
   private PruneDecider() {}
 
@@ -42,9 +42,9 @@ public final class PruneDecider {
       return Decision.refuse(new Refusal.Malformed());
     }
     Set<Long> dropped = new HashSet<>();
-    for (long drop : command.drops()) {
-      Optional<Entry> entry = log.entry(drop).filter(found -> isOver(found.header().logTime(), now));
-      if (entry.isPresent() && entry.get().event() instanceof SecretEvent.VersionArrived arrived) {
+    for (long drop : command.droppingEntries()) {
+      Optional<Entry> entry = log.entry(drop).filter(found -> hasHistoryPeriodElapsed(found.header().logTime(), now));
+      if (entry.isPresent() && entry.get().event() instanceof SecretEvent.VersionAdded arrived) {
         dropped.addAll(arrived.dropped());
       }
     }
@@ -52,22 +52,22 @@ public final class PruneDecider {
     secret.versions().forEach(version -> present.put(version.number(), version));
     List<Long> versions = new ArrayList<>();
     for (long entry : command.entries()) {
-      Optional<Long> number = SecretDecider.written(log, entry);
+      Optional<Long> number = SecretDecider.versionWrittenBy(log, entry);
       if (number.isEmpty()) {
         return Decision.refuse(new Refusal.Malformed());
       }
-      Optional<Version> kept = Optional.ofNullable(present.get(number.get()));
-      boolean over = kept.map(version -> version.hidden() && isOver(version.deleted(), now))
+      Optional<Version> retained = Optional.ofNullable(present.get(number.get()));
+      boolean due = retained.map(version -> version.isSoftDeleted() && hasHistoryPeriodElapsed(version.withSoftDeleted(), now))
           .orElse(dropped.contains(number.get()));
-      if (!over || !log.holdsValue(entry)) {
+      if (!due || !log.hasValue(entry)) {
         return Decision.refuse(new Refusal.NothingNew());
       }
-      kept.ifPresent(version -> versions.add(version.number()));
+      retained.ifPresent(version -> versions.add(version.number()));
     }
-    return Decision.change(secret.generation(), new SecretEvent.SecretPruned(List.copyOf(versions), command.entries()));
+    return Decision.acceptChange(secret.generation(), new SecretEvent.SecretPruned(List.copyOf(versions), command.entries()));
   }
 
-  private static boolean isOver(long since, long now) {
-    return now - since >= HISTORY;
+  private static boolean hasHistoryPeriodElapsed(long since, long now) {
+    return now - since >= HISTORY_PERIOD_NANOS;
   }
 }

@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  * @param maxVersions number of versions kept
  * @param created when the first version was written, by the clock of the deployment that wrote it
  * @param updated when the current version last changed, likewise
- * @param named sequence of the entry whose descriptor holds the path
- * @param last sequence of the stream's newest entry
+ * @param firstSequence sequence of the entry whose descriptor holds the path
+ * @param lastSequence sequence of the stream's newest entry
  * @param versions the versions kept, including soft-deleted ones, ascending
  */
 public record Secret(long generation, long current, long oldest, long highest, int maxVersions, long created,
-    long updated, long named, long last, List<Version> versions) {
+    long updated, long firstSequence, long lastSequence, List<Version> versions) {
 
   private static final int FORMAT = 1;
-  private static final int VERSION = 5 * 8;
-  private static final int NAMED = 2 + 8 * 4 + 4 + 8 * 2;
+  private static final int VERSION_BYTES = 5 * 8;
+  private static final int FIRST_SEQUENCE_OFFSET = 2 + 8 * 4 + 4 + 8 * 2;
 
   /**
    * One version.
@@ -41,14 +41,14 @@ public record Secret(long generation, long current, long oldest, long highest, i
    * @param number from 1
    * @param sequence the entry that wrote it
    * @param created log time of that entry, or the original time for an imported version
-   * @param deleted when it was soft-deleted, 0 if it is not
+   * @param withSoftDeleted when it was soft-deleted, 0 if it is not
    * @param destroyed when its value was permanently removed, 0 if it still exists
    */
-  public record Version(long number, long sequence, long created, long deleted, long destroyed) {
+  public record Version(long number, long sequence, long created, long withSoftDeleted, long destroyed) {
 
     /** Whether readers may see it. */
     public boolean live() {
-      return deleted == 0 && destroyed == 0;
+      return withSoftDeleted == 0 && destroyed == 0;
     }
 
     /** Whether its value still exists, live or soft-deleted. */
@@ -57,8 +57,8 @@ public record Secret(long generation, long current, long oldest, long highest, i
     }
 
     /** Whether undelete can bring it back. */
-    public boolean hidden() {
-      return deleted != 0 && destroyed == 0;
+    public boolean isSoftDeleted() {
+      return withSoftDeleted != 0 && destroyed == 0;
     }
 
     private Version withDeleted(long time) {
@@ -66,7 +66,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     }
 
     private Version withDestroyed(long time) {
-      return new Version(number, sequence, created, deleted, time);
+      return new Version(number, sequence, created, withSoftDeleted, time);
     }
   }
 
@@ -76,7 +76,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
   }
 
   /** How many of its versions have their value. */
-  int values() {
+  int valueCount() {
     return Math.toIntExact(versions.stream().filter(Version::hasValue).count());
   }
 
@@ -85,8 +85,8 @@ public record Secret(long generation, long current, long oldest, long highest, i
     if (numbers.isEmpty()) {
       return List.of();
     }
-    Set<Long> those = Set.copyOf(numbers);
-    return versions.stream().filter(version -> those.contains(version.number)).toList();
+    Set<Long> selected = Set.copyOf(numbers);
+    return versions.stream().filter(version -> selected.contains(version.number)).toList();
   }
 
   /** The versions with these numbers that still have their value. */
@@ -112,18 +112,18 @@ public record Secret(long generation, long current, long oldest, long highest, i
   public static Secret evolve(@Nullable Secret secret, Header header, SecretEvent event) {
     return switch (event) {
       case SecretEvent.SecretWritten e ->
-        new Arrival(header, header.logTime(), header.logTime(), e.maxVersions(), e.dropped())
-            .at(secret);
+        new NewVersion(header, header.logTime(), header.logTime(), e.maxVersions(), e.dropped())
+            .addTo(secret);
       case SecretEvent.SecretImported e ->
-        new Arrival(header, e.created(), e.secretCreated(), e.maxVersions(), e.dropped())
-            .at(secret);
-      case SecretEvent.SecretDeleted e -> existing(secret).deleted(header, e.versions());
-      case SecretEvent.SecretUndeleted e -> existing(secret).undeleted(header, e.versions());
-      case SecretEvent.ValuesRemoved e -> existing(secret).destroyed(header, e.versions());
+        new NewVersion(header, e.created(), e.secretCreated(), e.maxVersions(), e.dropped())
+            .addTo(secret);
+      case SecretEvent.SecretDeleted e -> requireExisting(secret).withSoftDeleted(header, e.versions());
+      case SecretEvent.SecretUndeleted e -> requireExisting(secret).withUndeleted(header, e.versions());
+      case SecretEvent.ValuesRemoved e -> requireExisting(secret).destroyed(header, e.versions());
     };
   }
 
-  static Secret existing(@Nullable Secret secret) {
+  static Secret requireExisting(@Nullable Secret secret) {
     if (secret == null) {
       throw new IllegalArgumentException("the first event of a secret must write a version");
     }
@@ -131,51 +131,51 @@ public record Secret(long generation, long current, long oldest, long highest, i
   }
 
   /** A newly written or imported version, with its creation time and that of the secret if this version creates it. */
-  private record Arrival(Header header, long created, long secretCreated, int maxVersions, List<Long> dropped) {
+  private record NewVersion(Header header, long created, long secretCreated, int maxVersions, List<Long> dropped) {
 
-    Secret at(@Nullable Secret secret) {
+    Secret addTo(@Nullable Secret secret) {
       Version version = new Version(header.version(), header.sequence(), created, 0, 0);
       if (secret == null) {
         return new Secret(header.generation(), version.number, version.number, version.number, maxVersions,
             secretCreated, created, header.sequence(), header.sequence(), List.of(version));
       }
-      Set<Long> gone = Set.copyOf(dropped);
+      Set<Long> droppedNumbers = Set.copyOf(dropped);
       List<Version> kept = new ArrayList<>(secret.versions.size() + 1);
       for (Version old : secret.versions) {
-        if (!gone.contains(old.number)) {
+        if (!droppedNumbers.contains(old.number)) {
           kept.add(old);
         }
       }
       kept.add(version);
       long oldest = dropped.isEmpty() ? secret.oldest : kept.getFirst().number;
       return new Secret(header.generation(), version.number, oldest, version.number, maxVersions, secret.created,
-          created, secret.named, header.sequence(), List.copyOf(kept));
+          created, secret.firstSequence, header.sequence(), List.copyOf(kept));
     }
   }
 
-  private Secret deleted(Header header, List<Long> numbers) {
-    return without(header, numbers, version -> version.withDeleted(header.logTime()));
+  private Secret withSoftDeleted(Header header, List<Long> numbers) {
+    return withUnreadableVersions(header, numbers, version -> version.withDeleted(header.logTime()));
   }
 
   private Secret destroyed(Header header, List<Long> numbers) {
-    return without(header, numbers, version -> version.withDestroyed(header.logTime()));
+    return withUnreadableVersions(header, numbers, version -> version.withDestroyed(header.logTime()));
   }
 
-  private Secret without(Header header, List<Long> numbers, UnaryOperator<Version> ended) {
-    Set<Long> those = Set.copyOf(numbers);
-    List<Version> next = versions.stream().map(v -> those.contains(v.number) ? ended.apply(v) : v).toList();
-    boolean hitCurrent = numbers.contains(current);
-    long newCurrent = hitCurrent ? highestLive(next) : current;
+  private Secret withUnreadableVersions(Header header, List<Long> numbers, UnaryOperator<Version> change) {
+    Set<Long> selected = Set.copyOf(numbers);
+    List<Version> next = versions.stream().map(v -> selected.contains(v.number) ? change.apply(v) : v).toList();
+    boolean affectsCurrent = numbers.contains(current);
+    long newCurrent = affectsCurrent ? highestLive(next) : current;
     return new Secret(generation, newCurrent, lowestLive(next), highest, maxVersions, created,
-        hitCurrent ? header.logTime() : updated, named, header.sequence(), next);
+        affectsCurrent ? header.logTime() : updated, firstSequence, header.sequence(), next);
   }
 
-  private Secret undeleted(Header header, List<Long> numbers) {
-    Set<Long> those = Set.copyOf(numbers);
-    List<Version> next = versions.stream().map(v -> those.contains(v.number) ? v.withDeleted(0) : v).toList();
+  private Secret withUndeleted(Header header, List<Long> numbers) {
+    Set<Long> selected = Set.copyOf(numbers);
+    List<Version> next = versions.stream().map(v -> selected.contains(v.number) ? v.withDeleted(0) : v).toList();
     long restored = numbers.getLast();
     return new Secret(generation, Math.max(restored, current), lowestLive(next), highest, maxVersions, created,
-        restored > current ? header.logTime() : updated, named, header.sequence(), next);
+        restored > current ? header.logTime() : updated, firstSequence, header.sequence(), next);
   }
 
   private static long highestLive(List<Version> versions) {
@@ -188,22 +188,22 @@ public record Secret(long generation, long current, long oldest, long highest, i
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(2 + 8 * 4 + 4 + 8 * 4 + 4 + VERSION * versions.size());
+    ByteBuffer out = ByteBuffer.allocate(2 + 8 * 4 + 4 + 8 * 4 + 4 + VERSION_BYTES * versions.size());
     out.putShort((short) FORMAT).putLong(generation).putLong(current).putLong(oldest)
         .putLong(highest);
-    out.putInt(maxVersions).putLong(created).putLong(updated).putLong(named)
-        .putLong(last).putInt(versions.size());
+    out.putInt(maxVersions).putLong(created).putLong(updated).putLong(firstSequence)
+        .putLong(lastSequence).putInt(versions.size());
     for (Version v : versions) {
-      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.deleted()).putLong(v.destroyed());
+      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.withSoftDeleted()).putLong(v.destroyed());
     }
     return out.array();
   }
 
-  /** The {@link Secret#named} of a stored head, without reading the rest. */
-  public static long named(byte[] stored) {
+  /** The {@link Secret#firstSequence} of a stored head, without reading the rest. */
+  public static long firstSequence(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
     Fields.requireFormat(in, FORMAT, "secret head");
-    return in.getLong(NAMED);
+    return in.getLong(FIRST_SEQUENCE_OFFSET);
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
@@ -217,13 +217,13 @@ public record Secret(long generation, long current, long oldest, long highest, i
     int maxVersions = in.getInt();
     long created = in.getLong();
     long updated = in.getLong();
-    long named = in.getLong();
-    long last = in.getLong();
+    long firstSequence = in.getLong();
+    long lastSequence = in.getLong();
     List<Version> versions = new ArrayList<>();
     for (int n = in.getInt(); n > 0; n--) {
       versions.add(new Version(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong()));
     }
-    return new Secret(generation, current, oldest, highest, maxVersions, created, updated, named, last,
+    return new Secret(generation, current, oldest, highest, maxVersions, created, updated, firstSequence, lastSequence,
         List.copyOf(versions));
   }
 }

@@ -6,7 +6,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.LogView;
 import java.util.List;
 import java.util.OptionalLong;
@@ -39,7 +39,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       var body = out.getWriteSecretBuilder().setMaxVersions(maxVersions);
       expectedVersion.ifPresent(body::setExpectedVersion);
     }
@@ -47,11 +47,11 @@ public sealed interface SecretCommand extends Command {
 
   /**
    * Writes the mutation's value as a new version and changes the number of versions kept. Requires {@link
-   * io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
+   * io.spike.store.cluster.FeatureLevel#EXPECTED_VERSIONS}.
    *
    * @param maxVersions 1 to {@value #MAX_VERSIONS_KEPT}
    */
-  record WriteKeeping(int maxVersions) implements SecretCommand {
+  record WriteWithMaxVersions(int maxVersions) implements SecretCommand {
 
     @Override
     public EntryKind kind() {
@@ -59,7 +59,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getWriteSecretBuilder().setMaxVersions(maxVersions).setKeepsFromHere(true);
     }
   }
@@ -78,7 +78,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getDeleteVersionsBuilder().addAllVersions(versions);
     }
   }
@@ -97,7 +97,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getUndeleteVersionsBuilder().addAllVersions(versions);
     }
   }
@@ -122,8 +122,8 @@ public sealed interface SecretCommand extends Command {
 
     /** The versions may have been dropped, now or by the time this is applied; their entries locate the values. */
     @Override
-    public Command completed(String path, LogAtEncryption log) {
-      return new DestroyVersions(versions, log.valuesOf(path, versions));
+    public Command resolve(String path, EncryptionContext log) {
+      return new DestroyVersions(versions, log.valueSequencesOf(path, versions));
     }
 
     @Override
@@ -132,7 +132,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getDestroyVersionsBuilder().addAllVersions(versions).addAllEntries(entries);
     }
   }
@@ -141,9 +141,9 @@ public sealed interface SecretCommand extends Command {
    * Removes values that have been unreadable for the history period.
    *
    * @param entries the entries that wrote the versions, ascending, never empty
-   * @param drops the entries that dropped those versions that the secret no longer has
+   * @param droppingEntries the entries that dropped those versions that the secret no longer has
    */
-  record PruneVersions(List<Long> entries, List<Long> drops) implements SecretCommand {
+  record PruneVersions(List<Long> entries, List<Long> droppingEntries) implements SecretCommand {
 
     @Override
     public EntryKind kind() {
@@ -156,8 +156,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getPruneVersionsBuilder().addAllEntries(entries).addAllDrops(drops);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getPruneVersionsBuilder().addAllEntries(entries).addAllDrops(droppingEntries);
     }
   }
 
@@ -182,7 +182,7 @@ public sealed interface SecretCommand extends Command {
 
     /** After the highest possible number, later writes could not be numbered. */
     @Override
-    public boolean isSafe(boolean isLast) {
+    public boolean passesStrictValidation(boolean isLast) {
       return version <= MAX_VERSION;
     }
 
@@ -192,7 +192,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getImportSecretBuilder().setVersion(version).setCreated(created).setSecretCreated(secretCreated)
           .setMaxVersions(maxVersions);
     }
@@ -200,79 +200,79 @@ public sealed interface SecretCommand extends Command {
 
   /**
    * Runs a command only if the version that the caller saw is still current. Requires {@link
-   * FeatureLevel#EXPECTATIONS}, since older releases would skip the check.
+   * FeatureLevel#EXPECTED_VERSIONS}, since older releases would skip the check.
    *
    * @param expectedVersion 0 for none
-   * @param then a command without its own expected current version
+   * @param inner a command without its own expected current version
    */
-  record IfCurrent(long expectedVersion, SecretCommand then) implements SecretCommand {
+  record IfCurrent(long expectedVersion, SecretCommand inner) implements SecretCommand {
 
     @Override
     public EntryKind kind() {
-      return then.kind();
+      return inner.kind();
     }
 
     @Override
-    public int since() {
-      return Math.max(then.since(), FeatureLevel.EXPECTATIONS);
+    public int minFeatureLevel() {
+      return Math.max(inner.minFeatureLevel(), FeatureLevel.EXPECTED_VERSIONS);
     }
 
     @Override
-    public boolean isSafe(boolean isLast) {
-      return then.isSafe(isLast);
+    public boolean passesStrictValidation(boolean isLast) {
+      return inner.passesStrictValidation(isLast);
     }
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
-      return new IfCurrent(expectedVersion, (SecretCommand) then.completed(path, log));
+    public Command resolve(String path, EncryptionContext log) {
+      return new IfCurrent(expectedVersion, (SecretCommand) inner.resolve(path, log));
     }
 
     @Override
     public RequestFingerprint fingerprint() {
-      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(),
+      return new RequestFingerprint(inner.fingerprint().kind(), inner.fingerprint().numbers(),
           OptionalLong.of(expectedVersion));
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      then.write(out);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      inner.writeTo(out);
       out.setExpectedVersion(expectedVersion);
     }
   }
 
   /**
    * Runs a command only if there is no version, live or not, that the caller did not see. Requires {@link
-   * io.spike.store.cluster.FeatureLevel#EXPECTATIONS}.
+   * io.spike.store.cluster.FeatureLevel#EXPECTED_VERSIONS}.
    *
    * @param expectedHighest the highest number ever assigned, 0 for none
-   * @param then a command without its own expectation
+   * @param inner a command without its own expectation
    */
-  record IfNewest(long expectedHighest, SecretCommand then) implements SecretCommand {
+  record IfNewest(long expectedHighest, SecretCommand inner) implements SecretCommand {
 
     @Override
     public EntryKind kind() {
-      return then.kind();
+      return inner.kind();
     }
 
     @Override
-    public boolean isSafe(boolean isLast) {
-      return then.isSafe(isLast);
+    public boolean passesStrictValidation(boolean isLast) {
+      return inner.passesStrictValidation(isLast);
     }
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
-      return new IfNewest(expectedHighest, (SecretCommand) then.completed(path, log));
+    public Command resolve(String path, EncryptionContext log) {
+      return new IfNewest(expectedHighest, (SecretCommand) inner.resolve(path, log));
     }
 
     @Override
     public RequestFingerprint fingerprint() {
-      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(),
+      return new RequestFingerprint(inner.fingerprint().kind(), inner.fingerprint().numbers(),
           OptionalLong.of(expectedHighest));
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      then.write(out);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      inner.writeTo(out);
       out.setExpectedHighest(expectedHighest);
     }
   }
@@ -283,17 +283,17 @@ public sealed interface SecretCommand extends Command {
   }
 
   static SecretCommand read(io.spike.store.proto.Command in) {
-    SecretCommand command = in.hasExpectedHighest() ? new IfNewest(in.getExpectedHighest(), body(in)) : body(in);
+    SecretCommand command = in.hasExpectedHighest() ? new IfNewest(in.getExpectedHighest(), readBody(in)) : readBody(in);
     return in.hasExpectedVersion() ? new IfCurrent(in.getExpectedVersion(), command) : command;
   }
 
-  private static SecretCommand body(io.spike.store.proto.Command in) {
+  private static SecretCommand readBody(io.spike.store.proto.Command in) {
     return switch (in.getBodyCase()) {
       case WRITE_SECRET -> {
         var body = in.getWriteSecret();
         require(body.getMaxVersions() >= 1 && body.getMaxVersions() <= MAX_VERSIONS_KEPT);
         yield body.getKeepsFromHere()
-            ? new WriteKeeping(body.getMaxVersions())
+            ? new WriteWithMaxVersions(body.getMaxVersions())
             : new WriteSecret(
                 body.hasExpectedVersion() ? OptionalLong.of(body.getExpectedVersion()) : OptionalLong.empty(),
                 body.getMaxVersions());

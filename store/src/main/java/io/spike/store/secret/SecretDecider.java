@@ -29,20 +29,20 @@ public final class SecretDecider {
 
   private static Decision decide(SecretCommand command, LogView log, @Nullable Secret secret) {
     return switch (command) {
-      case SecretCommand.IfCurrent(long expected, SecretCommand then) -> {
+      case SecretCommand.IfCurrent(long expected, SecretCommand inner) -> {
         long live = secret == null ? 0 : secret.current();
         yield live == expected
-            ? decide(then, log, secret)
+            ? decide(inner, log, secret)
             : Decision.refuse(new Refusal.VersionConflict(live));
       }
-      case SecretCommand.IfNewest(long expected, SecretCommand then) -> {
+      case SecretCommand.IfNewest(long expected, SecretCommand inner) -> {
         long highest = secret == null ? 0 : secret.highest();
         yield highest == expected
-            ? decide(then, log, secret)
+            ? decide(inner, log, secret)
             : Decision.refuse(new Refusal.VersionConflict(highest));
       }
       case SecretCommand.WriteSecret c -> write(secret, c);
-      case SecretCommand.WriteKeeping(int maxVersions) -> write(secret, maxVersions);
+      case SecretCommand.WriteWithMaxVersions(int maxVersions) -> write(secret, maxVersions);
       case SecretCommand.DeleteVersions c -> delete(secret, c);
       case SecretCommand.UndeleteVersions c -> undelete(secret, c);
       case SecretCommand.DestroyVersions c -> destroy(secret, c, new StoredSecretEntries(log));
@@ -59,25 +59,25 @@ public final class SecretDecider {
       return Decision.refuse(new Refusal.VersionConflict(live));
     }
     if (secret == null) {
-      return Decision.write(1, 1, new SecretEvent.SecretWritten(command.maxVersions(), List.of()));
+      return Decision.acceptWrite(1, 1, new SecretEvent.SecretWritten(command.maxVersions(), List.of()));
     }
-    return Decision.write(secret.highest() + 1, secret.generation(),
-        new SecretEvent.SecretWritten(secret.maxVersions(), dropped(secret)));
+    return Decision.acceptWrite(secret.highest() + 1, secret.generation(),
+        new SecretEvent.SecretWritten(secret.maxVersions(), versionsToDrop(secret)));
   }
 
   private static Decision write(@Nullable Secret secret, int maxVersions) {
     return secret == null
-        ? Decision.write(1, 1, new SecretEvent.SecretWritten(maxVersions, List.of()))
-        : Decision.write(secret.highest() + 1, secret.generation(),
-            new SecretEvent.SecretWritten(maxVersions, dropped(secret, maxVersions)));
+        ? Decision.acceptWrite(1, 1, new SecretEvent.SecretWritten(maxVersions, List.of()))
+        : Decision.acceptWrite(secret.highest() + 1, secret.generation(),
+            new SecretEvent.SecretWritten(maxVersions, versionsToDrop(secret, maxVersions)));
   }
 
   /** The versions that one more version would drop. */
-  private static List<Long> dropped(Secret secret) {
-    return dropped(secret, secret.maxVersions());
+  private static List<Long> versionsToDrop(Secret secret) {
+    return versionsToDrop(secret, secret.maxVersions());
   }
 
-  private static List<Long> dropped(Secret secret, int maxVersions) {
+  private static List<Long> versionsToDrop(Secret secret, int maxVersions) {
     int excess = secret.versions().size() + 1 - maxVersions;
     return secret.versions().stream().limit(Math.max(0, excess)).map(Version::number).toList();
   }
@@ -91,14 +91,14 @@ public final class SecretDecider {
   public static Decision importVersion(@Nullable Secret secret, SecretCommand.ImportSecret command,
       LongPredicate imported) {
     if (secret == null) {
-      return Decision.write(command.version(), 1,
+      return Decision.acceptWrite(command.version(), 1,
           new SecretEvent.SecretImported(command.maxVersions(), command.created(), command.secretCreated(), List.of()));
     }
     if (command.version() <= secret.highest() || !imported.test(secret.versions().getLast().sequence())) {
       return Decision.refuse(new Refusal.VersionConflict(secret.highest()));
     }
-    return Decision.write(command.version(), secret.generation(), new SecretEvent.SecretImported(secret.maxVersions(),
-        command.created(), command.secretCreated(), dropped(secret)));
+    return Decision.acceptWrite(command.version(), secret.generation(), new SecretEvent.SecretImported(secret.maxVersions(),
+        command.created(), command.secretCreated(), versionsToDrop(secret)));
   }
 
   /**
@@ -109,7 +109,7 @@ public final class SecretDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    return Decision.change(secret.generation(), new SecretEvent.SecretDeleted(known(secret, command.versions())));
+    return Decision.acceptChange(secret.generation(), new SecretEvent.SecretDeleted(undestroyedVersions(secret, command.versions())));
   }
 
   /**
@@ -122,10 +122,10 @@ public final class SecretDecider {
     }
     Set<Long> requested = new HashSet<>(command.versions());
     boolean valid = isAscending(command.entries())
-        && command.entries().stream().allMatch(entry -> written(log, entry).filter(requested::contains).isPresent());
+        && command.entries().stream().allMatch(entry -> versionWrittenBy(log, entry).filter(requested::contains).isPresent());
     return valid
-        ? Decision.change(secret.generation(),
-            new SecretEvent.SecretDestroyed(known(secret, command.versions()), command.entries()))
+        ? Decision.acceptChange(secret.generation(),
+            new SecretEvent.SecretDestroyed(undestroyedVersions(secret, command.versions()), command.entries()))
         : Decision.refuse(new Refusal.Malformed());
   }
 
@@ -134,20 +134,20 @@ public final class SecretDecider {
   }
 
   /** The number of the version that an entry of this secret wrote. */
-  static Optional<Long> written(SecretEntries log, long sequence) {
-    return log.entry(sequence).filter(entry -> entry.event() instanceof SecretEvent.VersionArrived)
+  static Optional<Long> versionWrittenBy(SecretEntries log, long sequence) {
+    return log.entry(sequence).filter(entry -> entry.event() instanceof SecretEvent.VersionAdded)
         .map(entry -> entry.header().version());
   }
 
-  private static List<Long> known(Secret secret, List<Long> requested) {
-    return named(secret, requested, secret.current(), version -> version.destroyed() == 0);
+  private static List<Long> undestroyedVersions(Secret secret, List<Long> requested) {
+    return selectVersions(secret, requested, secret.current(), version -> version.destroyed() == 0);
   }
 
   /** The numbers of the requested versions, ascending. Both the request's list and the secret's may be long. */
-  private static List<Long> named(Secret secret, List<Long> requested, long zero, Predicate<Version> eligible) {
+  private static List<Long> selectVersions(Secret secret, List<Long> requested, long defaultVersion, Predicate<Version> eligible) {
     Set<Long> numbers = new HashSet<>(requested);
     if (numbers.isEmpty() || numbers.remove(0L)) {
-      numbers.add(zero);
+      numbers.add(defaultVersion);
     }
     return secret.versions().stream().filter(eligible).map(Version::number).filter(numbers::contains).sorted().toList();
   }
@@ -162,15 +162,15 @@ public final class SecretDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    List<Long> numbers = named(secret, command.versions(), zero(secret), Version::hidden);
+    List<Long> numbers = selectVersions(secret, command.versions(), defaultUndeleteVersion(secret), Version::isSoftDeleted);
     return numbers.isEmpty()
         ? Decision.refuse(new Refusal.NothingRestored())
-        : Decision.change(secret.generation(), new SecretEvent.SecretUndeleted(numbers));
+        : Decision.acceptChange(secret.generation(), new SecretEvent.SecretUndeleted(numbers));
   }
 
-  private static long zero(Secret secret) {
+  private static long defaultUndeleteVersion(Secret secret) {
     return secret.current() != 0
         ? secret.current()
-        : secret.versions().stream().filter(Version::hidden).mapToLong(Version::number).max().orElse(0);
+        : secret.versions().stream().filter(Version::isSoftDeleted).mapToLong(Version::number).max().orElse(0);
   }
 }

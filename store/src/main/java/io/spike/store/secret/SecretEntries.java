@@ -10,5 +10,5 @@ public interface SecretEntries {
   Optional<Entry> entry(long sequence);
 
   /** Whether an entry's value is still stored. */
-  boolean holdsValue(long sequence);
+  boolean hasValue(long sequence);
 }

@@ -6,7 +6,7 @@ import io.spike.store.entry.Usage;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 public sealed interface SecretEvent extends Event {
 
   /** A secret has a new version, whose number is in the header. */
-  sealed interface VersionArrived extends SecretEvent {
+  sealed interface VersionAdded extends SecretEvent {
 
     /** How many versions the secret keeps from here on. */
     int maxVersions();
@@ -45,7 +45,7 @@ public sealed interface SecretEvent extends Event {
    * @param maxVersions number of versions kept
    * @param dropped numbers of the versions that this write dropped, ascending
    */
-  record SecretWritten(int maxVersions, List<Long> dropped) implements VersionArrived {
+  record SecretWritten(int maxVersions, List<Long> dropped) implements VersionAdded {
 
     @Override
     public EntryKind kind() {
@@ -53,7 +53,7 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return Fields.putNumbers(ByteBuffer.allocate(4 + Fields.size(dropped)).putInt(maxVersions), dropped).array();
     }
   }
@@ -67,7 +67,7 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return Fields.putNumbers(ByteBuffer.allocate(Fields.size(versions)), versions).array();
     }
   }
@@ -81,7 +81,7 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return Fields.putNumbers(ByteBuffer.allocate(Fields.size(versions)), versions).array();
     }
   }
@@ -106,7 +106,7 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       int size = Fields.size(versions) + (entries.isEmpty() ? 0 : Fields.size(entries));
       ByteBuffer out = Fields.putNumbers(ByteBuffer.allocate(size), versions);
       return (entries.isEmpty() ? out : Fields.putNumbers(out, entries)).array();
@@ -127,7 +127,7 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer.allocate(Fields.size(versions) + Fields.size(entries));
       return Fields.putNumbers(Fields.putNumbers(out, versions), entries).array();
     }
@@ -144,7 +144,7 @@ public sealed interface SecretEvent extends Event {
    */
   record SecretImported(int maxVersions, long created, long secretCreated, List<Long> dropped)
       implements
-        VersionArrived {
+        VersionAdded {
 
     @Override
     public EntryKind kind() {
@@ -152,29 +152,29 @@ public sealed interface SecretEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer.allocate(4 + 8 + 8 + Fields.size(dropped)).putInt(maxVersions);
       return Fields.putNumbers(out.putLong(created).putLong(secretCreated), dropped).array();
     }
   }
 
   @Override
-  default long last(byte[] head) {
-    return Secret.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return Secret.decode(head).lastSequence();
   }
 
   @Override
   default Usage usageChange(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
     Secret old = head == null ? null : Secret.decode(head);
     List<Secret.Version> removed = switch (this) {
-      case VersionArrived e -> old == null ? List.of() : old.withValues(e.dropped());
-      case ValuesRemoved e -> Secret.existing(old).withValues(e.versions());
+      case VersionAdded e -> old == null ? List.of() : old.withValues(e.dropped());
+      case ValuesRemoved e -> Secret.requireExisting(old).withValues(e.versions());
       case SecretDeleted _,SecretUndeleted _ -> List.of();
     };
     long bytes = -removed.stream().mapToLong(version -> valueBytes.applyAsLong(version.sequence())).sum();
-    int before = old == null ? 0 : old.values();
+    int before = old == null ? 0 : old.valueCount();
     int after = before - removed.size();
-    if (this instanceof VersionArrived) {
+    if (this instanceof VersionAdded) {
       after++;
       bytes += addedBytes;
     }
@@ -182,14 +182,14 @@ public sealed interface SecretEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     byte[] head = fold.head();
     Secret old = head == null ? null : Secret.decode(head);
-    fold.put(Secret.evolve(old, header, this).encode());
+    fold.putHead(Secret.evolve(old, header, this).encode());
     if (this instanceof ValuesRemoved e) {
       // A version that is named by number and by entry is one change.
       SortedSet<Long> entries = new TreeSet<>(e.entries());
-      Secret.existing(old).versions(e.versions()).forEach(version -> entries.add(version.sequence()));
+      Secret.requireExisting(old).versions(e.versions()).forEach(version -> entries.add(version.sequence()));
       entries.forEach(fold::removeValue);
       if (!entries.isEmpty()) {
         fold.recordRemoval();
@@ -199,13 +199,13 @@ public sealed interface SecretEvent extends Event {
 
   static SecretEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
-      case SECRET_WRITTEN -> new SecretWritten(in.getInt(), Fields.numbers(in));
-      case SECRET_DELETED -> new SecretDeleted(Fields.numbers(in));
-      case SECRET_UNDELETED -> new SecretUndeleted(Fields.numbers(in));
-      case SECRET_DESTROYED -> new SecretDestroyed(Fields.numbers(in));
-      case SECRET_DESTROYED_BY_ENTRY -> new SecretDestroyed(Fields.numbers(in), Fields.numbers(in));
-      case SECRET_PRUNED -> new SecretPruned(Fields.numbers(in), Fields.numbers(in));
-      case SECRET_IMPORTED -> new SecretImported(in.getInt(), in.getLong(), in.getLong(), Fields.numbers(in));
+      case SECRET_WRITTEN -> new SecretWritten(in.getInt(), Fields.readNumbers(in));
+      case SECRET_DELETED -> new SecretDeleted(Fields.readNumbers(in));
+      case SECRET_UNDELETED -> new SecretUndeleted(Fields.readNumbers(in));
+      case SECRET_DESTROYED -> new SecretDestroyed(Fields.readNumbers(in));
+      case SECRET_DESTROYED_BY_ENTRY -> new SecretDestroyed(Fields.readNumbers(in), Fields.readNumbers(in));
+      case SECRET_PRUNED -> new SecretPruned(Fields.readNumbers(in), Fields.readNumbers(in));
+      case SECRET_IMPORTED -> new SecretImported(in.getInt(), in.getLong(), in.getLong(), Fields.readNumbers(in));
       default -> throw new IllegalArgumentException("kind " + kind + " is not a secret event");
     };
   }

@@ -17,7 +17,7 @@ record StoredSecretEntries(LogView log) implements SecretEntries {
   }
 
   @Override
-  public boolean holdsValue(long sequence) {
+  public boolean hasValue(long sequence) {
     return log.payload(new PayloadKey(sequence, PayloadType.VALUE)).isPresent();
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
  */
 public final class VersionEntries {
 
-  private static final int BETWEEN_YIELDS = 256;
+  private static final int STEPS_PER_YIELD = 256;
 
   private VersionEntries() {}
 
@@ -31,23 +31,23 @@ public final class VersionEntries {
     head.versions(numbers).forEach(version -> found.put(version.number(), version.sequence()));
     Set<Long> others = new TreeSet<>(numbers);
     others.removeAll(found.keySet());
-    found.putAll(before(head.versions().getFirst().sequence(), others, log));
+    found.putAll(ofDroppedVersions(head.versions().getFirst().sequence(), others, log));
     return found;
   }
 
-  /** The same for versions that were dropped by entry {@code newest} or earlier. */
-  public static SortedMap<Long, Long> before(long newest, Collection<Long> numbers, LongFunction<Entry> log) {
+  /** The same for versions that were dropped by entry {@code startSequence} or earlier. */
+  public static SortedMap<Long, Long> ofDroppedVersions(long startSequence, Collection<Long> numbers, LongFunction<Entry> log) {
     SortedMap<Long, Long> found = new TreeMap<>();
     TreeSet<Long> remaining = new TreeSet<>(numbers);
     remaining.headSet(1L).clear();
     int steps = 0;
-    for (long at = newest; at != 0 && !remaining.isEmpty();) {
-      if (++steps % BETWEEN_YIELDS == 0) {
+    for (long at = startSequence; at != 0 && !remaining.isEmpty();) {
+      if (++steps % STEPS_PER_YIELD == 0) {
         // Virtual threads are not preempted, and a secret may have a million writes.
         Thread.yield();
       }
       Entry entry = log.apply(at);
-      if (entry.event() instanceof SecretEvent.VersionArrived) {
+      if (entry.event() instanceof SecretEvent.VersionAdded) {
         long number = entry.header().version();
         if (remaining.contains(number)) {
           found.put(number, at);
@@ -55,7 +55,7 @@ public final class VersionEntries {
         // Numbers only increase, so any not found by now were never assigned.
         remaining.tailSet(number).clear();
       }
-      at = entry.header().previous();
+      at = entry.header().previousSequence();
     }
     return found;
   }

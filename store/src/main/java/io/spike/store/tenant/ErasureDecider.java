@@ -19,33 +19,33 @@ public final class ErasureDecider {
 
   private ErasureDecider() {}
 
-  static Decision decide(Tenant tenant, TenantEvent.OfErased event, LogView log) {
+  static Decision decide(Tenant tenant, TenantEvent.ErasureStep event, LogView log) {
     return switch (event) {
-      case TenantEvent.TenantKeysErased e -> keys(e, log);
-      case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.lifecycle().cleared()
-          ? Decision.accept(e, e.upTo() <= tenant.lifecycle().erased()
-              && e.upTo() - tenant.lifecycle().cleared() <= MAX_ENTRIES)
+      case TenantEvent.TenantKeysErased e -> decideKeyRemoval(e, log);
+      case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.lifecycle().clearedUpTo()
+          ? Decision.accept(e, e.upTo() <= tenant.lifecycle().erasureSequence()
+              && e.upTo() - tenant.lifecycle().clearedUpTo() <= MAX_ENTRIES)
           : Decision.refuse(new Refusal.NothingNew());
-      case TenantEvent.TenantErasureCertified e -> tenant.lifecycle().certified() != 0
+      case TenantEvent.TenantErasureCertified e -> tenant.lifecycle().certificateSequence() != 0
           ? Decision.refuse(new Refusal.NothingNew())
-          : Decision.accept(e, tenant.lifecycle().cleared() == tenant.lifecycle().erased());
+          : Decision.accept(e, tenant.lifecycle().clearedUpTo() == tenant.lifecycle().erasureSequence());
     };
   }
 
   /** The entry carries the other keys of the row that it removes. */
-  private static Decision keys(TenantEvent.TenantKeysErased event, LogView log) {
+  private static Decision decideKeyRemoval(TenantEvent.TenantKeysErased event, LogView log) {
     if (Cluster.of(log).rotation() != null) {
       return Decision.refuse(new Refusal.NotReady());
     }
     List<WrappedKey> keys = log.keys(event.entry()).orElse(List.of());
-    List<WrappedKey> others = keys.stream().filter(key -> !isKey(key, event.tenant())).toList();
+    List<WrappedKey> others = keys.stream().filter(key -> !isKeyOfTenant(key, event.tenant())).toList();
     return others.size() == keys.size()
         ? Decision.refuse(new Refusal.NothingNew())
         : Decision.accept(event, Arrays.equals(WrappedKey.encode(log.keys()), WrappedKey.encode(others)));
   }
 
   /** Whether a wrapped key is one of this tenant's. */
-  public static boolean isKey(WrappedKey key, int tenant) {
+  public static boolean isKeyOfTenant(WrappedKey key, int tenant) {
     return key.tenant() == tenant && tenant != 0;
   }
 }

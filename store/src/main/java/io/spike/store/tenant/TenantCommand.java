@@ -1,6 +1,6 @@
 package io.spike.store.tenant;
 
-import static io.spike.store.proposal.ProtoFields.exactly;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
@@ -16,7 +16,7 @@ import java.util.List;
 /** Commands on a tenant's record and keys. */
 public sealed interface TenantCommand extends Command
     permits TenantEvent.TenantCreated, TenantEvent.TenantKeyRetired, TenantEvent.CipherKeyImported,
-    TenantEvent.TenantChanged, TenantEvent.TenantErased, TenantEvent.OfErased,
+    TenantEvent.TenantChanged, TenantEvent.TenantErased, TenantEvent.ErasureStep,
     TenantCommand.RotateTenantKey, TenantCommand.RotateCipherKey, TenantCommand.Reencrypt,
     TenantCommand.MoveKeys {
 
@@ -33,12 +33,12 @@ public sealed interface TenantCommand extends Command
      * would be lost with the old key.
      */
     @Override
-    public boolean isSafe(boolean isLast) {
+    public boolean passesStrictValidation(boolean isLast) {
       return isLast;
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRotateTenantKeyBuilder().setTenant(tenant);
     }
   }
@@ -52,7 +52,7 @@ public sealed interface TenantCommand extends Command
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRotateCipherKeyBuilder().setTenant(tenant);
     }
   }
@@ -60,10 +60,10 @@ public sealed interface TenantCommand extends Command
   /**
    * Replaces a tenant's keys with rewrapped ones.
    *
-   * @param moved the resulting event
-   * @param last the tenant's newest entry that the proposer saw; keys added since would be missing
+   * @param event the resulting event
+   * @param expectedSequence the tenant's newest entry that the proposer saw; keys added since would be missing
    */
-  record MoveKeys(TenantEvent.TenantKeysMoved moved, long last) implements TenantCommand {
+  record MoveKeys(TenantEvent.TenantKeysMoved event, long expectedSequence) implements TenantCommand {
 
     @Override
     public EntryKind kind() {
@@ -72,14 +72,14 @@ public sealed interface TenantCommand extends Command
 
     @Override
     public RequestFingerprint fingerprint() {
-      return RequestFingerprint.of(kind(), List.of((long) moved.threshold()));
+      return RequestFingerprint.of(kind(), List.of((long) event.threshold()));
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getMoveTenantKeysBuilder().setTenant(moved.tenant()).setThreshold(moved.threshold())
-          .setKeyCheck(wrap(moved.keyCheck())).addAllShardCommitments(wrap(moved.shardCommitments()))
-          .addAllEntries(moved.entries()).setLast(last);
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getMoveTenantKeysBuilder().setTenant(event.tenant()).setThreshold(event.threshold())
+          .setKeyCheck(wrap(event.keyCheck())).addAllShardCommitments(wrap(event.shardCommitments()))
+          .addAllEntries(event.entries()).setLast(expectedSequence);
     }
 
     private static MoveKeys read(io.spike.store.proto.MoveTenantKeys in) {
@@ -88,8 +88,8 @@ public sealed interface TenantCommand extends Command
           && in.getThreshold() >= 0 && in.getEntriesCount() > 0);
       return new MoveKeys(
           new TenantEvent.TenantKeysMoved(in.getTenant(), in.getThreshold(),
-              exactly(in.getKeyCheck(), shares == 0 ? 0 : 32),
-              in.getShardCommitmentsList().stream().map(each -> exactly(each, 32)).toList(),
+              requireLength(in.getKeyCheck(), shares == 0 ? 0 : 32),
+              in.getShardCommitmentsList().stream().map(each -> requireLength(each, 32)).toList(),
               List.copyOf(in.getEntriesList())),
           in.getLast());
     }
@@ -118,7 +118,7 @@ public sealed interface TenantCommand extends Command
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       var body = out.getEncryptAnewBuilder().setTenant(tenant).setEpoch(epoch).setUpTo(upTo);
       payloads.forEach(replacement -> body.addPayloadsBuilder().setSequence(replacement.payload.sequence())
           .setPart(replacement.payload.type().code()).setPayload(wrap(replacement.stored)));

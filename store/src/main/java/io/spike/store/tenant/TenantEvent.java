@@ -6,12 +6,12 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.Fold;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.proposal.Command;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.EncryptionContext;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,17 +29,17 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
+    public Command resolve(String path, EncryptionContext log) {
       return new TenantCreated(log.nextTenant());
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4).putInt(number).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getCreateTenantBuilder().setNumber(number);
     }
   }
@@ -53,7 +53,7 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 4).putInt(tenant).putInt(epoch).array();
     }
   }
@@ -72,7 +72,7 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer.allocate(4 + 4 + 8 + 4 + 9 * payloads.size()).putInt(tenant);
       out.putInt(epoch).putLong(upTo).putInt(payloads.size());
       payloads.forEach(payload -> out.putLong(payload.sequence()).put((byte) payload.type().code()));
@@ -92,12 +92,12 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 4 + 8).putInt(tenant).putInt(epoch).putLong(entry).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getRetireTenantKeyBuilder().setTenant(tenant).setEpoch(epoch).setEntry(entry);
     }
   }
@@ -111,12 +111,12 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4).putInt(tenant).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getImportCipherKeyBuilder().setTenant(tenant);
     }
   }
@@ -133,7 +133,7 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 4).putInt(tenant).putInt(epoch).array();
     }
   }
@@ -149,7 +149,7 @@ public sealed interface TenantEvent extends Event {
     public static final int NEW = 0;
 
     @Override
-    public Command completed(String path, LogAtEncryption log) {
+    public Command resolve(String path, EncryptionContext log) {
       return tenant == NEW ? new TenantChanged(log.nextTenant(), changes) : this;
     }
 
@@ -159,8 +159,8 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
-      return changes.put(ByteBuffer.allocate(4 + changes.size()).putInt(tenant)).array();
+    public byte[] encodeData() {
+      return changes.put(ByteBuffer.allocate(4 + changes.encodedSize()).putInt(tenant)).array();
     }
 
     @Override
@@ -170,8 +170,8 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
-      out.getChangeTenantBuilder().setTenant(tenant).addAllSettings(changes.encoded());
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
+      out.getChangeTenantBuilder().setTenant(tenant).addAllSettings(changes.toProto());
     }
   }
 
@@ -184,12 +184,12 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4).putInt(tenant).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getEraseTenantBuilder().setTenant(tenant);
     }
   }
@@ -214,7 +214,7 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       ByteBuffer out = ByteBuffer
           .allocate(4 + 1 + 1 + keyCheck.length + 32 * shardCommitments.size() + Fields.size(entries));
       out.putInt(tenant).put((byte) shardCommitments.size()).put((byte) threshold).put(keyCheck);
@@ -226,13 +226,13 @@ public sealed interface TenantEvent extends Event {
       int tenant = in.getInt();
       int shares = Byte.toUnsignedInt(in.get());
       int threshold = Byte.toUnsignedInt(in.get());
-      return new TenantKeysMoved(tenant, threshold, Fields.bytes(in, shares == 0 ? 0 : 32), Fields.hashes(in, shares),
-          Fields.numbers(in));
+      return new TenantKeysMoved(tenant, threshold, Fields.readBytes(in, shares == 0 ? 0 : 32), Fields.readHashes(in, shares),
+          Fields.readNumbers(in));
     }
   }
 
   /** The cleanup steps for an erased tenant. */
-  sealed interface OfErased extends TenantEvent, TenantCommand {
+  sealed interface ErasureStep extends TenantEvent, TenantCommand {
 
     int tenant();
   }
@@ -241,7 +241,7 @@ public sealed interface TenantEvent extends Event {
    * The keys of {@code tenant} that {@code entry} added were removed. That entry's other keys, if any, move into this
    * entry's keys.
    */
-  record TenantKeysErased(int tenant, long entry) implements OfErased {
+  record TenantKeysErased(int tenant, long entry) implements ErasureStep {
 
     @Override
     public EntryKind kind() {
@@ -249,18 +249,18 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 8).putInt(tenant).putLong(entry).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getEraseTenantKeysBuilder().setTenant(tenant).setEntry(entry);
     }
   }
 
   /** Up to the entry at {@code upTo} no payload of tenant {@code tenant} is left. */
-  record TenantPayloadsErased(int tenant, long upTo) implements OfErased {
+  record TenantPayloadsErased(int tenant, long upTo) implements ErasureStep {
 
     @Override
     public EntryKind kind() {
@@ -268,18 +268,18 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 8).putInt(tenant).putLong(upTo).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getEraseTenantPayloadsBuilder().setTenant(tenant).setUpTo(upTo);
     }
   }
 
   /** No node's files hold the data of {@code tenant} that entries up to {@code upTo} removed. */
-  record TenantErasureCertified(int tenant, long upTo) implements OfErased {
+  record TenantErasureCertified(int tenant, long upTo) implements ErasureStep {
 
     @Override
     public EntryKind kind() {
@@ -287,31 +287,31 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public byte[] facts() {
+    public byte[] encodeData() {
       return ByteBuffer.allocate(4 + 8).putInt(tenant).putLong(upTo).array();
     }
 
     @Override
-    public void write(io.spike.store.proto.Command.Builder out) {
+    public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getCertifyErasureBuilder().setTenant(tenant).setUpTo(upTo);
     }
   }
 
   @Override
-  default long last(byte[] head) {
-    return Tenant.decode(head).last();
+  default long lastSequence(byte[] head) {
+    return Tenant.decode(head).lastSequence();
   }
 
   @Override
-  default void evolve(Header header, Fold fold) {
+  default void evolve(Header header, MutableState fold) {
     if (this instanceof PayloadsReencrypted e) {
       e.payloads().forEach(payload -> fold.replacePayload(payload, e.epoch()));
     }
     byte[] head = fold.head();
     Tenant old = head == null ? null : Tenant.decode(head);
-    long before = old == null ? 0 : old.lifecycle().cleared();
+    long before = old == null ? 0 : old.lifecycle().clearedUpTo();
     Tenant tenant = Tenant.evolve(old, header, this);
-    fold.put(tenant.encode());
+    fold.putHead(tenant.encode());
     switch (this) {
       case TenantCreated e -> Cluster.addTenant(fold, e.number());
       case PayloadsReencrypted _ -> {
@@ -319,11 +319,11 @@ public sealed interface TenantEvent extends Event {
           fold.recordRemoval();
         }
       }
-      case TenantErased e -> fold.put(Subject.USE, Usage.stream(e.tenant()), Usage.NONE.encode());
+      case TenantErased e -> fold.putHead(Subject.USE, Usage.stream(e.tenant()), Usage.NONE.encode());
       case TenantKeysErased e -> fold.removeKeys(e.entry());
       case TenantPayloadsErased e -> {
         fold.removePayloads(e.tenant(), before + 1, e.upTo());
-        if (e.upTo() == tenant.lifecycle().erased()) {
+        if (e.upTo() == tenant.lifecycle().erasureSequence()) {
           // Rewrite files only once, when everything is gone; the keys were removed earlier.
           fold.recordRemoval();
         }

@@ -33,21 +33,21 @@ public final class TenantKeyDecider {
     int epoch = tenant.keyEpoch() + 1;
     return tenant.isReencrypting()
         ? Decision.refuse(new Refusal.NothingNew())
-        : next(new TenantEvent.TenantKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.TENANT, tenant, epoch,
+        : acceptNextKey(new TenantEvent.TenantKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.TENANT, tenant, epoch,
             rootEpoch);
   }
 
   /** Makes a new cipher key current. Older keys are all kept, since clients hold their ciphertexts. */
   static Decision rotateCipher(Tenant tenant, int rootEpoch, List<WrappedKey> keys) {
     int epoch = tenant.cipherEpoch() + 1;
-    return next(new TenantEvent.CipherKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.CIPHER, tenant, epoch,
+    return acceptNextKey(new TenantEvent.CipherKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.CIPHER, tenant, epoch,
         rootEpoch);
   }
 
   /**
    * Accepts if {@code keys} is exactly the requested key; a different epoch means that another rotation won the race.
    */
-  private static Decision next(TenantEvent rotated, List<WrappedKey> keys, WrappedKey.Type type, Tenant tenant,
+  private static Decision acceptNextKey(TenantEvent rotated, List<WrappedKey> keys, WrappedKey.Type type, Tenant tenant,
       int epoch,
       int rootEpoch) {
     if (keys.size() != 1) {
@@ -57,7 +57,7 @@ public final class TenantKeyDecider {
     if (key.keyEpoch() != epoch) {
       return Decision.refuse(new Refusal.NothingNew());
     }
-    if (!TenantDecider.isWrappedAsOthers(tenant, keys)) {
+    if (!TenantDecider.matchesTenantWrapping(tenant, keys)) {
       return Decision.refuse(new Refusal.StaleEpoch());
     }
     return key.type() == type && key.tenant() == tenant.number() && key.rootEpoch() == rootEpoch
@@ -68,15 +68,15 @@ public final class TenantKeyDecider {
   /** Accepts re-encrypted payloads, which must be all of the tenant's up to some entry. */
   static Decision reencrypt(Tenant tenant, TenantCommand.Reencrypt command, LogView log) {
     if (!tenant.isReencrypting() || command.epoch() != tenant.keyEpoch()
-        || command.upTo() <= tenant.reencrypted()) {
+        || command.upTo() <= tenant.reencryptedUpTo()) {
       return Decision.refuse(new Refusal.NothingNew());
     }
-    if (command.upTo() > tenant.rotated() || command.upTo() - tenant.reencrypted() > MAX_ENTRIES) {
+    if (command.upTo() > tenant.rotationSequence() || command.upTo() - tenant.reencryptedUpTo() > MAX_ENTRIES) {
       return Decision.refuse(new Refusal.Malformed());
     }
     List<PayloadKey> expected = new ArrayList<>();
     List<Integer> sizes = new ArrayList<>();
-    for (long sequence = tenant.reencrypted() + 1; sequence <= command.upTo(); sequence++) {
+    for (long sequence = tenant.reencryptedUpTo() + 1; sequence <= command.upTo(); sequence++) {
       Header header = log.entry(sequence).orElseThrow().header();
       if (header.tenant() != tenant.number()) {
         continue;
@@ -90,12 +90,12 @@ public final class TenantKeyDecider {
         }
       }
     }
-    List<PayloadKey> given = command.payloads().stream().map(TenantCommand.Reencrypt.Replacement::payload).toList();
-    if (!given.equals(expected)) {
+    List<PayloadKey> proposed = command.payloads().stream().map(TenantCommand.Reencrypt.Replacement::payload).toList();
+    if (!proposed.equals(expected)) {
       // A value may have been destroyed since; the proposer will scan again.
       return Decision.refuse(new Refusal.NothingNew());
     }
-    for (int i = 0; i < given.size(); i++) {
+    for (int i = 0; i < proposed.size(); i++) {
       byte[] stored = command.payloads().get(i).stored();
       if (!Payload.isWellFormed(stored, sizes.get(i)) || Payload.suite(stored) != Payload.AES_256_GCM
           || Payload.epoch(stored) != command.epoch()) {
@@ -103,7 +103,7 @@ public final class TenantKeyDecider {
       }
     }
     return Decision
-        .accept(new TenantEvent.PayloadsReencrypted(tenant.number(), command.epoch(), command.upTo(), given));
+        .accept(new TenantEvent.PayloadsReencrypted(tenant.number(), command.epoch(), command.upTo(), proposed));
   }
 
   /** Removes an old tenant key once it encrypts nothing; the command carries the other keys of its row. */

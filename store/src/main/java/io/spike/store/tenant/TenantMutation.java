@@ -116,7 +116,7 @@ public sealed interface TenantMutation extends Mutation {
     /** A different tenant-held key makes it a different request. */
     @Override
     public byte[] content() {
-      return command.moved().keyCheck();
+      return command.event().keyCheck();
     }
   }
 

@@ -46,12 +46,12 @@ public record TenantPath(String tenant, String path) {
   }
 
   /** The SPIKE path. */
-  public String full() {
+  public String fullPath() {
     return tenant.isEmpty() ? path : "tenants/" + tenant + "/" + path;
   }
 
   @Override
   public String toString() {
-    return full();
+    return fullPath();
   }
 }

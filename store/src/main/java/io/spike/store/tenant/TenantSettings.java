@@ -35,7 +35,7 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
   }
 
   /** Whether it is set to 1. */
-  public boolean is(TenantSetting setting) {
+  public boolean isEnabled(TenantSetting setting) {
     return get(setting) == 1;
   }
 
@@ -48,7 +48,7 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     return new TenantSettings(next);
   }
 
-  public int size() {
+  public int encodedSize() {
     return 2 + (2 + 8) * values.size();
   }
 
@@ -68,12 +68,12 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
   }
 
   /** The wire format. */
-  public List<io.spike.store.proto.TenantSetting> encoded() {
+  public List<io.spike.store.proto.TenantSetting> toProto() {
     return values.entrySet().stream().map(each -> io.spike.store.proto.TenantSetting.newBuilder()
         .setNumber(each.getKey().code()).setValue(each.getValue()).build()).toList();
   }
 
-  /** Decodes {@link #encoded}; throws {@link IllegalArgumentException} for a duplicate setting. */
+  /** Decodes {@link #toProto}; throws {@link IllegalArgumentException} for a duplicate setting. */
   public static TenantSettings of(List<io.spike.store.proto.TenantSetting> in) {
     Map<TenantSetting, Long> values = new EnumMap<>(TenantSetting.class);
     in.forEach(each -> values.put(TenantSetting.of(each.getNumber()), each.getValue()));

@@ -18,8 +18,8 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
   private static final int BITS = 5;
   private static final int WIDTH = 1 << BITS;
   /** Shift of the highest of the seven digits that make up 32 bits. */
-  private static final int TOP = 30;
-  private static final @Nullable Node[] NOTHING = {};
+  private static final int TOP_SHIFT = 30;
+  private static final @Nullable Node[] NO_CHILDREN = {};
   private static final TenantTable EMPTY = new TenantTable(new Node(new Node[WIDTH], null), 0);
 
   private final Node root;
@@ -30,7 +30,7 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
    * tenant.
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Node(@Nullable Node[] below, @Nullable Tenant tenant) {}
+  private record Node(@Nullable Node[] children, @Nullable Tenant tenant) {}
 
   private TenantTable(Node root, int size) {
     this.root = root;
@@ -51,18 +51,18 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
 
   /** A copy with this tenant, replacing the one with the same number. */
   public TenantTable with(Tenant tenant) {
-    return new TenantTable(with(root, TOP, tenant), containsKey(tenant.number()) ? size : size + 1);
+    return new TenantTable(with(root, TOP_SHIFT, tenant), containsKey(tenant.number()) ? size : size + 1);
   }
 
   private static Node with(@Nullable Node old, int shift, Tenant tenant) {
     if (shift < 0) {
-      return new Node(NOTHING, tenant);
+      return new Node(NO_CHILDREN, tenant);
     }
     @Nullable
-    Node[] below = old == null ? new Node[WIDTH] : old.below.clone();
+    Node[] children = old == null ? new Node[WIDTH] : old.children.clone();
     int digit = digit(tenant.number(), shift);
-    below[digit] = with(below[digit], shift - BITS, tenant);
-    return new Node(below, null);
+    children[digit] = with(children[digit], shift - BITS, tenant);
+    return new Node(children, null);
   }
 
   private static int digit(int number, int shift) {
@@ -75,8 +75,8 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
       return null;
     }
     Node node = root;
-    for (int shift = TOP; node != null && shift >= 0; shift -= BITS) {
-      node = node.below[digit(key, shift)];
+    for (int shift = TOP_SHIFT; node != null && shift >= 0; shift -= BITS) {
+      node = node.children[digit(key, shift)];
     }
     return node == null ? null : node.tenant;
   }
@@ -113,7 +113,7 @@ public final class TenantTable extends AbstractMap<Integer, Tenant> {
     if (tenant != null) {
       all.add(Map.entry(tenant.number(), tenant));
     }
-    for (Node each : node.below) {
+    for (Node each : node.children) {
       if (each != null) {
         collect(each, all);
       }

@@ -4,7 +4,7 @@ import io.spike.store.tenant.TenantSettings;
 import io.spike.store.tenant.TenantSetting;
 import java.util.Map;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.ClusterEvent;
@@ -88,7 +88,7 @@ final class Examples {
       case ACCESS_DENIED_BY_NODE -> new AuditEvent.AccessDenied("nexus-2", 5, 6, 7);
       case ACCESS_RECORDED -> new AuditEvent.AccessRecorded("nexus-3", 0x0a0b, 8, 9, filled(32, 7));
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
-      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionHead.Records.DENIALS, List.of(5L, 0x0607L));
+      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
       case STATE_ROOT_RECORDED -> new LogEvent.StateRootRecorded(0x1314, filled(32, 8),
           Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
@@ -145,7 +145,7 @@ final class Examples {
       case ACCESS_DENIED_BY_NODE -> new AuditEvent.AccessDenied("nexus-2", 5, 6, 7);
       case ACCESS_RECORDED -> new AuditEvent.AccessRecorded("nexus-3", 0x0a0b, 8, 9, filled(32, 7));
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
-      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionHead.Records.DENIALS, List.of(5L, 0x0607L));
+      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
       case STATE_ROOT_RECORDED -> new LogCommand.RecordStateRoot(Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
       case NODE_ERASED -> new NodeEvent.NodeErased("nexus-1", 8);

@@ -13,15 +13,15 @@ import static io.spike.store.codec.Examples.filled;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.audit.AccessHead;
+import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.AuditHeadCodec;
-import io.spike.store.audit.RetentionHead;
-import io.spike.store.checkpoint.LogHead;
+import io.spike.store.audit.RetentionState;
+import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.cluster.Rotation;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -96,28 +96,28 @@ class GoldenFilesTest {
         Cluster::decode);
     head("head-cluster-4", new Cluster(filled(16, 1), first, null, true, 6, 3, 8, filled(32, 6), filled(32, 7), 9, 10,
         false, 0, List.of(0x0f10L, 0x1112L)), Cluster::encode, Cluster::decode);
-    head("head-tenant", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, Tenant.Lifecycle.UNTOUCHED), Tenant::encode,
+    head("head-tenant", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, Tenant.Lifecycle.INITIAL), Tenant::encode,
         Tenant::decode);
-    head("head-tenant-2", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, Tenant.Lifecycle.UNTOUCHED), Tenant::encode,
+    head("head-tenant-2", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, Tenant.Lifecycle.INITIAL), Tenant::encode,
         Tenant::decode);
     head("head-tenant-3", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, new Tenant.Lifecycle(new TenantSettings(Map.of(
-        TenantSetting.SUSPENDED, 1L, TenantSetting.MAX_SECRETS, 0x0a0bL)), 12, 0, 0, 0, Tenant.Holders.NONE)),
+        TenantSetting.SUSPENDED, 1L, TenantSetting.MAX_SECRETS, 0x0a0bL)), 12, 0, 0, 0, Tenant.HeldKeyShares.NONE)),
         Tenant::encode,
         Tenant::decode);
     head("head-tenant-3-erased", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0,
-        new Tenant.Lifecycle(TenantSettings.NONE, 0, 13, 14, 15, Tenant.Holders.NONE)), Tenant::encode, Tenant::decode);
+        new Tenant.Lifecycle(TenantSettings.NONE, 0, 13, 14, 15, Tenant.HeldKeyShares.NONE)), Tenant::encode, Tenant::decode);
     head("head-tenant-4", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, new Tenant.Lifecycle(TenantSettings.NONE, 0, 0, 0, 0,
-        new Tenant.Holders(16, 5, 3))), Tenant::encode, Tenant::decode);
+        new Tenant.HeldKeyShares(16, 5, 3))), Tenant::encode, Tenant::decode);
     head("head-use", new Usage(1, 2, 3, 4), Usage::encode, Usage::decode);
     head("head-secret", new Secret(1, 2, 3, 4, 5, 6, 7, 8, 9,
         List.of(new Secret.Version(3, 10, 11, 0, 0), new Secret.Version(4, 12, 13, 14, 15))), Secret::encode,
         Secret::decode);
-    assertThat(Secret.named(golden("head-secret"))).isEqualTo(8);
+    assertThat(Secret.firstSequence(golden("head-secret"))).isEqualTo(8);
     head("head-policy", new Policy(1, 2, 3, 4, 5, 6, 7), Policy::encode, Policy::decode);
     head("head-audit", 0x1718L, AuditHeadCodec::encode, AuditHeadCodec::decode);
-    head("head-audit-2", new AccessHead(1, 2, 3), AccessHead::encode, AccessHead::decode);
-    head("head-audit-3", new RetentionHead(1, 2, 3, 4, 5), RetentionHead::encode, RetentionHead::decode);
-    head("head-log", new LogHead(1, 2, 3, "\u2014 note\n"), LogHead::encode, LogHead::decode);
+    head("head-audit-2", new AccessRecordProgress(1, 2, 3), AccessRecordProgress::encode, AccessRecordProgress::decode);
+    head("head-audit-3", new RetentionState(1, 2, 3, 4, 5), RetentionState::encode, RetentionState::decode);
+    head("head-log", new CheckpointState(1, 2, 3, "\u2014 note\n"), CheckpointState::encode, CheckpointState::decode);
     head("head-state-root", new StateRootHead(1, 2, 3, Optional.of(new ScrubRange(4, filled(2, 5), 6))),
         StateRootHead::encode, StateRootHead::decode);
     head("head-state-root-alone", new StateRootHead(1, 2, 0, Optional.empty()), StateRootHead::encode,
@@ -137,8 +137,8 @@ class GoldenFilesTest {
   }
 
   private static Header header(EntryKind kind) {
-    return new Header(0x0101, 0x0202, 0x0303, 0x0404, kind, Blinded.of(filled(16, 0xa1)), Blinded.of(filled(16, 0xa2)),
-        Blinded.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a, 0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e,
+    return new Header(0x0101, 0x0202, 0x0303, 0x0404, kind, BlindedName.of(filled(16, 0xa1)), BlindedName.of(filled(16, 0xa2)),
+        BlindedName.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a, 0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e,
         0x0f0f, 0x1010, List.of(0x1111, 0x1212),
         List.of(new PayloadInfo(PayloadType.DESCRIPTOR, 0x140, filled(32, 0xc1)),
             new PayloadInfo(PayloadType.REQUEST, 0x80, filled(32, 0xc2))));

@@ -18,7 +18,7 @@ import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
@@ -35,8 +35,8 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
-import io.spike.store.proposal.Encrypter;
-import io.spike.store.proposal.LogAtEncryption;
+import io.spike.store.proposal.ProposalEncrypter;
+import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
@@ -84,7 +84,7 @@ class GoldenProposalsTest {
     Stream<Class<?>> covered = Arrays.stream(EntryKind.values()).map(kind -> command(kind).getClass());
     assertThat(
         Stream.concat(covered, Stream.of(SecretCommand.IfCurrent.class, SecretCommand.IfNewest.class,
-            SecretCommand.WriteKeeping.class)).distinct())
+            SecretCommand.WriteWithMaxVersions.class)).distinct())
         .containsExactlyInAnyOrderElementsOf(COMMAND_TYPES.stream().flatMap(GoldenProposalsTest::records).toList());
   }
 
@@ -109,7 +109,7 @@ class GoldenProposalsTest {
 
   @Test
   void writeThatSetsMaxVersionsMatchesGoldenFile() throws IOException {
-    Proposal proposal = proposal(new SecretCommand.WriteKeeping(5));
+    Proposal proposal = proposal(new SecretCommand.WriteWithMaxVersions(5));
     byte[] golden = golden("proposal-keeping");
     assertThat(hex(proposal.encode())).isEqualTo(hex(golden));
     assertThat(ProposalReader.decode(ByteString.copyFrom(golden)).orElseThrow()).usingRecursiveComparison()
@@ -131,7 +131,7 @@ class GoldenProposalsTest {
   void metadataMatchesGoldenFiles() throws Exception {
     MetadataFields metadata = MetadataFields.removed(7).withMaxVersions(5).withCasRequired(true)
         .withLifetime(0x0102, 0x0304).withLifetime(0x0506, -1).withCustomMetadata(Map.of("owner", "a team"))
-        .withExpiries(Map.of(8L, 0x0708L)).at(9).at(10);
+        .withExpiries(Map.of(8L, 0x0708L)).withUpdateTime(9).withUpdateTime(10);
     assertThat(hex(metadata.encode())).isEqualTo(hex(golden("plaintext-terms")));
     assertThat(MetadataFields.decode(golden("plaintext-terms"))).isEqualTo(metadata);
     assertThat(hex(new TokenExpiry(0x0102).encode())).isEqualTo(hex(golden("plaintext-token")));
@@ -150,7 +150,7 @@ class GoldenProposalsTest {
     assertThat(hex(BatchFrame.encode(0x0102, List.of(filled(3, 4), filled(2, 5))))).isEqualTo(hex(golden));
     assertThat(Batch.parseFrom(golden).getProposalsList())
         .containsExactly(ByteString.copyFrom(filled(3, 4)), ByteString.copyFrom(filled(2, 5)));
-    assertThat(hex(BatchFrame.filler(0x0102, 3))).isEqualTo(hex(golden("batch-filler")));
+    assertThat(hex(BatchFrame.encodePadding(0x0102, 3))).isEqualTo(hex(golden("batch-filler")));
   }
 
   @Test
@@ -182,8 +182,8 @@ class GoldenProposalsTest {
         SecretBytes key = SecretBytes.copyOf(filled(32, 3));
         TenantKeys keys = new TenantKeys(0, cluster, 1, key, SecretBytes.copyOf(filled(32, 4)))) {
       Proposal encrypted = ProposalReader
-          .decode(ByteString.copyFrom(Encrypter.encrypt(root, root::wrap, keys, LogAtEncryption.EMPTY,
-              new Caller("spiffe://a", "rule", ""), "request", new Encrypter.Bounds(1, 0, 0), List.of(mutation))))
+          .decode(ByteString.copyFrom(ProposalEncrypter.encrypt(root, root::wrap, keys, EncryptionContext.EMPTY,
+              new Caller("spiffe://a", "rule", ""), "request", new ProposalEncrypter.ValidityBounds(1, 0, 0), List.of(mutation))))
           .orElseThrow();
       EncryptedCommand command = encrypted.commands().getFirst();
       EncryptedPayload part = command.payload(PayloadType.VALUE).orElseThrow();
@@ -195,14 +195,14 @@ class GoldenProposalsTest {
   }
 
   private static Proposal proposal(Command command) {
-    return new Proposal(0x0101, Blinded.of(filled(16, 0xa1)), Blinded.of(filled(16, 0xa2)), 0x0202, 0x0303, 0x0404,
-        0x0505, List.of(new EncryptedCommand(command, Blinded.of(filled(16, 0xa3)), 0x0606, List.of(0x0707, 0x0808),
+    return new Proposal(0x0101, BlindedName.of(filled(16, 0xa1)), BlindedName.of(filled(16, 0xa2)), 0x0202, 0x0303, 0x0404,
+        0x0505, List.of(new EncryptedCommand(command, BlindedName.of(filled(16, 0xa3)), 0x0606, List.of(0x0707, 0x0808),
             List.of(part(PayloadType.DESCRIPTOR, 3), part(PayloadType.REQUEST, 4)))));
   }
 
   private static EncryptedPayload part(PayloadType part, int size) {
     return new EncryptedPayload(new PayloadInfo(part, size, filled(32, 0xc0 + part.code())),
-        new byte[Payload.STORED_PREFIX + size]);
+        new byte[Payload.STORED_PREFIX_BYTES + size]);
   }
 
 }

@@ -16,7 +16,7 @@ class CipherKeysTest {
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) (first + i);
     }
-    return SecretBytes.take(bytes);
+    return SecretBytes.copyAndWipe(bytes);
   }
 
   private static CipherKeys of(int first) {

@@ -13,7 +13,7 @@ class HpkeTest {
   private static final byte[] TEXT = "only for the sealed".getBytes(UTF_8);
 
   private static SecretBytes privateKey() {
-    return SecretBytes.take(HexFormat.of().parseHex("302e020100300506032b656e04220420"
+    return SecretBytes.copyAndWipe(HexFormat.of().parseHex("302e020100300506032b656e04220420"
         + "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20"));
   }
 

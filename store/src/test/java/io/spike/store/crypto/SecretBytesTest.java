@@ -36,7 +36,7 @@ class SecretBytesTest {
   @Test
   void takingOwnershipOfArrayWipesIt() {
     byte[] source = {1, 2, 3};
-    try (var secret = SecretBytes.take(source)) {
+    try (var secret = SecretBytes.copyAndWipe(source)) {
       assertThat(source).containsOnly(0);
       assertThat(secret.copy()).containsExactly(1, 2, 3);
     }
@@ -45,7 +45,7 @@ class SecretBytesTest {
   @Test
   void closeZeroesMemory() {
     var secret = SecretBytes.random(48, new SecureRandom());
-    var slice = secret.open();
+    var slice = secret.requireSegment();
     assertThat(slice.toArray(ValueLayout.JAVA_BYTE)).isNotEqualTo(new byte[48]);
     secret.close();
     assertThat(slice.toArray(ValueLayout.JAVA_BYTE)).containsOnly(0);
@@ -151,19 +151,19 @@ class SecretBytesTest {
     var production = new LockedMemory(LockPolicy.from(Map.of()), _ -> ENOMEM);
     assertThatIllegalStateException().isThrownBy(() -> new SecretBytes(production, new byte[32]))
         .withMessageContaining("errno 12").withMessageContaining("SPIKE_ALLOW_UNLOCKED_MEMORY");
-    assertThat(production.locked()).isFalse();
+    assertThat(production.isLocked()).isFalse();
     for (var variable : List.of("SPIKE_ALLOW_UNLOCKED_MEMORY", "SPIKE_DEVELOPMENT")) {
       var lenient = new LockedMemory(LockPolicy.from(Map.of(variable, "true")), _ -> ENOMEM);
       new SecretBytes(lenient, new byte[32]).close();
-      assertThat(lenient.locked()).isFalse();
+      assertThat(lenient.isLocked()).isFalse();
     }
   }
 
   @Test
   void pagesAreLockedAndExcludedFromDumpsAndForks() throws Exception {
     try (var secret = SecretBytes.copyOf(new byte[32])) {
-      assumeTrue(SecretBytes.locked(), "memory cannot be locked here");
-      assertThat(vmFlags(secret.open().address())).contains("lo", "dd", "wf");
+      assumeTrue(SecretBytes.isMemoryLocked(), "memory cannot be locked here");
+      assertThat(vmFlags(secret.requireSegment().address())).contains("lo", "dd", "wf");
     }
   }
 

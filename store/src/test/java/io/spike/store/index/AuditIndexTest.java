@@ -6,11 +6,11 @@ import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
-import io.spike.store.audit.RetentionHead.Records;
+import io.spike.store.audit.RetentionState.RecordKind;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.projection.ProjectionProgress.State;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.rocks.SortedRows;
+import io.spike.store.rocks.IndexDatabase;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -79,13 +79,13 @@ class AuditIndexTest {
   private long recordAccesses(int tenant, AccessRecord... records) {
     long first = numbers.getOrDefault(tenant, 0L) + 1;
     numbers.put(tenant, first + records.length - 1);
-    return f.accept(f.store.accesses().propose(tenant, StoreFixture.ALICE, "nexus-1", 1, first,
+    return f.accept(f.store.accessRecords().buildProposal(tenant, StoreFixture.ALICE, "nexus-1", 1, first,
         Stream.of(records).map(AccessRecord::encode).toList())).sequence();
   }
 
   private void awaitIndex() throws InterruptedException {
     while (f.store.projections().progress().stream()
-        .anyMatch(each -> each.behind() > 0 || each.state() != State.FOLLOWING)) {
+        .anyMatch(each -> each.lag() > 0 || each.state() != State.FOLLOWING)) {
       Thread.sleep(5);
     }
   }
@@ -96,7 +96,7 @@ class AuditIndexTest {
     IndexedRecord.@Nullable Position after = null;
     do {
       // Two per page, so that each result spans several walks.
-      after = index.read().scan(filter, after, 2, record -> found.add(record.access().operation() + " "
+      after = index.newReader().scan(filter, after, 2, record -> found.add(record.access().operation() + " "
           + record.access().path() + " " + record.access().version()));
     } while (after != null);
     return found;
@@ -168,8 +168,8 @@ class AuditIndexTest {
     }
     awaitIndex();
 
-    IndexReader.Uses first = index.read().uses(filter(null, APP, "", ""), null, 100_000);
-    IndexReader.Uses rest = index.read().uses(filter(null, APP, "", ""), first.next(), 100_000);
+    IndexReader.Uses first = index.newReader().uses(filter(null, APP, "", ""), null, 100_000);
+    IndexReader.Uses rest = index.newReader().uses(filter(null, APP, "", ""), first.next(), 100_000);
 
     assertThat(first.uses()).hasSize(IndexReader.MAX_USES);
     assertThat(rest.uses()).hasSize(200);
@@ -184,15 +184,15 @@ class AuditIndexTest {
     recordAccesses(0, read(APP, "db", 1, 8));
     for (int i = 0; i < 2; i++) {
       awaitIndex();
-      assertThat(index.read().usesOf("db")).extracting(use -> use.newest().access().actor() + use.count() + " "
-          + use.first() + " " + (use.newest().isRead() ? use.newest().position().time() : 0))
+      assertThat(index.newReader().usesOf("db")).extracting(use -> use.newestRecord().access().actor() + use.count() + " "
+          + use.firstTime() + " " + (use.newestRecord().isRead() ? use.newestRecord().position().time() : 0))
           .containsExactlyInAnyOrder(APP + "3 5 9", OTHER + "1 7 7",
               StoreFixture.ALICE.spiffeId() + "1 " + written + " 0");
-      assertThat(index.read().uses(filter(null, APP, "", ""), null, 100).uses()).extracting(SummedUse::count)
+      assertThat(index.newReader().uses(filter(null, APP, "", ""), null, 100).uses()).extracting(SecretUseSummary::count)
           .containsExactly(3L);
-      assertThat(index.read().seen(0)).hasSize(3);
-      assertThat(index.read().granted(0, READER)).isEqualTo(9);
-      assertThat(index.read().granted(pepsi, READER)).isZero();
+      assertThat(index.newReader().newestRecordPerIdentity(0)).hasSize(3);
+      assertThat(index.newReader().lastGrantTime(0, READER)).isEqualTo(9);
+      assertThat(index.newReader().lastGrantTime(pepsi, READER)).isZero();
       f.store.projections().rebuild(AuditIndex.NAME);
       f.put(0, "other", "{}");
     }
@@ -233,30 +233,30 @@ class AuditIndexTest {
   }
 
   private void toLevel3() {
-    while (f.store.state().initialized().featureLevel() < 3) {
-      f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
+    while (f.store.state().requireCluster().featureLevel() < 3) {
+      f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     }
   }
 
   /** Closes the index to flush it, and returns its rows in these tables. */
-  private List<SortedRows.Row> storedRows(Set<Byte> tables) throws Exception {
+  private List<IndexDatabase.Row> storedRows(Set<Byte> tables) throws Exception {
     awaitIndex();
     f.store.projections().close();
     index.close();
-    List<SortedRows.Row> found = new ArrayList<>();
-    try (SortedRows rows = SortedRows.open(directory.resolve("audit"))) {
+    List<IndexDatabase.Row> found = new ArrayList<>();
+    try (IndexDatabase rows = IndexDatabase.open(directory.resolve("audit"))) {
       rows.scan(new byte[0], new byte[0],
-          (key, value) -> !tables.contains(key[0]) || found.add(new SortedRows.Row(key, value)));
+          (key, value) -> !tables.contains(key[0]) || found.add(new IndexDatabase.Row(key, value)));
     }
     index = f.store.auditIndex(directory.resolve("audit"));
     return found;
   }
 
   private void catchUp() {
-    index.apply(f.store.log().withPayloads(index.position() + 1, f.store.state().sequence()));
+    index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence()));
   }
 
-  private boolean isOnDisk(SortedRows.Row row) throws IOException {
+  private boolean isOnDisk(IndexDatabase.Row row) throws IOException {
     String expected = new String(Objects.requireNonNull(row.value()), StandardCharsets.ISO_8859_1);
     try (Stream<Path> files = Files.list(directory.resolve("audit"))) {
       for (Path file : files.toList()) {
@@ -273,11 +273,11 @@ class AuditIndexTest {
   void removedRecordsAndCountersAreErasedFromDiskAfterRestart(String how) throws Exception {
     toLevel3();
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
-    List<SortedRows.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USED)).stream()
-        .filter(row -> row.key()[0] == Totals.USED || Lane.tenant(Objects.requireNonNull(row.value())) == pepsi)
+    List<IndexDatabase.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USES_TABLE)).stream()
+        .filter(row -> row.key()[0] == Totals.USES_TABLE || SecondaryIndex.tenant(Objects.requireNonNull(row.value())) == pepsi)
         .toList();
     assertThat(rows).hasSize(2);
-    for (SortedRows.Row row : rows) {
+    for (IndexDatabase.Row row : rows) {
       assertThat(isOnDisk(row)).isTrue();
     }
 
@@ -294,9 +294,9 @@ class AuditIndexTest {
     catchUp();
     index.close();
     index = f.store.auditIndex(directory.resolve("audit"));
-    index.dropRemoved();
+    index.purgeRemoved();
 
-    for (SortedRows.Row row : rows) {
+    for (IndexDatabase.Row row : rows) {
       assertThat(isOnDisk(row)).isFalse();
     }
   }
@@ -305,7 +305,7 @@ class AuditIndexTest {
     f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(31).toNanos();
     f.put(0, "other", "{}");
-    f.accept(f.store.expired().propose(new ExpiredRecords.Category(pepsi, Records.ANSWERS), List.of(entry),
+    f.accept(f.store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS), List.of(entry),
         StoreFixture.ALICE));
   }
 
@@ -317,7 +317,7 @@ class AuditIndexTest {
     awaitIndex();
     expire(old);
     awaitIndex();
-    assertThat(index.read().usesOf("tenants/pepsi/db")).extracting(SummedUse::count).containsExactly(1L);
+    assertThat(index.newReader().usesOf("tenants/pepsi/db")).extracting(SecretUseSummary::count).containsExactly(1L);
   }
 
   @Test
@@ -326,19 +326,19 @@ class AuditIndexTest {
     recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 6));
     numbers.merge(pepsi, 3L, Long::sum);
     // The entry holds three records, of which only two are readable. The last one must keep its own position.
-    f.accept(f.store.accesses().propose(pepsi, StoreFixture.ALICE, "nexus-1", 1, 6,
+    f.accept(f.store.accessRecords().buildProposal(pepsi, StoreFixture.ALICE, "nexus-1", 1, 6,
         List.of(read(APP, "tenants/pepsi/db", 1, 7).encode(), new byte[0],
             read(OTHER, "tenants/pepsi/db", 1, 7).encode())));
     awaitIndex();
     assertThat(query(filter(pepsi, OTHER, "", ""))).hasSize(1);
     List<String> missing = new ArrayList<>();
-    index.read().scan(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
+    index.newReader().scan(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
         record -> missing.add(record.access().count() + " " + record.access().path()));
     assertThat(missing).containsExactly("3 answers 3 to 5 of nexus-1");
     List<IndexedRecord> gaps = new ArrayList<>();
-    index.read().gaps(f.clock + 1, gaps::add);
+    index.newReader().forEachGap(f.clock + 1, gaps::add);
     assertThat(gaps).isEmpty();
-    index.read().gaps(0, gaps::add);
+    index.newReader().forEachGap(0, gaps::add);
     assertThat(gaps).extracting(IndexedRecord::tenant).containsExactly(pepsi);
   }
 
@@ -379,15 +379,15 @@ class AuditIndexTest {
     List<Long> times = new ArrayList<>();
     IndexedRecord.@Nullable Position after = null;
     do {
-      after = index.read().scan(filter, after, page, record -> !record.isRead() || times.add(record.access().time()));
+      after = index.newReader().scan(filter, after, page, record -> !record.isRead() || times.add(record.access().time()));
     } while (after != null);
     return times;
   }
 
   @Test
   void retentionRemovesAuditRecordsButKeepsTheirLogEntries() throws Exception {
-    f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
-    f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
+    f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
+    f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));
     f.accept(
         f.encrypt(pepsi, new DenialMutation("db/a", "secret put", new AuditEvent.AccessDenied("nexus-2", 1, 7, 8))));
@@ -398,12 +398,12 @@ class AuditIndexTest {
     f.put(0, "other", "{}");
     assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).hasSize(4);
 
-    ExpiredRecords expired = f.store.expired();
-    long end = expired.end(f.store.state(), 30);
+    ExpiredRecords expired = f.store.expiredRecords();
+    long end = expired.newestExpiredSequence(f.store.state(), 30);
     assertThat(end).isLessThan(kept);
     var due = expired.find(expired.retentionDays(), 30, 0, end);
-    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Category(pepsi, Records.ANSWERS), List.of(old)));
-    f.accept(expired.propose(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
+    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS), List.of(old)));
+    f.accept(expired.buildRemovalProposal(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
 
     assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).containsExactlyInAnyOrder(
         "secret put tenants/pepsi/db/a 0",
@@ -430,7 +430,7 @@ class AuditIndexTest {
     }
     index = f.store.auditIndex(directory.resolve("audit"));
     assertThat(index.position()).isEqualTo(position);
-    assertThat(index.read().usesOf("tenants/pepsi/db/creds")).hasSize(2);
+    assertThat(index.newReader().usesOf("tenants/pepsi/db/creds")).hasSize(2);
   }
 
   @Test
@@ -450,11 +450,11 @@ class AuditIndexTest {
     index = f.store.auditIndex(directory.resolve("audit"));
     while (index.position() < f.store.state().sequence()) {
       try {
-        index.apply(f.store.log().withPayloads(index.position() + 1, f.store.state().sequence()));
+        index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence()));
       } catch (UncheckedIOException e) {
         assertThat(index.isDamaged()).isTrue();
       }
     }
-    assertThat(index.read().usesOf("tenants/pepsi/db/creds")).hasSize(2);
+    assertThat(index.newReader().usesOf("tenants/pepsi/db/creds")).hasSize(2);
   }
 }

@@ -97,11 +97,11 @@ class CrashRecoveryIT {
     List<Path> snapshots = CrashingReplica.snapshots(killed.image);
     long purged = snapshots.isEmpty() ? -1 : CrashingReplica.index(snapshots.getLast());
     try (EventStore store = EventStore.open(killed.image.resolve("store"))) {
-      if (store.state().raft().index() < purged) {
+      if (store.state().raftPosition().index() < purged) {
         assertThat(killed.step).as(description).isIn(CrashingReplica.STEPS_BEFORE_SNAPSHOT_INSTALL);
         store.replica().replaceWith(snapshots.getLast());
       }
-      long applied = store.state().raft().index();
+      long applied = store.state().raftPosition().index();
       assertThat(applied).as(description).isBetween(purged, killed.lastIndex);
       assertThat(store.state().root()).as(description).isEqualTo(roots.get(applied));
       for (StoreFixture.Applied next : live.raftLog.subList((int) applied + 1, live.raftLog.size())) {

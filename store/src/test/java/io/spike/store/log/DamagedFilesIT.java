@@ -142,7 +142,7 @@ class DamagedFilesIT {
         f.accept(f.encrypt(0, Mutation.of("p1", new SecretCommand.DestroyVersions(List.of()))));
         Path copy = path.resolveSibling("copy-" + round);
         f.store.replica().copyTo(copy);
-        states.put(f.store.state().raft().index(), digest(f.store.log()));
+        states.put(f.store.state().raftPosition().index(), digest(f.store.log()));
       }
     }
     return states;
@@ -151,7 +151,7 @@ class DamagedFilesIT {
   /** Opens and reads the whole store. Returns the error, or an empty string if the store has an earlier valid state. */
   private static String read(Path victim, Map<Long, String> states) {
     try (EventStore store = EventStore.open(victim)) {
-      long index = store.state().raft().index();
+      long index = store.state().raftPosition().index();
       String found = index < 0 ? "" : digest(store.log());
       assertThat(states).as("state of " + victim).containsEntry(index, found);
       return "";
@@ -167,7 +167,7 @@ class DamagedFilesIT {
     LogState state = log.state();
     sum.update(state.root());
     for (long sequence = 1; sequence <= state.sequence(); sequence++) {
-      sum.update(log.stored(sequence).orElseThrow());
+      sum.update(log.entryBytes(sequence).orElseThrow());
       for (PayloadType part : PayloadType.values()) {
         log.payload(sequence, part).ifPresent(sum::update);
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.EventStore;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Header;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.Replica.RaftPosition;
@@ -62,7 +62,7 @@ class DamagedRowsTest {
    * @param name selects the key of the row to damage from the entry that wrote the secret
    * @param proposal builds a proposal that needs the row
    */
-  private void assertFailsBeforeDeciding(Function<Header, Blinded> name,
+  private void assertFailsBeforeDeciding(Function<Header, BlindedName> name,
       ProposalFactory proposal) throws IOException {
     Path store = directory.resolve("store");
     byte[] encrypted;

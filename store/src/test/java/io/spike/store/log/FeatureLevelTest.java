@@ -32,7 +32,7 @@ class FeatureLevelTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThat(level(f)).isEqualTo(FeatureLevel.FIRST);
       Entry before = denied(f);
-      f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
+      f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
       assertThat(level(f)).isEqualTo(2);
       Entry after = denied(f);
 
@@ -51,7 +51,7 @@ class FeatureLevelTest {
   void olderReleaseRefusesToOpenStoreAtHigherFeatureLevel() {
     Path store = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(store)) {
-      f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
+      f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
     }
     assertThatThrownBy(() -> LogStore.open(store, 1)).isInstanceOf(IOException.class)
         .hasMessage("store " + store
@@ -70,7 +70,7 @@ class FeatureLevelTest {
 
   @Test
   void alreadyReleasedFeatureLevelsGainNoNewEntryTypes() {
-    assertThat(List.of(EntryKind.values())).allMatch(kind -> kind.since() <= FeatureLevel.NEWEST)
-        .filteredOn(kind -> kind.since() == 2).containsExactly(EntryKind.ACCESS_DENIED_BY_NODE);
+    assertThat(List.of(EntryKind.values())).allMatch(kind -> kind.minFeatureLevel() <= FeatureLevel.NEWEST)
+        .filteredOn(kind -> kind.minFeatureLevel() == 2).containsExactly(EntryKind.ACCESS_DENIED_BY_NODE);
   }
 }

@@ -99,7 +99,7 @@ class HostileEntriesIT {
             // These entries cause many later proposals to be rejected.
             continue;
           }
-          f.clock += random.nextInt(30) == 0 ? PruneDecider.HISTORY : 2 * CheckpointDecider.INTERVAL;
+          f.clock += random.nextInt(30) == 0 ? PruneDecider.HISTORY_PERIOD_NANOS : 2 * CheckpointDecider.MIN_INTERVAL_NANOS;
           byte[] proposal = hostile.next(kind, random.nextBoolean() ? steady : target, f.clock);
           if (f.apply(proposal).getFirst() instanceof Outcome.Accepted) {
             ACCEPTED.add(kind);
@@ -125,7 +125,7 @@ class HostileEntriesIT {
         EventStore store = EventStore.open(directory.resolve("faulty"))) {
       Proposal valid = ProposalReader.decode(ByteString.copyFrom(f.initializeProposal())).orElseThrow();
       EncryptedCommand command = valid.commands().getFirst();
-      Payload none = Payload.clear(PayloadType.KEYS, WrappedKey.encode(List.of()));
+      Payload none = Payload.unencrypted(PayloadType.KEYS, WrappedKey.encode(List.of()));
       EncryptedCommand faulty = new EncryptedCommand(command.command(), command.stream(), 1, List.of(),
           List.of(command.payload(PayloadType.DESCRIPTOR).orElseThrow(),
               new EncryptedPayload(new PayloadInfo(PayloadType.KEYS, none.size(), none.commitment()), none.stored())));
@@ -139,9 +139,9 @@ class HostileEntriesIT {
 
   /** Unseals the cluster if a hostile proposal sealed it. */
   private static void unseal(StoreFixture f) {
-    if (f.store.state().initialized().sealed()) {
+    if (f.store.state().requireCluster().sealed()) {
       try (SecretBytes root = SecretBytes.copyOf(f.rootKey())) {
-        f.accept(f.store.control().unseal(root, StoreFixture.ALICE, KeySource.KEEPERS, ""));
+        f.accept(f.store.controlProposals().unseal(root, StoreFixture.ALICE, KeySource.KEEPERS, ""));
       }
       f.unseal(f.store);
     }
@@ -160,8 +160,8 @@ class HostileEntriesIT {
     assertThat(store.secrets().paths("", store.state())).contains("tenants/steady/steady");
     assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store.secrets()::value))
         .map(value -> new String(value, StandardCharsets.UTF_8)).contains("{\"a\":1}");
-    assertThat(store.policies().allowing(CALLER, "tenants/steady/steady", Permission.READ)).map(ActivePolicy::name)
+    assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.READ)).map(ActivePolicy::name)
         .contains("steady");
-    assertThat(store.policies().allowing(CALLER, "tenants/steady/steady", Permission.WRITE)).isEmpty();
+    assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.WRITE)).isEmpty();
   }
 }

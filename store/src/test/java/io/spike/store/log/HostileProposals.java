@@ -6,7 +6,7 @@ import java.util.Map;
 import com.google.protobuf.ByteString;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.checkpoint.StateRootHead;
@@ -21,7 +21,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
@@ -39,7 +39,7 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.projection.HoldersKeys;
+import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.SkippedEntries;
 import io.spike.store.proposal.Command;
@@ -98,15 +98,15 @@ final class HostileProposals implements AutoCloseable {
     byte[] clusterId = cluster().clusterId();
     this.root = new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1);
     this.keys = new KeyRing(store.log(), RootKeys.of(new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1)),
-        new HoldersKeys(), new SkippedEntries());
-    store.log().keys((sequence, stored) -> {
+        new TenantHeldKeys(), new SkippedEntries());
+    store.log().scanWrappedKeys((sequence, stored) -> {
       keys.add(store.log().requireEntry(sequence), stored);
       return true;
     });
   }
 
   private Cluster cluster() {
-    return store.state().initialized();
+    return store.state().requireCluster();
   }
 
   /** A proposal of this kind, in the given tenant if the kind allows it, or else in the system tenant. */
@@ -116,14 +116,14 @@ final class HostileProposals implements AutoCloseable {
         || kind.subject() == Subject.NOTE || kind.subject() == Subject.SCOPE || kind.subject() == Subject.ISSUER
             ? tenant
             : 0;
-    Blinded request = new Blinded(7, ++requests);
+    BlindedName request = new BlindedName(7, ++requests);
     TenantKeys tenantKeys = keys.of(of).orElseThrow();
-    boolean control = kind.control();
+    boolean control = kind.isControl();
     int commands = control || random.nextInt(4) > 0 ? 1 : 2;
     List<EncryptedCommand> encrypted = IntStream.range(0, commands)
         .mapToObj(ordinal -> encrypted(kind, tenantKeys, request, ordinal)).toList();
-    return new Proposal(of, tenantKeys.actor("spiffe://spike.ist/hostile"), request,
-        control ? 0 : clock + FIVE_MINUTES, control ? 0 : state.authorization(of), control ? 0 : state.authorization(0),
+    return new Proposal(of, tenantKeys.blindActor("spiffe://spike.ist/hostile"), request,
+        control ? 0 : clock + FIVE_MINUTES, control ? 0 : state.authorizationSequence(of), control ? 0 : state.authorizationSequence(0),
         cluster().rootEpoch(), encrypted).encode();
   }
 
@@ -150,7 +150,7 @@ final class HostileProposals implements AutoCloseable {
       case TENANT_CREATED -> new TenantEvent.TenantCreated(cluster().largestTenant() + random.nextInt(3));
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(target);
       case PAYLOADS_ENCRYPTED_ANEW -> reencrypt();
-      case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(target, random.nextInt(4), tenant().named());
+      case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(target, random.nextInt(4), tenant().firstSequence());
       case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(target);
       case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(target);
       // Never suspends the tenant, which would mask other damage.
@@ -158,10 +158,10 @@ final class HostileProposals implements AutoCloseable {
         new TenantEvent.TenantChanged(target, new TenantSettings(Map.of(TenantSetting.CLOSED_TO_OPERATOR,
             (long) random.nextInt(2), TenantSetting.MAX_REQUESTS, random.nextLong(Long.MAX_VALUE))));
       case TENANT_KEYS_MOVED -> new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(target, 1, bytes(32),
-          List.of(bytes(32)), List.of(tenant().named())), tenant().last());
+          List.of(bytes(32)), List.of(tenant().firstSequence())), tenant().lastSequence());
       // Never erases the tenant, which would mask other damage.
       case TENANT_ERASED -> new TenantEvent.TenantErased(0);
-      case TENANT_KEYS_ERASED -> new TenantEvent.TenantKeysErased(target, tenant().named());
+      case TENANT_KEYS_ERASED -> new TenantEvent.TenantKeysErased(target, tenant().firstSequence());
       case TENANT_PAYLOADS_ERASED -> new TenantEvent.TenantPayloadsErased(target, random.nextLong());
       case TENANT_ERASURE_CERTIFIED -> new TenantEvent.TenantErasureCertified(target, random.nextLong());
       case SECRET_WRITTEN -> new SecretCommand.WriteSecret(OptionalLong.empty(), 1 + random.nextInt(3));
@@ -200,11 +200,11 @@ final class HostileProposals implements AutoCloseable {
   /** Removes records that still exist and are sometimes old enough. */
   private Command removal() {
     int of = random.nextBoolean() ? target : 1;
-    RetentionHead.Records which = RetentionHead.Records.of(1 + random.nextInt(2));
-    List<Long> entries = LongStream.rangeClosed(store.log().retention(of).removed(which) + 1, store.state().sequence())
+    RetentionState.RecordKind which = RetentionState.RecordKind.of(1 + random.nextInt(2));
+    List<Long> entries = LongStream.rangeClosed(store.log().retention(of).removedUpTo(which) + 1, store.state().sequence())
         .filter(sequence -> {
           Header header = store.log().requireEntry(sequence).header();
-          return header.tenant() == of && which.areIn(header.kind());
+          return header.tenant() == of && which.isStoredIn(header.kind());
         }).limit(1 + random.nextInt(2)).boxed().toList();
     return new AuditEvent.RecordsRemoved(which, entries.isEmpty() || random.nextInt(4) == 0 ? numbers() : entries);
   }
@@ -222,7 +222,7 @@ final class HostileProposals implements AutoCloseable {
   }
 
   private static List<Version> hidden(List<Version> versions) {
-    return versions.stream().filter(Version::hidden).toList();
+    return versions.stream().filter(Version::isSoftDeleted).toList();
   }
 
   private List<Long> entries(List<Version> versions) {
@@ -233,8 +233,8 @@ final class HostileProposals implements AutoCloseable {
 
   private List<Long> targetKeyRows() {
     List<Long> rows = new ArrayList<>();
-    store.log().keys((sequence, stored) -> {
-      if (sequence < cluster().root().since() && !rowOf(sequence).isEmpty()
+    store.log().scanWrappedKeys((sequence, stored) -> {
+      if (sequence < cluster().root().startSequence() && !rowOf(sequence).isEmpty()
           && rowOf(sequence).stream().allMatch(key -> key.tenant() == target)) {
         rows.add(sequence);
       }
@@ -247,7 +247,7 @@ final class HostileProposals implements AutoCloseable {
     try {
       Header header = store.log().requireEntry(sequence).header();
       return WrappedKey
-          .decode(Payload.openClear(PayloadType.KEYS, header.payload(PayloadType.KEYS).orElseThrow().commitment(),
+          .decode(Payload.readUnencrypted(PayloadType.KEYS, header.payload(PayloadType.KEYS).orElseThrow().commitment(),
               store.log().payload(sequence, PayloadType.KEYS).orElseThrow()));
     } catch (DecryptionException e) {
       throw new AssertionError(e);
@@ -257,9 +257,9 @@ final class HostileProposals implements AutoCloseable {
   /** A re-encryption that passes validation, but whose payloads cannot be decrypted. */
   private Command reencrypt() {
     Tenant tenant = tenant();
-    long upTo = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
+    long upTo = Math.min(tenant.rotationSequence(), tenant.reencryptedUpTo() + TenantKeyDecider.MAX_ENTRIES);
     List<TenantCommand.Reencrypt.Replacement> renewed = new ArrayList<>();
-    for (long sequence = tenant.reencrypted() + 1; sequence <= upTo; sequence++) {
+    for (long sequence = tenant.reencryptedUpTo() + 1; sequence <= upTo; sequence++) {
       Header header = store.log().requireEntry(sequence).header();
       for (PayloadInfo info : header.payloads()) {
         if (header.tenant() == target && TenantKeyDecider.isEncrypted(info.type())
@@ -273,12 +273,12 @@ final class HostileProposals implements AutoCloseable {
     return new TenantCommand.Reencrypt(target, tenant.keyEpoch(), upTo, renewed);
   }
 
-  private EncryptedCommand encrypted(EntryKind requested, TenantKeys of, Blinded request, int ordinal) {
+  private EncryptedCommand encrypted(EntryKind requested, TenantKeys of, BlindedName request, int ordinal) {
     String name = NAMES.get(random.nextInt(NAMES.size()));
-    Command command = command(requested, store.log().secret(of.tenant(), of.stream(Subject.SECRET, name))
+    Command command = command(requested, store.log().secret(of.tenant(), of.blindPath(Subject.SECRET, name))
         .map(Secret::versions).orElse(List.of()));
     EntryKind kind = command.kind();
-    Blinded stream = stream(command, of, name);
+    BlindedName stream = stream(command, of, name);
     boolean keyless = kind == EntryKind.NODE_ERASED || kind == EntryKind.STATE_ROOT_RECORDED
         || kind == EntryKind.EPOCH_STARTED;
     int epoch = keyless
@@ -307,7 +307,7 @@ final class HostileProposals implements AutoCloseable {
     if (!attached.isEmpty()) {
       parts.add(clear(PayloadType.KEYS, WrappedKey.encode(attached)));
     }
-    if (!kind.control() && ordinal == 0) {
+    if (!kind.isControl() && ordinal == 0) {
       parts.add(clear(PayloadType.REQUEST, bytes(random.nextInt(40))));
     }
     // Existing scopes, duplicates and unknown scopes.
@@ -317,22 +317,22 @@ final class HostileProposals implements AutoCloseable {
     return new EncryptedCommand(command, stream, epoch, scopes, parts);
   }
 
-  private Blinded stream(Command command, TenantKeys of, String name) {
+  private BlindedName stream(Command command, TenantKeys of, String name) {
     return switch (command) {
       case LogCommand.RecordStateRoot _ -> StateRootHead.STREAM;
-      case ClusterEvent _,LogCommand _ -> Blinded.NONE;
+      case ClusterEvent _,LogCommand _ -> BlindedName.NONE;
       case NodeEvent.NodeErased c -> NodeErasure.stream(c.node());
       case AuditEvent.AccessRecorded c -> NodeErasure.stream(c.node());
-      case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionHead.STREAM;
+      case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionState.STREAM;
       // Sometimes uses the stream of a node's access records.
       case AuditEvent.AccessDenied _ ->
-        random.nextBoolean() ? NodeErasure.stream("node-1") : of.stream(Subject.AUDIT, name);
-      case TenantEvent.TenantCreated _ -> of.stream(Subject.TENANT, name);
-      case TenantCommand _ -> store.log().requireEntry(tenant().named()).header().stream();
-      case SecretCommand _ -> of.stream(Subject.SECRET, name);
-      case PolicyCommand _ -> of.stream(Subject.POLICY, name);
-      case MetadataCommand _ -> of.stream(Subject.NOTE, name);
-      case IssuerCommand _ -> of.stream(Subject.ISSUER, name);
+        random.nextBoolean() ? NodeErasure.stream("node-1") : of.blindPath(Subject.AUDIT, name);
+      case TenantEvent.TenantCreated _ -> of.blindPath(Subject.TENANT, name);
+      case TenantCommand _ -> store.log().requireEntry(tenant().firstSequence()).header().stream();
+      case SecretCommand _ -> of.blindPath(Subject.SECRET, name);
+      case PolicyCommand _ -> of.blindPath(Subject.POLICY, name);
+      case MetadataCommand _ -> of.blindPath(Subject.NOTE, name);
+      case IssuerCommand _ -> of.blindPath(Subject.ISSUER, name);
       case ScopeEvent e -> ScopeHead.stream(e.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
     };
@@ -367,9 +367,9 @@ final class HostileProposals implements AutoCloseable {
       case ClusterEvent.RootRotationClosed _ -> List.of(key(WrappedKey.Type.SHARE_SET, 0, 0, current));
       case ClusterEvent.KeysRewrapped c -> c.entries().stream().flatMap(entry -> rowOf(entry).stream())
           .map(key -> key(key.type(), key.tenant(), key.keyEpoch(), current)).toList();
-      case TenantCommand.MoveKeys c -> store.log().payload(c.moved().entries().getFirst(), PayloadType.KEYS).isEmpty()
+      case TenantCommand.MoveKeys c -> store.log().payload(c.event().entries().getFirst(), PayloadType.KEYS).isEmpty()
           ? List.of()
-          : rowOf(c.moved().entries().getFirst()).stream().map(key -> key.tenant() == target
+          : rowOf(c.event().entries().getFirst()).stream().map(key -> key.tenant() == target
               ? new WrappedKey(key.type(), target, key.keyEpoch(), key.rootEpoch(), bytes(88))
               : key).toList();
       case TenantEvent.TenantKeyRetired c -> store.log().payload(c.entry(), PayloadType.KEYS).isEmpty()
@@ -405,7 +405,7 @@ final class HostileProposals implements AutoCloseable {
   /** A correctly encrypted part, or garbage. */
   private EncryptedPayload part(TenantKeys of, int epoch, Payload.Context context, byte[] content) {
     if (random.nextInt(3) == 0 || of.epoch() != epoch) {
-      Payload garbage = garbage(context.type(), PayloadInfo.COMMITMENT, epoch);
+      Payload garbage = garbage(context.type(), PayloadInfo.COMMITMENT_BYTES, epoch);
       return new EncryptedPayload(new PayloadInfo(context.type(), garbage.size(), garbage.commitment()),
           garbage.stored());
     }
@@ -415,13 +415,13 @@ final class HostileProposals implements AutoCloseable {
   }
 
   private Payload garbage(PayloadType part, int size, int epoch) {
-    byte[] stored = bytes(Payload.STORED_PREFIX + Crypto.NONCE + size + Crypto.TAG);
+    byte[] stored = bytes(Payload.STORED_PREFIX_BYTES + Crypto.NONCE_BYTES + size + Crypto.TAG_BYTES);
     ByteBuffer.wrap(stored).put((byte) Payload.AES_256_GCM).putInt(epoch);
-    return new Payload(size, bytes(PayloadInfo.COMMITMENT), stored);
+    return new Payload(size, bytes(PayloadInfo.COMMITMENT_BYTES), stored);
   }
 
   private static EncryptedPayload clear(PayloadType part, byte[] content) {
-    Payload payload = Payload.clear(part, content);
+    Payload payload = Payload.unencrypted(part, content);
     return new EncryptedPayload(new PayloadInfo(part, payload.size(), payload.commitment()), payload.stored());
   }
 

@@ -81,11 +81,11 @@ class Invariant03ReplayIT {
   void sealsAndOperatorActionsReplayToSameState() throws IOException {
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"))) {
       live.put(0, "a", "{}");
-      live.accept(live.store.control().recoveryShardsGiven(StoreFixture.ALICE));
-      long sealed = live.accept(live.store.control().seal(StoreFixture.ALICE)).sequence();
+      live.accept(live.store.controlProposals().recordRecoveryShardsIssued(StoreFixture.ALICE));
+      long sealed = live.accept(live.store.controlProposals().seal(StoreFixture.ALICE)).sequence();
       LogState atSeal = live.store.state();
       try (SecretBytes key = SecretBytes.copyOf(live.rootKey())) {
-        live.accept(live.store.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
+        live.accept(live.store.controlProposals().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
       }
       live.unseal(live.store);
       live.put(0, "a", "{}");
@@ -94,8 +94,8 @@ class Invariant03ReplayIT {
       LogState now = EventLogReplay.replay(live.store.log(), state.sequence(), directory.resolve("scratch-now"));
       assertThat(then.digest()).isEqualTo(atSeal.digest());
       assertThat(now.digest()).isEqualTo(state.digest());
-      assertThat(then.cluster()).extracting(Cluster::sealed, Cluster::recoverable).containsExactly(true, 1);
-      assertThat(now.cluster()).extracting(Cluster::sealed, Cluster::recoverable).containsExactly(false, 1);
+      assertThat(then.cluster()).extracting(Cluster::sealed, Cluster::recoveryShardsEpoch).containsExactly(true, 1);
+      assertThat(now.cluster()).extracting(Cluster::sealed, Cluster::recoveryShardsEpoch).containsExactly(false, 1);
     }
   }
 
@@ -171,11 +171,11 @@ class Invariant03ReplayIT {
         proposals.add(proposals.getFirst());
       }
       if (random.nextInt(3) == 0) {
-        proposals.add(random.nextInt(proposals.size()), f.store.control().stateRoot(
+        proposals.add(random.nextInt(proposals.size()), f.store.controlProposals().requestStateComparison(
             random.nextBoolean() ? Optional.empty() : Optional.of(ScrubRange.first(1 + random.nextInt(1000)))));
       }
       if (random.nextInt(4) == 0) {
-        proposals.add(f.store.accesses().propose(random.nextBoolean() ? 0 : pepsi, StoreFixture.ALICE, "nexus-1",
+        proposals.add(f.store.accessRecords().buildProposal(random.nextBoolean() ? 0 : pepsi, StoreFixture.ALICE, "nexus-1",
             1 + i / 20, 1 + random.nextInt(30), List.of(new byte[1], new byte[2])));
       }
       f.apply(proposals.toArray(byte[][]::new));

@@ -43,7 +43,7 @@ class Invariant04ExactlyOnceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] proposal = f.encrypt(0, "r", write("a", "{}"));
       List<Outcome> outcomes = f.apply(proposal, proposal);
-      assertThat(((Outcome.Accepted) outcomes.get(1)).repeated()).isTrue();
+      assertThat(((Outcome.Accepted) outcomes.get(1)).duplicate()).isTrue();
       assertThat(f.store.secrets().find(0, "a").orElseThrow().highest()).isEqualTo(1);
     }
   }
@@ -65,13 +65,13 @@ class Invariant04ExactlyOnceTest {
     Caller bob = new Caller("spiffe://spike.ist/workload/bob", "policy p version 1", "127.0.0.1");
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Outcome.Accepted first = f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
-      byte[] same = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
+      byte[] same = f.store.requestProposals().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
           List.of(write("a", "{\"k\":\"v\"}")));
       Outcome.Accepted second = f.accept(same);
-      assertThat(second.repeated()).isFalse();
+      assertThat(second.duplicate()).isFalse();
       assertThat(second.sequence()).isGreaterThan(first.sequence());
       assertThat(f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}"))).sequence()).isEqualTo(first.sequence());
-      byte[] other = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
+      byte[] other = f.store.requestProposals().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
           List.of(write("a", "{}")));
       assertThat(refusal(f.apply(other).getFirst())).isEqualTo(new Refusal.RequestReused());
     }
@@ -97,7 +97,7 @@ class Invariant04ExactlyOnceTest {
       other.replica().replaceWith(directory.resolve("copy"));
       byte[] reply = other.replica().apply(new Replica.RaftPosition(1, 100),
           BatchFrame.encode(f.clock, List.of(proposal)));
-      assertThat(((Outcome.Accepted) Outcome.decode(BatchFrame.outcomes(reply).getFirst())).repeated()).isTrue();
+      assertThat(((Outcome.Accepted) Outcome.decode(BatchFrame.decodeOutcomes(reply).getFirst())).duplicate()).isTrue();
     }
   }
 
@@ -139,7 +139,7 @@ class Invariant04ExactlyOnceTest {
       assertThat(f.store.log().payload(first + 99, PayloadType.REQUEST)).isEmpty();
       assertThat(f.store.log().payload(first + 100, PayloadType.REQUEST)).isPresent();
       // An expired ID can be reused, because no earlier proposal with it is still valid.
-      assertThat(f.accept(f.encrypt(0, "old-0", write("other", "{}"))).repeated()).isFalse();
+      assertThat(f.accept(f.encrypt(0, "old-0", write("other", "{}"))).duplicate()).isFalse();
     }
   }
 

@@ -18,7 +18,7 @@ import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.DiskStep;
-import io.spike.store.rocks.DiskWatch;
+import io.spike.store.rocks.DiskFaultHook;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantMutation;
@@ -50,7 +50,7 @@ class Invariant10PermissionsAtCommitTest {
 
   private static byte[] encrypt(StoreFixture f, int tenant, String request, LogState authorizedBy,
       Mutation... mutations) {
-    return f.store.requests().encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
+    return f.store.requestProposals().encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
   }
 
   private static Header header(StoreFixture f, Outcome.Accepted accepted) {
@@ -69,9 +69,9 @@ class Invariant10PermissionsAtCommitTest {
       assertThat(f.store.state().root()).isEqualTo(now.root());
 
       Outcome.Accepted reauthorized = f.accept(encrypt(f, pepsi, "r", now, write("a", "{}")));
-      assertThat(reauthorized.repeated()).isFalse();
-      assertThat(header(f, reauthorized).tenantAuthorization()).isEqualTo(now.authorization(pepsi)).isPositive();
-      assertThat(header(f, reauthorized).systemAuthorization()).isEqualTo(now.authorization(0)).isPositive();
+      assertThat(reauthorized.duplicate()).isFalse();
+      assertThat(header(f, reauthorized).tenantAuthorization()).isEqualTo(now.authorizationSequence(pepsi)).isPositive();
+      assertThat(header(f, reauthorized).systemAuthorization()).isEqualTo(now.authorizationSequence(0)).isPositive();
     }
   }
 
@@ -82,8 +82,8 @@ class Invariant10PermissionsAtCommitTest {
       LogState now = f.store.state();
       Map<Integer, Tenant> without = new HashMap<>(now.tenants());
       without.remove(0);
-      LogState older = new LogState(now.raft(), now.sequence(), now.logTime(), now.root(), now.cluster(), without,
-          now.keyRows(), now.permissions());
+      LogState older = new LogState(now.raftPosition(), now.sequence(), now.logTime(), now.root(), now.cluster(), without,
+          now.keyRowCount(), now.lastPermissionChange());
       for (int tenant : new int[]{0, pepsi}) {
         assertThat(f.apply(encrypt(f, tenant, "r" + tenant, older, write("a", "{}")))).first()
             .isInstanceOfSatisfying(Outcome.Refused.class,
@@ -110,7 +110,7 @@ class Invariant10PermissionsAtCommitTest {
 
       byte[] reply = sealed.replica().apply(new Replica.RaftPosition(1, 100),
           BatchFrame.encode(f.clock, List.of(old, system, creation, old, current)));
-      List<Outcome> outcomes = BatchFrame.outcomes(reply).stream().map(Outcome::decode).toList();
+      List<Outcome> outcomes = BatchFrame.decodeOutcomes(reply).stream().map(Outcome::decode).toList();
       assertThat(refusal(outcomes.get(0))).isEqualTo(new Refusal.TenantUnknown());
       assertThat(outcomes.get(1)).isInstanceOf(Outcome.Accepted.class);
       assertThat(outcomes.get(2)).isInstanceOf(Outcome.Accepted.class);
@@ -131,7 +131,7 @@ class Invariant10PermissionsAtCommitTest {
       int pepsi = f.createTenant("pepsi");
       Outcome.Accepted first = f.accept(encrypt(f, pepsi, "r", f.store.state(), write("a", "{}")));
       Outcome.Accepted again = f.accept(encrypt(f, pepsi, "r", before, write("a", "{}")));
-      assertThat(again.repeated()).isTrue();
+      assertThat(again.duplicate()).isTrue();
       assertThat(again.sequence()).isEqualTo(first.sequence());
     }
   }
@@ -143,7 +143,7 @@ class Invariant10PermissionsAtCommitTest {
       f.unseal(f.store);
       byte[] write = f.encrypt(0, "r", write("a", "{}"));
       assertThat(refusal(f.apply(write).getFirst())).isEqualTo(new Refusal.NotReady());
-      f.accept(f.store.control().distributed(ALICE, 1));
+      f.accept(f.store.controlProposals().recordShardsDistributed(ALICE, 1));
       f.accept(write);
     }
   }
@@ -165,8 +165,8 @@ class Invariant10PermissionsAtCommitTest {
             f.accept(
                 f.encrypt(tenant,
                     new DenialMutation("p", "read", new AuditEvent.AccessDenied("", 1, f.clock, f.clock))));
-          case 2 -> f.apply(f.store.control().checkpoint(ALICE));
-          case 3 -> f.apply(f.store.control().erasure("node", f.store.state().sequence()));
+          case 2 -> f.apply(f.store.controlProposals().checkpoint(ALICE));
+          case 3 -> f.apply(f.store.controlProposals().recordNodeErasure("node", f.store.state().sequence()));
           case 4 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.DestroyVersions(List.of()))));
           case 5 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.DeleteVersions(List.of()))));
           case 6 -> f.apply(f.encrypt(tenant, Mutation.of("p", new SecretCommand.UndeleteVersions(List.of(1L)))));
@@ -183,7 +183,7 @@ class Invariant10PermissionsAtCommitTest {
           }
           default -> f.put(tenant, "p", "{}");
         }
-        expected.forEach((number, sequence) -> assertThat(f.store.state().authorization(number)).isEqualTo(sequence));
+        expected.forEach((number, sequence) -> assertThat(f.store.state().authorizationSequence(number)).isEqualTo(sequence));
       }
       assertEntriesRecordCurrentAuthorization(f);
     }
@@ -193,7 +193,7 @@ class Invariant10PermissionsAtCommitTest {
     Map<Integer, Long> current = new HashMap<>();
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {
       Header header = f.store.log().entry(sequence).orElseThrow().header();
-      if (!header.kind().control()) {
+      if (!header.kind().isControl()) {
         assertThat(header.tenantAuthorization()).isEqualTo(current.getOrDefault(header.tenant(), 0L));
         assertThat(header.systemAuthorization()).isEqualTo(current.getOrDefault(0, 0L));
       } else {
@@ -212,8 +212,8 @@ class Invariant10PermissionsAtCommitTest {
   /** Rows become readable before the view that contains them is published. */
   @Test
   void readerDetectsPermissionChangeWrittenButNotYetPublished() {
-    AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
-    try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
+    AtomicReference<DiskFaultHook> watch = new AtomicReference<>(DiskFaultHook.NONE);
+    try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().onStep(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
       assertThat(f.store.policies().isUnchangedSince(before)).isTrue();
@@ -225,7 +225,7 @@ class Invariant10PermissionsAtCommitTest {
         }
       });
       f.createTenant("pepsi");
-      watch.set(DiskWatch.NONE);
+      watch.set(DiskFaultHook.NONE);
       assertThat(seen).containsExactly("row true, view false, permissions false");
       assertThat(f.store.policies().isUnchangedSince(before)).isFalse();
       assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
@@ -246,29 +246,29 @@ class Invariant10PermissionsAtCommitTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       String alice = "spiffe://spike.ist/alice";
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.policies().allowing(alice, "a", Permission.WRITE)).isPresent();
+      assertThat(f.store.policies().findAllowingPolicy(alice, "a", Permission.WRITE)).isPresent();
       byte[] write = encrypt(f, 0, "r", f.store.state(), write("a", "{}"));
       byte[] revocation = f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
       List<Outcome> outcomes = f.apply(revocation, write);
       assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.getLast())).isEqualTo(new Refusal.StaleAuthorization());
-      assertThat(f.store.policies().allowing(alice, "a", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().findAllowingPolicy(alice, "a", Permission.WRITE)).isEmpty();
     }
   }
 
   /** A reader must be able to detect old permissions on the new view, and new permissions on the old view. */
   @Test
   void oldPermissionsAreMarkedStaleBeforeNewPolicyBecomesVisible() {
-    AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
-    try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
+    AtomicReference<DiskFaultHook> watch = new AtomicReference<>(DiskFaultHook.NONE);
+    try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().onStep(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
       watch.set(step -> seen.add(
-          f.store.policies().of(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
+          f.store.policies().activePolicies(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      watch.set(DiskWatch.NONE);
+      watch.set(DiskFaultHook.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, permissions false"::equals);
-      assertThat(f.store.policies().of(0).size()).isEqualTo(1);
+      assertThat(f.store.policies().activePolicies(0).size()).isEqualTo(1);
       assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
     }
   }

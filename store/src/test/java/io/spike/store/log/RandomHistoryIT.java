@@ -83,7 +83,7 @@ class RandomHistoryIT {
       for (int tenant : tenants) {
         assertThat(mirror.store.secrets().paths("", end)).isEqualTo(live.store.secrets().paths("", end));
         assertThat(policies(mirror.store, tenant)).isEqualTo(policies(live.store, tenant));
-        assertThat(live.store.policies().of(tenant).size()).isPositive();
+        assertThat(live.store.policies().activePolicies(tenant).size()).isPositive();
         assertNoVersionLost(live.store, tenant, written);
         assertNoVersionLost(mirror.store, tenant, written);
         assertValuesReadable(live.store, tenant, written);
@@ -119,7 +119,7 @@ class RandomHistoryIT {
     }
     if (random.nextInt(10) == 0) {
       // Last, so that outcomes stay in step with writes.
-      proposals.add(live.store.control().stateRoot(Optional.empty()));
+      proposals.add(live.store.controlProposals().requestStateComparison(Optional.empty()));
     }
     List<Outcome> outcomes = live.apply(proposals.toArray(byte[][]::new));
     for (int i = 0; i < writes.size(); i++) {
@@ -132,7 +132,7 @@ class RandomHistoryIT {
     }
     if (random.nextInt(100) == 0) {
       live.prune();
-      live.clock += PruneDecider.HISTORY / 2;
+      live.clock += PruneDecider.HISTORY_PERIOD_NANOS / 2;
     }
     return commands;
   }
@@ -167,7 +167,7 @@ class RandomHistoryIT {
   }
 
   private static List<String> policies(EventStore store, int tenant) {
-    return store.policies().of(tenant).all().stream().map(policy -> policy + " " + policy.sequence() + " "
+    return store.policies().activePolicies(tenant).all().stream().map(policy -> policy + " " + policy.sequence() + " "
         + policy.created() + " " + policy.updated() + " " + policy.text().spiffeIdPattern()).toList();
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.cluster.ClusterEvent;
@@ -12,7 +12,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.PayloadType;
@@ -47,12 +47,12 @@ import java.util.TreeMap;
 /** A given-when-then fixture that runs the real deciders on in-memory maps, without keys, a clock or threads. */
 final class Scenario {
 
-  static final Blinded ALICE = new Blinded(1, 1);
-  static final Blinded PATH = new Blinded(2, 2);
+  static final BlindedName ALICE = new BlindedName(1, 1);
+  static final BlindedName PATH = new BlindedName(2, 2);
   private static final long FIVE_MINUTES = 5L * 60 * 1_000_000_000;
 
   private final Map<Family, TreeMap<byte[], byte[]>> rows = new EnumMap<>(Family.class);
-  private final Window window = new Window((family, prefix, from, row) -> {
+  private final DeduplicationWindow window = new DeduplicationWindow((family, prefix, from, row) -> {
     for (Map.Entry<byte[], byte[]> e : rows(family).tailMap(from, true).entrySet()) {
       if (!Arrays.equals(e.getKey(), 0, Math.min(prefix.length, e.getKey().length), prefix, 0, prefix.length)
           || !row.visit(e.getKey(), e.getValue())) {
@@ -65,7 +65,7 @@ final class Scenario {
   private long clock = 1_800_000_000_000_000_000L;
   private long requests;
   private Outcome last = new Outcome.Refused(new Refusal.Malformed(), 0, 0);
-  private List<Applied> applied = List.of();
+  private List<AppliedEntry> applied = List.of();
 
   /** An empty log. */
   static Scenario empty() {
@@ -113,13 +113,13 @@ final class Scenario {
   }
 
   Scenario propose(byte[] proposal) {
-    window.begin();
+    window.beginBatch();
     Transaction batch = new Transaction((family, key) -> rows(family).get(key),
         (family, _, _, row) -> rows(family).forEach(row::visit));
     Applier applier = new Applier(newest, state, clock, window, batch);
     clock += 1000;
     last = applier.apply(ProposalReader.decode(ByteString.copyFrom(proposal)));
-    applied = applier.applied();
+    applied = applier.appliedEntries();
     state = applier.state();
     batch.changes().forEach(change -> {
       byte[] value = change.value();
@@ -162,14 +162,14 @@ final class Scenario {
 
   /** Builds the proposal that {@link #when} would send, so that a test can modify it. */
   Proposal proposal(List<Command> commands) {
-    boolean control = commands.getFirst().kind().control();
+    boolean control = commands.getFirst().kind().isControl();
     Tenant system = state.tenants().get(0);
     List<EncryptedCommand> encrypted = new ArrayList<>();
     for (Command command : commands) {
       encrypted.add(encrypted(command, encrypted.isEmpty()));
     }
-    return new Proposal(0, ALICE, new Blinded(9, ++requests), control ? 0 : clock + FIVE_MINUTES,
-        control || system == null ? 0 : system.authorization(), control ? 0 : state.authorization(0), 1, encrypted);
+    return new Proposal(0, ALICE, new BlindedName(9, ++requests), control ? 0 : clock + FIVE_MINUTES,
+        control || system == null ? 0 : system.authorizationSequence(), control ? 0 : state.authorizationSequence(0), 1, encrypted);
   }
 
   private EncryptedCommand encrypted(Command command, boolean first) {
@@ -200,29 +200,29 @@ final class Scenario {
       parts.add(clear(PayloadType.KEYS, WrappedKey.encode(List.of(new WrappedKey(WrappedKey.Type.CIPHER, c.tenant(),
           tenant == null ? 1 : tenant.cipherEpoch() + 1, 1, new byte[60])))));
     }
-    if (!kind.control() && first) {
+    if (!kind.isControl() && first) {
       parts.add(clear(PayloadType.REQUEST, new byte[32]));
     }
     return new EncryptedCommand(command, stream(command), keyless ? 0 : 1, List.of(), parts);
   }
 
-  private static Blinded stream(Command command) {
+  private static BlindedName stream(Command command) {
     return switch (command) {
       case LogCommand.RecordStateRoot _ -> StateRootHead.STREAM;
-      case ClusterEvent _,LogCommand _ -> Blinded.NONE;
+      case ClusterEvent _,LogCommand _ -> BlindedName.NONE;
       case NodeEvent.NodeErased c -> NodeErasure.stream(c.node());
       case AuditEvent.AccessRecorded c -> NodeErasure.stream(c.node());
-      case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionHead.STREAM;
-      case TenantEvent.TenantCreated c -> new Blinded(3, c.number());
-      case TenantCommand.RotateTenantKey c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantCommand.Reencrypt c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantEvent.TenantKeyRetired c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantEvent.CipherKeyImported c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantCommand.MoveKeys c -> new Blinded(3, c.moved().tenant());
-      case TenantEvent.TenantErased c -> new Blinded(3, c.tenant());
-      case TenantEvent.OfErased c -> new Blinded(3, c.tenant());
-      case TenantEvent.TenantChanged c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantCommand.RotateCipherKey c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
+      case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionState.STREAM;
+      case TenantEvent.TenantCreated c -> new BlindedName(3, c.number());
+      case TenantCommand.RotateTenantKey c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
+      case TenantCommand.Reencrypt c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
+      case TenantEvent.TenantKeyRetired c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
+      case TenantEvent.CipherKeyImported c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
+      case TenantCommand.MoveKeys c -> new BlindedName(3, c.event().tenant());
+      case TenantEvent.TenantErased c -> new BlindedName(3, c.tenant());
+      case TenantEvent.ErasureStep c -> new BlindedName(3, c.tenant());
+      case TenantEvent.TenantChanged c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
+      case TenantCommand.RotateCipherKey c -> c.tenant() == 0 ? BlindedName.NONE : new BlindedName(3, c.tenant());
       case SecretCommand _,PolicyCommand _,AuditEvent _,MetadataCommand _,IssuerCommand _ -> PATH;
       case ScopeEvent c -> ScopeHead.stream(c.scope());
       default -> throw new IllegalArgumentException("no subject has " + command);
@@ -237,7 +237,7 @@ final class Scenario {
   }
 
   private static EncryptedPayload clear(PayloadType part, byte[] content) {
-    Payload payload = Payload.clear(part, content);
+    Payload payload = Payload.unencrypted(part, content);
     return new EncryptedPayload(new PayloadInfo(part, payload.size(), payload.commitment()), payload.stored());
   }
 

@@ -75,7 +75,7 @@ class MerkleTreeTest {
       """)
   void inclusionProofsMatchPublishedVectors(int leaf, int size, String path) {
     appendPublished();
-    assertThat(String.join(" ", hex(tree.inclusion(leaf, size)))).isEqualTo(path.replaceAll(" +", " "));
+    assertThat(String.join(" ", hex(tree.inclusionProof(leaf, size)))).isEqualTo(path.replaceAll(" +", " "));
   }
 
   @ParameterizedTest
@@ -92,7 +92,7 @@ class MerkleTreeTest {
       """)
   void consistencyProofsMatchPublishedVectors(int first, int size, String path) {
     appendPublished();
-    assertThat(String.join(" ", hex(tree.consistency(first, size)))).isEqualTo(path.replaceAll(" +", " "));
+    assertThat(String.join(" ", hex(tree.consistencyProof(first, size)))).isEqualTo(path.replaceAll(" +", " "));
   }
 
   // ---- against the definition
@@ -112,11 +112,11 @@ class MerkleTreeTest {
       assertThat(root).isEqualTo(RfcDefinition.mth(first));
       for (int i = 0; i < 3 && size > 0; i++) {
         int leaf = random.nextInt(size);
-        List<byte[]> path = tree.inclusion(leaf, size);
+        List<byte[]> path = tree.inclusionProof(leaf, size);
         assertThat(hex(path)).isEqualTo(hex(RfcDefinition.path(leaf, first)));
         checkInclusion(random, root, size, leaf, path);
         int before = 1 + random.nextInt(size);
-        List<byte[]> proof = tree.consistency(before, size);
+        List<byte[]> proof = tree.consistencyProof(before, size);
         assertThat(hex(proof)).isEqualTo(hex(RfcDefinition.proof(before, first)));
         checkConsistency(random, before, root, size, proof);
       }
@@ -125,25 +125,25 @@ class MerkleTreeTest {
 
   private void checkInclusion(Random random, byte[] root, int size, int leaf, List<byte[]> path) {
     byte[] hash = TreeHash.leaf(entries.get(leaf));
-    assertThat(Proofs.includes(root, size, leaf, hash, path)).isTrue();
-    assertThat(Proofs.includes(flipped(random, root), size, leaf, hash, path)).isFalse();
-    assertThat(Proofs.includes(root, size, leaf, flipped(random, hash), path)).isFalse();
+    assertThat(Proofs.verifyInclusion(root, size, leaf, hash, path)).isTrue();
+    assertThat(Proofs.verifyInclusion(flipped(random, root), size, leaf, hash, path)).isFalse();
+    assertThat(Proofs.verifyInclusion(root, size, leaf, flipped(random, hash), path)).isFalse();
     for (List<byte[]> wrong : wrong(random, path)) {
-      assertThat(Proofs.includes(root, size, leaf, hash, wrong)).isFalse();
+      assertThat(Proofs.verifyInclusion(root, size, leaf, hash, wrong)).isFalse();
     }
     int other = random.nextInt(size);
-    assertThat(Proofs.includes(root, size, other, hash, path))
-        .isEqualTo(other == leaf || size > 1 && same(path, tree.inclusion(other, size))
+    assertThat(Proofs.verifyInclusion(root, size, other, hash, path))
+        .isEqualTo(other == leaf || size > 1 && same(path, tree.inclusionProof(other, size))
             && Arrays.equals(hash, TreeHash.leaf(entries.get(other))));
   }
 
   private void checkConsistency(Random random, int before, byte[] root, int size, List<byte[]> proof) {
     byte[] old = tree.root(before);
-    assertThat(Proofs.isPrefix(old, before, root, size, proof)).isTrue();
-    assertThat(Proofs.isPrefix(flipped(random, old), before, root, size, proof)).isFalse();
-    assertThat(Proofs.isPrefix(old, before, flipped(random, root), size, proof)).isFalse();
+    assertThat(Proofs.verifyConsistency(old, before, root, size, proof)).isTrue();
+    assertThat(Proofs.verifyConsistency(flipped(random, old), before, root, size, proof)).isFalse();
+    assertThat(Proofs.verifyConsistency(old, before, flipped(random, root), size, proof)).isFalse();
     for (List<byte[]> wrong : wrong(random, proof)) {
-      assertThat(Proofs.isPrefix(old, before, root, size, wrong)).isFalse();
+      assertThat(Proofs.verifyConsistency(old, before, root, size, wrong)).isFalse();
     }
   }
 
@@ -175,12 +175,12 @@ class MerkleTreeTest {
   @Test
   void outOfRangeProofsAreRejected() {
     appendPublished();
-    assertThatThrownBy(() -> tree.inclusion(8, 8)).hasMessage("leaf 8 is not in a tree of size 8");
-    assertThatThrownBy(() -> tree.consistency(0, 8)).hasMessage("a tree of size 8 cannot extend a tree of size 0");
+    assertThatThrownBy(() -> tree.inclusionProof(8, 8)).hasMessage("leaf 8 is not in a tree of size 8");
+    assertThatThrownBy(() -> tree.consistencyProof(0, 8)).hasMessage("a tree of size 8 cannot extend a tree of size 0");
     assertThatThrownBy(() -> tree.root(9)).hasMessage("node 8 of level 0 is missing from the Merkle tree");
-    assertThat(Proofs.includes(tree.root(8), 8, 8, new byte[32], List.of())).isFalse();
-    assertThat(Proofs.includes(tree.root(8), 8, -1, new byte[32], List.of())).isFalse();
-    assertThat(Proofs.isPrefix(tree.root(8), 8, tree.root(7), 7, List.of())).isFalse();
+    assertThat(Proofs.verifyInclusion(tree.root(8), 8, 8, new byte[32], List.of())).isFalse();
+    assertThat(Proofs.verifyInclusion(tree.root(8), 8, -1, new byte[32], List.of())).isFalse();
+    assertThat(Proofs.verifyConsistency(tree.root(8), 8, tree.root(7), 7, List.of())).isFalse();
   }
 
   /** All leaves are equal, so each level has one hash and the tree needs no storage. */
@@ -196,13 +196,13 @@ class MerkleTreeTest {
     MerkleTree large = new MerkleTree((level, _) -> levels.get(level));
     byte[] root = large.root(size);
     for (long leaf : new long[]{0, 1, 4_999_999, 8_388_608, size - 1}) {
-      List<byte[]> path = large.inclusion(leaf, size);
+      List<byte[]> path = large.inclusionProof(leaf, size);
       assertThat(path.size() * TreeHash.BYTES).isLessThanOrEqualTo(2048);
-      assertThat(Proofs.includes(root, size, leaf, TreeHash.leaf(new byte[]{1}), path)).isTrue();
-      assertThat(Proofs.includes(root, size, leaf, TreeHash.leaf(new byte[]{2}), path)).isFalse();
+      assertThat(Proofs.verifyInclusion(root, size, leaf, TreeHash.leaf(new byte[]{1}), path)).isTrue();
+      assertThat(Proofs.verifyInclusion(root, size, leaf, TreeHash.leaf(new byte[]{2}), path)).isFalse();
     }
-    assertThat(medianNanosToVerify(root, size, large.inclusion(4_999_999, size))).isLessThan(1_000_000);
-    assertThat(Proofs.isPrefix(large.root(7_654_321), 7_654_321, root, size, large.consistency(7_654_321, size)))
+    assertThat(medianNanosToVerify(root, size, large.inclusionProof(4_999_999, size))).isLessThan(1_000_000);
+    assertThat(Proofs.verifyConsistency(large.root(7_654_321), 7_654_321, root, size, large.consistencyProof(7_654_321, size)))
         .isTrue();
   }
 
@@ -212,7 +212,7 @@ class MerkleTreeTest {
     long[] nanos = new long[1001];
     for (int i = 0; i < nanos.length; i++) {
       long begin = System.nanoTime();
-      boolean included = Proofs.includes(root, size, 4_999_999, leaf, path);
+      boolean included = Proofs.verifyInclusion(root, size, 4_999_999, leaf, path);
       nanos[i] = System.nanoTime() - begin;
       assertThat(included).isTrue();
     }

@@ -26,7 +26,7 @@ class MetadataFieldsTest {
   void unknownFieldsSurviveEveryUpdate() throws Exception {
     SecretTerms updated = SecretTerms.parseFrom(MetadataFields.decode(FROM_NEWER_VERSION).withMaxVersions(3)
         .withCasRequired(true).withLifetime(5, 6).withCustomMetadata(Map.of("a", "2", "b", "3"))
-        .withExpiries(Map.of(1L, 9L)).at(10).encode());
+        .withExpiries(Map.of(1L, 9L)).withUpdateTime(10).encode());
     assertThat(updated.getLabels(0).getValue()).isEqualTo("2");
     assertThat(updated.getEnds(0).getTime()).isEqualTo(9);
     assertThat(new UnknownFieldSet[]{updated.getUnknownFields(), updated.getLifetimes(0).getUnknownFields(),

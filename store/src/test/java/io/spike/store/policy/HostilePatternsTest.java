@@ -46,7 +46,7 @@ class HostilePatternsTest {
         .forEach(patterns::add);
     int decided = 0;
     for (String pattern : patterns) {
-      if (PolicyPattern.fault("pathPattern", pattern, MAX) == null) {
+      if (PolicyPattern.validationError("pathPattern", pattern, MAX) == null) {
         decided++;
         assertThat(Pattern.compile(pattern).programSize()).as("%s", pattern)
             .isLessThanOrEqualTo(PolicyPattern.MAX_SIZE);

@@ -102,7 +102,7 @@ class PolicyLintTest {
       ActivePolicy other = policy("b", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),
           Permission.values()[random.nextInt(Permission.values().length)]);
       PolicySet both = PolicySet.of("", List.of(one, other));
-      assertThat(both.covering(other).isPresent())
+      assertThat(both.findCoveringPolicy(other).isPresent())
           .isEqualTo(one.covers(other) && (!other.covers(one) || "a".compareTo("b") < 0));
       if (one.covers(other)) {
         shadowed++;
@@ -111,8 +111,8 @@ class PolicyLintTest {
         for (String caller : callers) {
           for (String secretPath : secretPaths) {
             for (Permission permission : Permission.values()) {
-              assertThat(others.allowing(caller, secretPath, permission).isEmpty()
-                  || ones.allowing(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text())
+              assertThat(others.findAllowingPolicy(caller, secretPath, permission).isEmpty()
+                  || ones.findAllowingPolicy(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text())
                   .isTrue();
             }
           }

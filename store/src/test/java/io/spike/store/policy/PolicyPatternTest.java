@@ -16,7 +16,7 @@ class PolicyPatternTest {
   @ValueSource(strings = {"^tenants/acme/.*$", "(a|b)*c", "x{990}", "(a*)*b", "[a-z]{1,63}/[a-z]{1,63}", ".*",
       "^spike/system/acl$"})
   void ordinaryPatternsAreAccepted(String pattern) {
-    assertThat(PolicyPattern.fault("pathPattern", pattern, MAX)).isNull();
+    assertThat(PolicyPattern.validationError("pathPattern", pattern, MAX)).isNull();
   }
 
   @ParameterizedTest
@@ -30,16 +30,16 @@ class PolicyPatternTest {
       "'(?=a)b' 'p is not a valid RE2 pattern: invalid or unsupported Perl syntax'",
       "(a)\\1 'p is not a valid RE2 pattern: invalid escape sequence'", "'' 'p must be 1 to 500 bytes long, not 0'"})
   void expensiveOrInvalidPatternsAreRejectedWithReason(String pattern, String fault) {
-    assertThat(PolicyPattern.fault("p", pattern, MAX)).isEqualTo(fault);
+    assertThat(PolicyPattern.validationError("p", pattern, MAX)).isEqualTo(fault);
   }
 
   @Test
   void overlongOrDeeplyNestedPatternIsRejected() {
-    assertThat(PolicyPattern.fault("p", "a".repeat(501), MAX)).isEqualTo("p must be 1 to 500 bytes long, not 501");
-    assertThat(PolicyPattern.fault("p", "a".repeat(64 << 10), MAX)).startsWith("p must be 1 to 500 bytes long");
-    assertThat(PolicyPattern.fault("p", "(".repeat(60) + "a" + ")".repeat(60), MAX))
+    assertThat(PolicyPattern.validationError("p", "a".repeat(501), MAX)).isEqualTo("p must be 1 to 500 bytes long, not 501");
+    assertThat(PolicyPattern.validationError("p", "a".repeat(64 << 10), MAX)).startsWith("p must be 1 to 500 bytes long");
+    assertThat(PolicyPattern.validationError("p", "(".repeat(60) + "a" + ")".repeat(60), MAX))
         .isEqualTo("p must nest groups at most 50 deep, not 60");
-    assertThat(PolicyPattern.fault("p", "(".repeat(10_000) + ")".repeat(10_000), 1 << 20))
+    assertThat(PolicyPattern.validationError("p", "(".repeat(10_000) + ")".repeat(10_000), 1 << 20))
         .isEqualTo("p must nest groups at most 50 deep, not 10000");
   }
 
@@ -55,7 +55,7 @@ class PolicyPatternTest {
       for (int n = 1 + random.nextInt(14); n > 0; n--) {
         text.append(pieces[random.nextInt(pieces.length)]);
       }
-      if (PolicyPattern.fault("p", text.toString(), MAX) == null) {
+      if (PolicyPattern.validationError("p", text.toString(), MAX) == null) {
         accepted++;
         assertThat(com.google.re2j.Pattern.compile(text.toString()).programSize()).as("%s", text)
             .isLessThanOrEqualTo(PolicyPattern.MAX_SIZE);

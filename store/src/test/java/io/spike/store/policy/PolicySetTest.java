@@ -27,19 +27,19 @@ class PolicySetTest {
   @EnumSource(Permission.class)
   void policyGrantsListedPermissionsAndSuperPermissionImpliesAll(Permission requested) {
     for (Permission named : Permission.values()) {
-      assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", requested).isPresent())
+      assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).findAllowingPolicy(ALICE, "a", requested).isPresent())
           .isEqualTo(
               named == requested || named == Permission.SUPER
                   || (named == Permission.WRITE && requested == Permission.PUT));
     }
-    assertThat(PolicySet.of("", List.of()).allowing(ALICE, "a", requested)).isEmpty();
+    assertThat(PolicySet.of("", List.of()).findAllowingPolicy(ALICE, "a", requested)).isEmpty();
   }
 
   @Test
   void unanchoredPatternsMatchSubstrings() {
-    assertThat(one("spike", "db", Permission.READ).allowing(ALICE, "prod/db/creds", Permission.READ)).isPresent();
-    assertThat(one("spike", "^db", Permission.READ).allowing(ALICE, "prod/db/creds", Permission.READ)).isEmpty();
-    assertThat(one("alice$", "db", Permission.READ).allowing(ALICE + "2", "db", Permission.READ)).isEmpty();
+    assertThat(one("spike", "db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ)).isPresent();
+    assertThat(one("spike", "^db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ)).isEmpty();
+    assertThat(one("alice$", "db", Permission.READ).findAllowingPolicy(ALICE + "2", "db", Permission.READ)).isEmpty();
   }
 
   @ParameterizedTest
@@ -50,10 +50,10 @@ class PolicySetTest {
       "^app/\\bdb app/other true", "^[a-z]+/ü$ ü false", "^[a-zü]+/x$ ü/ true"})
   void prefixCheckPassesIfPolicyAllowsAnyPathUnderPrefix(String path, String prefix, boolean reached) {
     PolicySet policies = one("alice$", path, Permission.READ);
-    assertThat(policies.allowsWithin(ALICE, prefix, Permission.READ)).isEqualTo(reached);
-    assertThat(policies.allowsWithin(ALICE, "", Permission.READ)).isTrue();
-    assertThat(policies.allowsWithin(ALICE, prefix, Permission.WRITE)).isFalse();
-    assertThat(policies.allowsWithin("spiffe://spike.ist/bob", prefix, Permission.READ)).isFalse();
+    assertThat(policies.allowsAnyPathUnder(ALICE, prefix, Permission.READ)).isEqualTo(reached);
+    assertThat(policies.allowsAnyPathUnder(ALICE, "", Permission.READ)).isTrue();
+    assertThat(policies.allowsAnyPathUnder(ALICE, prefix, Permission.WRITE)).isFalse();
+    assertThat(policies.allowsAnyPathUnder("spiffe://spike.ist/bob", prefix, Permission.READ)).isFalse();
   }
 
   @ParameterizedTest
@@ -63,7 +63,7 @@ class PolicySetTest {
     for (PatternForm form : PatternForm.values()) {
       PolicySet policies = PolicySet.of("acme", List.of(policy("p", ALICE,
           form == PatternForm.FULL ? "^tenants/acme/db/x$" : "^db/x$", form, Permission.READ)));
-      assertThat(policies.allowsWithin(ALICE, prefix, Permission.READ)).as(form.name()).isEqualTo(reached);
+      assertThat(policies.allowsAnyPathUnder(ALICE, prefix, Permission.READ)).as(form.name()).isEqualTo(reached);
     }
   }
 
@@ -72,11 +72,11 @@ class PolicySetTest {
       "acl,false", "system,false", "spike,false", "^spike,false", "acl$,false"})
   void reservedPathIsGrantedOnlyIfPatternMatchesWholePath(String path, boolean reached) {
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
-        .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
+        .findAllowingPolicy(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
-        .allowing(ALICE, ReservedPaths.ACL + "/x", Permission.WRITE).isPresent())
+        .findAllowingPolicy(ALICE, ReservedPaths.ACL + "/x", Permission.WRITE).isPresent())
         .as("other paths still match by substring").isEqualTo(!path.endsWith("acl$"));
-    assertThat(ReservedPaths.fault("^spiffe://spike\\.ist/alice$", path) == null).isEqualTo(reached);
+    assertThat(ReservedPaths.validationError("^spiffe://spike\\.ist/alice$", path) == null).isEqualTo(reached);
   }
 
   @ParameterizedTest
@@ -84,21 +84,21 @@ class PolicySetTest {
       "spiffe://spike\\.ist/alice,false", "alice,false"})
   void reservedPathIsGrantedOnlyIfPatternMatchesWholeSpiffeId(String caller, boolean reached) {
     assertThat(one(caller, "^spike/system/acl$", Permission.WRITE)
-        .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
-    assertThat(ReservedPaths.fault(caller, "^spike/system/acl$") == null).isEqualTo(reached);
-    assertThat(ReservedPaths.fault(caller, "^db$")).isNull();
+        .findAllowingPolicy(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
+    assertThat(ReservedPaths.validationError(caller, "^spike/system/acl$") == null).isEqualTo(reached);
+    assertThat(ReservedPaths.validationError(caller, "^db$")).isNull();
   }
 
   @Test
   void tenantPolicyMatchesOnlyItsTenantPaths() {
     PolicySet pepsi = PolicySet.of("pepsi", List.of(policy("inner", "^.*$", "^db/", PatternForm.INNER, Permission.READ),
         policy("full", "^.*$", "^tenants/pepsi/api$", PatternForm.FULL, Permission.READ)));
-    assertThat(pepsi.allowing(ALICE, "tenants/pepsi/db/creds", Permission.READ)).isPresent();
-    assertThat(pepsi.allowing(ALICE, "tenants/pepsi/api", Permission.READ)).isPresent();
-    assertThat(pepsi.allowing(ALICE, "tenants/pepsi-archive/db/creds", Permission.READ)).isEmpty();
-    assertThat(pepsi.allowing(ALICE, "tenants/coke/db/creds", Permission.READ)).isEmpty();
-    assertThat(pepsi.allowing(ALICE, "db/creds", Permission.READ)).isEmpty();
-    assertThat(pepsi.allowing(ALICE, "tenants/pepsi/x/db/creds", Permission.READ)).isEmpty();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "tenants/pepsi/db/creds", Permission.READ)).isPresent();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "tenants/pepsi/api", Permission.READ)).isPresent();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "tenants/pepsi-archive/db/creds", Permission.READ)).isEmpty();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "tenants/coke/db/creds", Permission.READ)).isEmpty();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "db/creds", Permission.READ)).isEmpty();
+    assertThat(pepsi.findAllowingPolicy(ALICE, "tenants/pepsi/x/db/creds", Permission.READ)).isEmpty();
   }
 
   /** A pattern that can only mean full paths is treated as such. If it names another tenant, it matches nothing. */
@@ -137,10 +137,10 @@ class PolicySetTest {
         Permission requested = Permission.values()[random.nextInt(Permission.values().length)];
         List<ActivePolicy> expected = policies.stream()
             .filter(p -> p.permits(requested) && p.matches(caller, root + inner, inner)).toList();
-        assertThat(set.allowing(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
-        set.allowing(caller, root + inner, requested).ifPresent(found -> assertThat(expected).contains(found));
-        assertThat(set.allowing(caller, root + inner, requested))
-            .isEqualTo(set.allowing(caller, root + inner, requested));
+        assertThat(set.findAllowingPolicy(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
+        set.findAllowingPolicy(caller, root + inner, requested).ifPresent(found -> assertThat(expected).contains(found));
+        assertThat(set.findAllowingPolicy(caller, root + inner, requested))
+            .isEqualTo(set.findAllowingPolicy(caller, root + inner, requested));
         allowed += expected.isEmpty() ? 0 : 1;
       }
     }
@@ -152,14 +152,14 @@ class PolicySetTest {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^a$", Permission.READ));
     for (int i = 0; i < 2; i++) {
-      assertThat(policies.allowing(ALICE, "a", 0, Permission.READ)).isPresent();
-      assertThat(policies.allowing(ALICE, "b", 0, Permission.READ)).isEmpty();
+      assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ)).isPresent();
+      assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ)).isEmpty();
     }
     policies.set(0, policies.of(0, "").without("p"));
-    assertThat(policies.allowing(ALICE, "a", 0, Permission.READ)).isEmpty();
+    assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ)).isEmpty();
     policies.set(0, policies.of(0, "").with(policy("q", "alice", "^b$", PatternForm.FULL, Permission.READ)));
-    assertThat(policies.allowing(ALICE, "b", 0, Permission.READ)).isPresent();
-    assertThat(policies.allowing(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path")
+    assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ)).isPresent();
+    assertThat(policies.findAllowingPolicy(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path")
         .isEmpty();
   }
 
@@ -168,10 +168,10 @@ class PolicySetTest {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^tenants/[a-z]+/db$", Permission.READ));
     policies.set(7, PolicySet.of("pepsi", List.of(policy("own", "bob", "^db$", PatternForm.INNER, Permission.READ))));
-    assertThat(policies.allowing(ALICE, "tenants/pepsi/db", 7, Permission.READ)).isPresent();
-    assertThat(policies.allowing(ALICE, "tenants/coke/db", 8, Permission.READ)).isPresent();
-    assertThat(policies.allowing("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ)).isPresent();
-    assertThat(policies.allowing("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ)).isEmpty();
-    assertThat(policies.allowing("spiffe://spike.ist/bob", "db", 0, Permission.READ)).isEmpty();
+    assertThat(policies.findAllowingPolicy(ALICE, "tenants/pepsi/db", 7, Permission.READ)).isPresent();
+    assertThat(policies.findAllowingPolicy(ALICE, "tenants/coke/db", 8, Permission.READ)).isPresent();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ)).isPresent();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ)).isEmpty();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "db", 0, Permission.READ)).isEmpty();
   }
 }

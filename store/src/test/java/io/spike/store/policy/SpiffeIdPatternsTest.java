@@ -34,15 +34,15 @@ class SpiffeIdPatternsTest {
       "^(spiffe://a/b|spiffe://c/d)$ true", "^spiffe://a/b$|^spiffe://c/d$ true", "^spiffe://a/b\\z true",
       "^spiffe:\\/\\/a/\\p{Ll}+$ true", "^\\Qspiffe://a.b/c\\E$ true", "^spiffe://a/ true"})
   void onlyExtendedRegexSyntaxRequiresHigherFeatureLevel(String pattern, boolean isNew) {
-    assertThat(SpiffeIdPatterns.fault(pattern)).isNull();
-    assertThat(text(pattern, "^a$").since()).isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
+    assertThat(SpiffeIdPatterns.validationError(pattern)).isNull();
+    assertThat(text(pattern, "^a$").minFeatureLevel()).isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"alice", ".*", "^", "^/people/.*$", "spiffe:/a", "^spiffe://a/web|pay$", "^spiffe://a/b$|",
       "^(spiffe://a/b|)", "^(spiffe://a/)?b$", "^.........a$"})
   void regexAlternativeWithoutSpiffeSchemeIsRejected(String pattern) {
-    assertThat(SpiffeIdPatterns.fault(pattern)).contains("in every alternative");
+    assertThat(SpiffeIdPatterns.validationError(pattern)).contains("in every alternative");
   }
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ class SpiffeIdPatternsTest {
       "(?i)^spiffe://a/\\pL$ true", "^spiffe://a/b|spiffe://a/c$ false", "^spiffe://a/b$|spiffe://a/c$ false",
       "^?spiffe://a/b$ false", "^spiffe://a/b\\$ false", "^spiffe://a/(b|c$) false"})
   void policyForReservedPathMustAnchorEveryRegexAlternative(String pattern, boolean accepted) {
-    assertThat(ReservedPaths.fault(pattern, "^spike/system/acl$") == null).isEqualTo(accepted);
+    assertThat(ReservedPaths.validationError(pattern, "^spike/system/acl$") == null).isEqualTo(accepted);
   }
 
   /** Compares the index, the literal shortcuts, shadowing and the anchor and scheme checks with RE2 itself. */
@@ -67,19 +67,19 @@ class SpiffeIdPatternsTest {
         built.append(PIECES.get(random.nextInt(PIECES.size())));
       }
       String pattern = built + (random.nextBoolean() ? "$" : "");
-      if (PolicyPattern.fault("p", pattern, 1000) != null) {
+      if (PolicyPattern.validationError("p", pattern, 1000) != null) {
         continue;
       }
       Pattern re2 = Pattern.compile(pattern);
       ActivePolicy policy = new ActivePolicy("p", 1, 1, 1, 1, text(pattern, "^.*$"));
       PolicySet set = PolicySet.of("", List.of(policy));
-      boolean accepted = SpiffeIdPatterns.fault(pattern) == null;
+      boolean accepted = SpiffeIdPatterns.validationError(pattern) == null;
       for (String id : IDS) {
         boolean found = re2.matcher(id).find();
-        assertThat(set.allowing(id, "db", Permission.READ).isPresent()).as("%s on %s", pattern, id).isEqualTo(found);
+        assertThat(set.findAllowingPolicy(id, "db", Permission.READ).isPresent()).as("%s on %s", pattern, id).isEqualTo(found);
         assertThat(accepted && re2.matcher(id.substring("spiffe://".length())).find()).as(pattern).isFalse();
         matches += found ? 1 : 0;
-        if (accepted && set.allowing(id, ReservedPaths.ACL, Permission.READ).isPresent()) {
+        if (accepted && set.findAllowingPolicy(id, ReservedPaths.ACL, Permission.READ).isPresent()) {
           anchored++;
           assertThat(re2.matches(id)).as("%s matches all of %s", pattern, id).isTrue();
         }

@@ -95,17 +95,17 @@ class PathIndexTest {
 
   @Test
   void backgroundMergingKeepsNumberOfSortedArraysSmall() throws InterruptedException {
-    add(40 * PathRun.MAX);
+    add(40 * PathRun.MAX_PATHS);
     awaitMerges();
-    assertThat(index.arrays()).isLessThan(7);
-    assertThat(index.find("", Long.MAX_VALUE)).hasSize(40 * PathRun.MAX);
+    assertThat(index.arrayCount()).isLessThan(7);
+    assertThat(index.find("", Long.MAX_VALUE)).hasSize(40 * PathRun.MAX_PATHS);
   }
 
   /** Each round resets a little later after the merge starts, so that some rounds interrupt it. */
   @Test
   void replacingContentsDiscardsInFlightMerge() throws InterruptedException {
-    for (int later = 0; later < PathRun.MAX; later += 64) {
-      add(8 * PathRun.MAX + later);
+    for (int later = 0; later < PathRun.MAX_PATHS; later += 64) {
+      add(8 * PathRun.MAX_PATHS + later);
       index.set(runs(List.of(new SecretPath("new", 1))));
       awaitMerges();
       assertThat(index.find("", Long.MAX_VALUE)).containsExactly("new");

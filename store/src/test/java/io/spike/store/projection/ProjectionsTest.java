@@ -154,7 +154,7 @@ class ProjectionsTest {
     assertComplete(other);
     assertComplete(failing);
     assertThat(seen).extracting(ProjectionProgress::state).containsExactly(State.BUILDING, State.FAILED, State.FAILED);
-    assertThat(seen).extracting(ProjectionProgress::fault).containsExactly("",
+    assertThat(seen).extracting(ProjectionProgress::error).containsExactly("",
         "java.lang.IllegalStateException: an index is full", "java.lang.StackOverflowError");
   }
 

@@ -2,7 +2,7 @@ package io.spike.store.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.entry.Blinded;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Decision;
@@ -30,7 +30,7 @@ class SecretDeciderTest {
     }
 
     @Override
-    public boolean holdsValue(long sequence) {
+    public boolean hasValue(long sequence) {
       return false;
     }
   };
@@ -294,8 +294,8 @@ class SecretDeciderTest {
     Decision.Accepted accepted = (Decision.Accepted) decision;
     SecretEvent event = (SecretEvent) accepted.event();
     sequence++;
-    Header header = new Header(1, sequence, secret == null ? 0 : secret.last(), 0, event.kind(), Blinded.NONE,
-        Blinded.NONE, Blinded.NONE, 0, 1, 1000 + sequence, 0, 0, 0, 0, 1, 1, accepted.version(), accepted.generation(),
+    Header header = new Header(1, sequence, secret == null ? 0 : secret.lastSequence(), 0, event.kind(), BlindedName.NONE,
+        BlindedName.NONE, BlindedName.NONE, 0, 1, 1000 + sequence, 0, 0, 0, 0, 1, 1, accepted.version(), accepted.generation(),
         0, List.of(), List.of());
     secret = Secret.evolve(secret, header, event);
   }
@@ -308,7 +308,7 @@ class SecretDeciderTest {
   }
 
   private long deleted(long number) {
-    return existing().version(number).orElseThrow().deleted();
+    return existing().version(number).orElseThrow().withSoftDeleted();
   }
 
   private String state() {

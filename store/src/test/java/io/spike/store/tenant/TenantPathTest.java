@@ -15,7 +15,7 @@ class TenantPathTest {
       "tenants/pepsi/tenants/cola/x,pepsi,tenants/cola/x"})
   void pathWithoutTenantPrefixBelongsToSystemTenant(String full, String tenant, String path) {
     assertThat(TenantPath.parse(full)).isEqualTo(new TenantPath(tenant, path));
-    assertThat(TenantPath.parse(full).full()).isEqualTo(full);
+    assertThat(TenantPath.parse(full).fullPath()).isEqualTo(full);
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.rocks.DiskWatch;
+import io.spike.store.rocks.DiskFaultHook;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class StoreFixture implements AutoCloseable {
   }
 
   /** Like {@link #initialized(Path)}, but reports every file change to {@code watch}. */
-  public static StoreFixture initialized(Path directory, DiskWatch watch) {
+  public static StoreFixture initialized(Path directory, DiskFaultHook watch) {
     StoreFixture fixture = uninitialized(directory, watch);
     fixture.initialize();
     return fixture;
@@ -64,10 +64,10 @@ public final class StoreFixture implements AutoCloseable {
 
   /** A store that has not been initialized. */
   public static StoreFixture uninitialized(Path directory) {
-    return uninitialized(directory, DiskWatch.NONE);
+    return uninitialized(directory, DiskFaultHook.NONE);
   }
 
-  private static StoreFixture uninitialized(Path directory, DiskWatch watch) {
+  private static StoreFixture uninitialized(Path directory, DiskFaultHook watch) {
     try {
       return new StoreFixture(EventStore.open(directory, watch));
     } catch (IOException e) {
@@ -78,7 +78,7 @@ public final class StoreFixture implements AutoCloseable {
   private void initialize() {
     accept(initializeProposal());
     unseal(store);
-    accept(store.control().distributed(ALICE, 1));
+    accept(store.controlProposals().recordShardsDistributed(ALICE, 1));
   }
 
   /** An initialization proposal under this fixture's root key, with a new cluster ID. */
@@ -110,7 +110,7 @@ public final class StoreFixture implements AutoCloseable {
     try {
       RaftPosition at = new RaftPosition(1, index++);
       raftLog.add(new Applied(at, batch));
-      return BatchFrame.outcomes(store.replica().apply(at, batch)).stream().map(Outcome::decode).toList();
+      return BatchFrame.decodeOutcomes(store.replica().apply(at, batch)).stream().map(Outcome::decode).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -142,7 +142,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Encrypts mutations under the given request ID. */
   public byte[] encrypt(int tenant, String requestId, Mutation... mutations) {
-    return store.requests().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
+    return store.requestProposals().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
   }
 
   /** A mutation that writes {@code json} at {@code path}. */
@@ -164,9 +164,9 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Prunes all values that are past the history retention period, resuming from the last call, as a leader does. */
   public void prune() {
-    long end = store.prunable().end(store.state());
+    long end = store.prunableValues().newestPrunableSequence(store.state());
     while (pruned < end) {
-      PrunableValues.Step step = store.prunable().step(pruned, end, 1000);
+      PrunableValues.ScanResult step = store.prunableValues().scan(pruned, end, 1000);
       step.mutations().forEach((tenant, mutations) -> accept(
           encrypt(tenant, "request-" + ++requests, mutations.toArray(Mutation[]::new))));
       pruned = step.upTo();

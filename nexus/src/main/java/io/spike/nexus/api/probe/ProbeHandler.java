@@ -43,7 +43,7 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
     boolean get = "GET".equals(request.getMethod()) || "HEAD".equals(request.getMethod());
     String path = String.valueOf(request.getHttpURI().getPath());
     int status = switch (path) {
-      case Routes.HEALTH -> Health.status(node);
+      case Routes.HEALTH -> Health.httpStatus(node);
       case METRICS -> HttpStatus.OK_200;
       case READY -> node.isServing() ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503;
       default -> HttpStatus.NOT_FOUND_404;
@@ -53,7 +53,7 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
       return true;
     }
     boolean isMetrics = path.equals(METRICS);
-    byte[] body = isMetrics ? metrics.text() : ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node));
+    byte[] body = isMetrics ? metrics.scrape() : ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node));
     response.setStatus(status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, isMetrics ? Metrics.CONTENT_TYPE : "application/json")
         .put(HttpHeader.CACHE_CONTROL, "no-store");

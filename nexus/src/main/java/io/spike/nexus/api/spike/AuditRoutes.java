@@ -10,7 +10,7 @@ import io.spike.api.SpanRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.inspect.Entries;
+import io.spike.nexus.inspect.LogEntryLister;
 import io.spike.nexus.proof.LogProofs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,22 +23,22 @@ public final class AuditRoutes {
 
   private AuditRoutes() {}
 
-  public static List<SpikeRoute<?>> of(Entries entries, LogProofs proofs) {
+  public static List<SpikeRoute<?>> of(LogEntryLister entries, LogProofs proofs) {
     return List.of(
         route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request))
             .validatedBy(AuditRoutes::validationError)
-            .inEveryState(),
-        route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).inEveryState(),
-        route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.key().map(key -> key + "\n")).inEveryState(),
+            .servedEvenIfNotReady(),
+        route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).servedEvenIfNotReady(),
+        route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.logPublicKey().map(key -> key + "\n")).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_PROVE, (call, request) -> proofs.prove(call, request.sequence()))
-            .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null).inEveryState(),
+            .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_SPAN,
-            (call, request) -> proofs.span(call, request.first(), request.last(), request.support()))
+            (call, request) -> proofs.proveSpan(call, request.first(), request.last(), request.support()))
             .validatedBy(AuditRoutes::validationError),
         route(AuditEndpoints.AUDIT_CONSISTENCY,
-            (call, request) -> proofs.consistency(call, request.size(), request.to()))
+            (call, request) -> proofs.proveConsistency(call, request.size(), request.to()))
             .validatedBy(AuditRoutes::validationError)
-            .inEveryState());
+            .servedEvenIfNotReady());
   }
 
   private static @Nullable String validationError(ConsistencyRequest request) {
@@ -52,14 +52,14 @@ public final class AuditRoutes {
     if (request.from() < 0 || request.to() < 0) {
       return (request.from() < 0 ? "from" : "to") + " must not be negative";
     }
-    return request.kind().isEmpty() || Entries.KINDS.contains(request.kind())
+    return request.kind().isEmpty() || LogEntryLister.KINDS.contains(request.kind())
         ? null
-        : "kind must be one of " + String.join(", ", Entries.KINDS);
+        : "kind must be one of " + String.join(", ", LogEntryLister.KINDS);
   }
 
-  private static Result<LogAnswer> log(Entries entries, Call call, LogRequest request) throws Exception {
+  private static Result<LogAnswer> log(LogEntryLister entries, Call call, LogRequest request) throws Exception {
     return entries.page(call, request.from(), request.to(), request.kind())
-        .map(page -> new LogAnswer(page.entries(), page.next(), page.newest(), null));
+        .map(page -> new LogAnswer(page.entries(), page.next(), page.lastSequence(), null));
   }
 
   private static @Nullable String validationError(SpanRequest request) {

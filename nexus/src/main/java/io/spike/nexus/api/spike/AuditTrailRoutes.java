@@ -11,9 +11,9 @@ import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.AuditTrail;
-import io.spike.nexus.inspect.QueryRules;
-import io.spike.nexus.inspect.SecretUses;
-import io.spike.nexus.inspect.Unused;
+import io.spike.nexus.inspect.AuditQueryValidator;
+import io.spike.nexus.inspect.SecretUsageReport;
+import io.spike.nexus.inspect.UnusedItemReport;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.RecordRetention;
@@ -21,7 +21,7 @@ import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.TenantView;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionHead;
+import io.spike.store.audit.RetentionState;
 import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -41,7 +41,7 @@ public final class AuditTrailRoutes {
       Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST));
 
   private static final SortedMap<String, RecordingMode> MODES = new TreeMap<>(
-      Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::word, mode -> mode)));
+      Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::apiName, mode -> mode)));
 
   private final TenantLifecycle tenants;
   private final RecordRetention retention;
@@ -51,54 +51,54 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUses uses, Unused unused, TenantLifecycle tenants,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, UnusedItemReport unused, TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(
-        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::subject)
-            .validatedBy(QueryRules::validationError),
+        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::auditSubject)
+            .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_USES, uses::find)
-            .auditedAs(request -> subject(Routes.AUDIT_USES, request.path(), request.actor()))
-            .validatedBy(QueryRules::validationError),
+            .auditedAs(request -> auditSubject(Routes.AUDIT_USES, request.path(), request.actor()))
+            .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_WHO_CAN,
             (call, request) -> uses.whoCan(call, request.path(),
                 ACTIONS.getOrDefault(request.action(), Permission.READ)))
-            .auditedAs(request -> subject(Routes.AUDIT_WHO_CAN, request.path(), ""))
+            .auditedAs(request -> auditSubject(Routes.AUDIT_WHO_CAN, request.path(), ""))
             .validatedBy(AuditTrailRoutes::validationError),
-        route(AuditEndpoints.AUDIT_RECORDING, routes::recording).auditedAs(Recording::tenant)
+        route(AuditEndpoints.AUDIT_RECORDING, routes::getOrSetRecordingMode).auditedAs(Recording::tenant)
             .validatedBy(request -> request.mode().isEmpty() || MODES.containsKey(request.mode())
                 ? null
                 : "mode must be one of " + String.join(", ", MODES.keySet())),
-        route(AuditEndpoints.AUDIT_RETENTION, routes::retention).auditedAs(Retention::tenant)
+        route(AuditEndpoints.AUDIT_RETENTION, routes::getOrSetRetention).auditedAs(Retention::tenant)
             .validatedBy(AuditTrailRoutes::validationError),
         route(AuditEndpoints.AUDIT_UNUSED, unused::find));
   }
 
-  private static String subject(AuditQuery query) {
-    return subject(Routes.AUDIT_QUERY, query.path().isEmpty() ? query.prefix() : query.path(), query.actor());
+  private static String auditSubject(AuditQuery query) {
+    return auditSubject(Routes.AUDIT_QUERY, query.path().isEmpty() ? query.prefix() : query.path(), query.actor());
   }
 
   /** Not the path itself: querying a secret's audit trail is not a use of the secret. */
-  private static String subject(String route, String path, String actor) {
+  private static String auditSubject(String route, String path, String actor) {
     String target = path.isEmpty() ? actor : path;
     return target.isEmpty() ? route : route + "?" + target;
   }
 
   private static @Nullable String validationError(WhoCanRequest request) {
-    String error = SecretPaths.fault(request.path());
+    String error = SecretPaths.validationError(request.path());
     return error != null || request.action().isEmpty() || ACTIONS.containsKey(request.action())
         ? error
         : "action must be one of " + String.join(", ", ACTIONS.keySet());
   }
 
-  private Result<Recording> recording(Call call, Recording request) throws Exception {
+  private Result<Recording> getOrSetRecordingMode(Call call, Recording request) throws Exception {
     RecordingMode requested = MODES.get(request.mode());
     Result<TenantView> tenant = requested == null
         ? tenants.get(call, request.tenant())
         : tenants.change(call, request.tenant(),
             TenantChange.of(TenantSettings.of(TenantSetting.RECORDING, requested.ordinal())));
     RecordingMode mode = RecordingMode.of(tenant.value().record());
-    return new Result<>(new Recording(request.tenant(), mode.word(), null),
+    return new Result<>(new Recording(request.tenant(), mode.apiName(), null),
         tenant.position());
   }
 
@@ -109,14 +109,14 @@ public final class AuditTrailRoutes {
         : "the retention periods 'answers' and 'denials' must be a number of days from 0 to " + max;
   }
 
-  private Result<Retention> retention(Call call, Retention request) throws Exception {
-    Result<RetentionHead> result = retention.get(call, request.tenant());
-    Long answers = request.answers();
-    Long denials = request.denials();
-    if (answers != null || denials != null) {
+  private Result<Retention> getOrSetRetention(Call call, Retention request) throws Exception {
+    Result<RetentionState> result = retention.get(call, request.tenant());
+    Long accessRecordDays = request.answers();
+    Long denialDays = request.denials();
+    if (accessRecordDays != null || denialDays != null) {
       result = retention.change(call, request.tenant(),
-          answers == null ? result.value().accessDays() : answers.intValue(),
-          denials == null ? result.value().denialDays() : denials.intValue());
+          accessRecordDays == null ? result.value().accessDays() : accessRecordDays.intValue(),
+          denialDays == null ? result.value().denialDays() : denialDays.intValue());
     }
     return new Result<>(new Retention(request.tenant(), (long) result.value().accessDays(),
         (long) result.value().denialDays(), null), result.position());

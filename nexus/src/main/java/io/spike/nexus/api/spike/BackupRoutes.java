@@ -16,12 +16,12 @@ public final class BackupRoutes {
 
   public static List<SpikeRoute<?>> of(BackupRequests backups) {
     return List.of(
-        SpikeRoute.streamed(OperatorEndpoints.SAVE_BACKUP, Routes.BACKUP_SAVE, (call, _) -> {
-          Result<BackupRequests.Saved> saved = backups.save(call);
-          return Responses.octets(new HttpResponse.Streamed(saved.value().length(), saved.value().bytes()),
+        SpikeRoute.streamingRoute(OperatorEndpoints.SAVE_BACKUP, Routes.BACKUP_SAVE, (call, _) -> {
+          Result<BackupRequests.BackupStream> saved = backups.save(call);
+          return Responses.octets(new HttpResponse.StreamedBody(saved.value().length(), saved.value().bytes()),
               saved.position());
         }),
-        rawRoute(OperatorEndpoints.RESTORE_BACKUP, (call, chunk) -> Responses.done(backups.restoreChunk(call, chunk)))
-            .authorizedFirstBy(Routes.BACKUP_RESTORE).inEveryState());
+        rawRoute(OperatorEndpoints.RESTORE_BACKUP, (call, chunk) -> Responses.emptySuccess(backups.restoreChunk(call, chunk)))
+            .authorizedBeforeBodyOn(Routes.BACKUP_RESTORE).servedEvenIfNotReady());
   }
 }

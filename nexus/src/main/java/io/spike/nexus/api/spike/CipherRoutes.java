@@ -36,27 +36,27 @@ import org.jspecify.annotations.Nullable;
 public final class CipherRoutes {
 
   static final String DECRYPTION_FAILED = "the ciphertext cannot be decrypted with any key of the caller's tenant";
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_BYTES = {};
 
   private final TenantCipher cipher;
   private final CipherKeyImport keyImport;
-  private final int maxJson;
+  private final int maxJsonPlaintextBytes;
 
   private CipherRoutes(TenantCipher cipher, CipherKeyImport keyImport) {
     this.cipher = cipher;
     this.keyImport = keyImport;
-    this.maxJson = Math.min(cipher.maxBytes(), Limits.MAX_CIPHER_JSON_BYTES);
+    this.maxJsonPlaintextBytes = Math.min(cipher.maxBytes(), Limits.MAX_CIPHER_JSON_BYTES);
   }
 
   public static List<SpikeRoute<?>> of(TenantCipher cipher, CipherKeyImport keyImport) {
     CipherRoutes routes = new CipherRoutes(cipher, keyImport);
     CipherStreams streams = new CipherStreams(cipher);
     return List.of(
-        route(CipherEndpoints.ENCRYPT, routes::encrypt).on(ReservedPaths.CIPHER).validatedBy(routes::validationError),
-        streams.encryption(),
-        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).on(ReservedPaths.CIPHER).validatedBy(routes::validationError)
-            .authorizedFirstBy(ReservedPaths.CIPHER),
-        streams.decryption(),
+        route(CipherEndpoints.ENCRYPT, routes::encrypt).authorizedOn(ReservedPaths.CIPHER).validatedBy(routes::validationError),
+        streams.encryptRoute(),
+        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).authorizedOn(ReservedPaths.CIPHER).validatedBy(routes::validationError)
+            .authorizedBeforeBodyOn(ReservedPaths.CIPHER),
+        streams.decryptRoute(),
         route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).validatedBy(CipherRoutes::validationError));
   }
 
@@ -71,8 +71,8 @@ public final class CipherRoutes {
 
   private @Nullable String validationError(EncryptRequest request) {
     byte[] plaintext = request.plaintext();
-    return plaintext != null && plaintext.length > maxJson
-        ? plaintextTooLong(maxJson) + ", not " + plaintext.length
+    return plaintext != null && plaintext.length > maxJsonPlaintextBytes
+        ? plaintextTooLong(maxJsonPlaintextBytes) + ", not " + plaintext.length
         : null;
   }
 
@@ -86,7 +86,7 @@ public final class CipherRoutes {
     if (nonce == null || nonce.length != CipherFormat.NONCE_BYTES) {
       return "nonce must be " + CipherFormat.NONCE_BYTES + " bytes, not " + (nonce == null ? 0 : nonce.length);
     }
-    int max = maxJson + CipherFormat.TAG_BYTES;
+    int max = maxJsonPlaintextBytes + CipherFormat.TAG_BYTES;
     return ciphertext != null && ciphertext.length > max
         ? ciphertextTooLong(max) + ", not " + ciphertext.length
         : null;
@@ -94,8 +94,8 @@ public final class CipherRoutes {
 
   private static @Nullable String validationError(ImportCipherKeyRequest request) {
     byte[] key = request.key();
-    if (key == null || key.length != Crypto.KEY) {
-      return "key must be " + Crypto.KEY + " bytes, not " + (key == null ? 0 : key.length);
+    if (key == null || key.length != Crypto.KEY_BYTES) {
+      return "key must be " + Crypto.KEY_BYTES + " bytes, not " + (key == null ? 0 : key.length);
     }
     return request.tenant().isEmpty() || TenantPath.NAME.matcher(request.tenant()).matches()
         ? null
@@ -104,7 +104,7 @@ public final class CipherRoutes {
 
   private Result<EncryptAnswer> encrypt(Call call, EncryptRequest request) throws Exception {
     byte[] plaintext = request.plaintext();
-    Result<byte[]> encrypted = cipher.encrypt(call, plaintext == null ? NOTHING : plaintext);
+    Result<byte[]> encrypted = cipher.encrypt(call, plaintext == null ? NO_BYTES : plaintext);
     byte[] bytes = encrypted.value();
     return new Result<>(new EncryptAnswer(CipherFormat.VERSION,
         Arrays.copyOf(bytes, CipherFormat.NONCE_BYTES),
@@ -125,8 +125,8 @@ public final class CipherRoutes {
   }
 
   private static byte[] concat(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {
-    byte[] first = nonce == null ? NOTHING : nonce;
-    byte[] second = ciphertext == null ? NOTHING : ciphertext;
+    byte[] first = nonce == null ? NO_BYTES : nonce;
+    byte[] second = ciphertext == null ? NO_BYTES : ciphertext;
     byte[] both = Arrays.copyOf(first, first.length + second.length);
     System.arraycopy(second, 0, both, first.length, second.length);
     return both;
@@ -134,7 +134,7 @@ public final class CipherRoutes {
 
   private Result<ImportCipherKeyAnswer> importKey(Call call, ImportCipherKeyRequest request) throws Exception {
     byte[] key = request.key();
-    Result<Boolean> imported = keyImport.importKey(call, request.tenant(), key == null ? NOTHING : key);
+    Result<Boolean> imported = keyImport.importKey(call, request.tenant(), key == null ? NO_BYTES : key);
     return new Result<>(new ImportCipherKeyAnswer(imported.value(), null),
         imported.position());
   }

@@ -35,15 +35,15 @@ final class CipherStreams {
     this.cipher = cipher;
   }
 
-  SpikeRoute<StreamingBody> encryption() {
-    return SpikeRoute.streamed(CipherEndpoints.ENCRYPT_BYTES, ReservedPaths.CIPHER, this::encrypt)
+  SpikeRoute<StreamingBody> encryptRoute() {
+    return SpikeRoute.streamingRoute(CipherEndpoints.ENCRYPT_BYTES, ReservedPaths.CIPHER, this::encrypt)
         .validatedBy(
             body -> contentLengthError(body, cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes())));
   }
 
-  SpikeRoute<StreamingBody> decryption() {
-    return SpikeRoute.streamed(CipherEndpoints.DECRYPT_BYTES, ReservedPaths.CIPHER, this::decrypt)
-        .validatedBy(body -> contentLengthError(body, maxBlob(), blobTooLong()));
+  SpikeRoute<StreamingBody> decryptRoute() {
+    return SpikeRoute.streamingRoute(CipherEndpoints.DECRYPT_BYTES, ReservedPaths.CIPHER, this::decrypt)
+        .validatedBy(body -> contentLengthError(body, maxBlobBytes(), blobTooLong()));
   }
 
   private static @Nullable String contentLengthError(StreamingBody body, long max, String error) {
@@ -51,29 +51,29 @@ final class CipherStreams {
   }
 
   /** Bytes of the largest blob, the version byte included. */
-  private long maxBlob() {
+  private long maxBlobBytes() {
     return (long) CipherFormat.HEAD_BYTES + cipher.maxBytes() + CipherFormat.TAG_BYTES;
   }
 
   private String blobTooLong() {
-    return CipherRoutes.ciphertextTooLong(maxBlob() - CipherFormat.HEAD_BYTES);
+    return CipherRoutes.ciphertextTooLong(maxBlobBytes() - CipherFormat.HEAD_BYTES);
   }
 
   private HttpResponse encrypt(Call call, StreamingBody body) throws Exception {
-    body.atMost(cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes()));
-    byte[] start = body.readNBytes(MAX_BUFFERED_BYTES + 1);
+    body.setLimit(cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes()));
+    byte[] firstBytes = body.readNBytes(MAX_BUFFERED_BYTES + 1);
     try {
-      if (start.length > MAX_BUFFERED_BYTES) {
-        Result<Blob> encrypted = cipher.encrypt(call, fullBody(start, 0, body));
+      if (firstBytes.length > MAX_BUFFERED_BYTES) {
+        Result<Blob> encrypted = cipher.encrypt(call, fullBody(firstBytes, 0, body));
         InputStream version = new ByteArrayInputStream(new byte[]{CipherFormat.VERSION});
-        return Responses.octets(new HttpResponse.Streamed(1 + encrypted.value().length(),
+        return Responses.octets(new HttpResponse.StreamedBody(1 + encrypted.value().length(),
             new SequenceInputStream(version, encrypted.value().bytes())), encrypted.position());
       }
-      call.bodyHasArrived();
-      Result<byte[]> encrypted = cipher.encrypt(call, start);
+      call.restartDeadline();
+      Result<byte[]> encrypted = cipher.encrypt(call, firstBytes);
       return Responses.octets(withVersion(encrypted.value()), encrypted.position());
     } finally {
-      Crypto.wipe(start);
+      Crypto.wipe(firstBytes);
     }
   }
 
@@ -85,37 +85,37 @@ final class CipherStreams {
   }
 
   private HttpResponse decrypt(Call call, StreamingBody body) throws Exception {
-    body.atMost(maxBlob(), blobTooLong());
+    body.setLimit(maxBlobBytes(), blobTooLong());
     byte[] blob = body.readNBytes(MAX_BUFFERED_BYTES + 1);
     if (blob.length == 0) {
-      return Responses.refusal("crypto_failed_to_read_version", "the ciphertext is empty");
+      return Responses.plainTextBadRequest("crypto_failed_to_read_version", "the ciphertext is empty");
     }
     if (!CipherFormat.isReadable(Byte.toUnsignedInt(blob[0]))) {
-      return Responses.refusal("crypto_unsupported_version", "unsupported ciphertext version "
+      return Responses.plainTextBadRequest("crypto_unsupported_version", "unsupported ciphertext version "
           + Byte.toUnsignedInt(blob[0]) + ": expected " + CipherFormat.VERSION + " or " + CipherFormat.VERSION_OF_0_8);
     }
     if (blob.length < CipherFormat.HEAD_BYTES) {
-      return Responses.refusal("crypto_failed_to_read_nonce", "the ciphertext is truncated: its nonce is incomplete");
+      return Responses.plainTextBadRequest("crypto_failed_to_read_nonce", "the ciphertext is truncated: its nonce is incomplete");
     }
     if (blob.length > MAX_BUFFERED_BYTES) {
       Result<Optional<Blob>> decrypted = cipher.decrypt(call, fullBody(blob, 1, body));
       return decrypted.value()
           .map(
-              large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), decrypted.position()))
+              large -> Responses.octets(new HttpResponse.StreamedBody(large.length(), large.bytes()), decrypted.position()))
           .orElseGet(CipherStreams::decryptionFailed);
     }
-    call.bodyHasArrived();
+    call.restartDeadline();
     Result<Optional<byte[]>> decrypted = cipher.decrypt(call, blob, 1);
     return decrypted.value().map(plaintext -> Responses.octets(plaintext, decrypted.position()))
         .orElseGet(CipherStreams::decryptionFailed);
   }
 
   private static HttpResponse decryptionFailed() {
-    return Responses.refusal("decryption failed", CipherRoutes.DECRYPTION_FAILED);
+    return Responses.plainTextBadRequest("decryption failed", CipherRoutes.DECRYPTION_FAILED);
   }
 
-  private static InputStream fullBody(byte[] start, int offset, StreamingBody rest) {
-    rest.until(Instant.now().plus(UPLOAD_TIMEOUT));
-    return new SequenceInputStream(new ByteArrayInputStream(start, offset, start.length - offset), rest);
+  private static InputStream fullBody(byte[] firstBytes, int offset, StreamingBody rest) {
+    rest.setDeadline(Instant.now().plus(UPLOAD_TIMEOUT));
+    return new SequenceInputStream(new ByteArrayInputStream(firstBytes, offset, firstBytes.length - offset), rest);
   }
 }

@@ -11,7 +11,7 @@ import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.cluster.ClusterReport;
+import io.spike.nexus.cluster.ClusterStatusCollector;
 import io.spike.nexus.cluster.Health;
 import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeState;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Native routes for node and cluster status. */
 public final class ClusterRoutes {
 
-  private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,63}");
+  private static final Pattern NODE_NAME = Pattern.compile("[a-z0-9-]{1,63}");
 
   private ClusterRoutes() {}
 
@@ -32,29 +32,29 @@ public final class ClusterRoutes {
     Result<MembersAnswer> apply(Call call, String node) throws Exception;
   }
 
-  private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint,
+  private static SpikeRoute<MemberRequest> memberRoute(Endpoint<MemberRequest, MembersAnswer> endpoint,
       MemberAction action) {
     return route(endpoint, (call, request) -> action.apply(call, request.node()))
-        .on(Routes.CLUSTER_MEMBERS).validatedBy(request -> validationError(endpoint, request));
+        .authorizedOn(Routes.CLUSTER_MEMBERS).validatedBy(request -> validationError(endpoint, request));
   }
 
   private static @Nullable String validationError(Endpoint<?, ?> endpoint, MemberRequest request) {
-    boolean any = endpoint == OperatorEndpoints.OPERATOR_TRANSFER && request.node().isEmpty();
-    return any || NAME.matcher(request.node()).matches()
+    boolean isTransferToAnyNode = endpoint == OperatorEndpoints.OPERATOR_TRANSFER && request.node().isEmpty();
+    return isTransferToAnyNode || NODE_NAME.matcher(request.node()).matches()
         ? null
         : "node must be a node ID: 1 to 63 lowercase letters, digits and hyphens";
   }
 
-  public static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {
+  public static List<SpikeRoute<?>> of(NodeState node, ClusterStatusCollector cluster, Membership members) {
     return List.of(
-        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.state().position()))
-            .inEveryState(),
+        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.logState().position()))
+            .servedEvenIfNotReady(),
         route(OperatorEndpoints.MEMBERS,
-            (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.state().position())).inEveryState(),
-        change(OperatorEndpoints.ADD_MEMBER, members::add),
-        change(OperatorEndpoints.REMOVE_MEMBER, members::remove),
-        change(OperatorEndpoints.OPERATOR_TRANSFER, members::transfer),
-        rawRoute(OperatorEndpoints.HEALTH, (_, _) -> Responses.json(Health.status(node),
-            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.state().position())).inEveryState());
+            (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.logState().position())).servedEvenIfNotReady(),
+        memberRoute(OperatorEndpoints.ADD_MEMBER, members::add),
+        memberRoute(OperatorEndpoints.REMOVE_MEMBER, members::remove),
+        memberRoute(OperatorEndpoints.OPERATOR_TRANSFER, members::transferLeadership),
+        rawRoute(OperatorEndpoints.HEALTH, (_, _) -> Responses.json(Health.httpStatus(node),
+            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.logState().position())).servedEvenIfNotReady());
   }
 }

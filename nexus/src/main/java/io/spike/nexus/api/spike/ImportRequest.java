@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A parsed import request. The values are in their stored form and are wiped on close. */
 final class ImportRequest implements AutoCloseable {
 
-  private static final Instant END = Instant.parse("2262-01-01T00:00:00Z");
+  private static final Instant MAX_TIME = Instant.parse("2262-01-01T00:00:00Z");
   private static final int MAX_VERSIONS_KEPT = 10_000;
 
   private final ImportSecretRequest request;
@@ -66,7 +66,7 @@ final class ImportRequest implements AutoCloseable {
   /** The validation error; null if the request is valid. */
   @Nullable
   String validationError() {
-    String pathError = SecretPaths.fault(request.path());
+    String pathError = SecretPaths.validationError(request.path());
     if (pathError != null || keyNameError != null) {
       return pathError != null ? pathError : keyNameError;
     }
@@ -79,8 +79,8 @@ final class ImportRequest implements AutoCloseable {
     if (request.maxVersions() < 0 || request.maxVersions() > MAX_VERSIONS_KEPT) {
       return "maxVersions must be 1 to " + MAX_VERSIONS_KEPT + ", or 0, not " + request.maxVersions();
     }
-    if (!isTime(request.createdTime()) || !isTime(request.secretCreatedTime())) {
-      return (isTime(request.createdTime()) ? "secretCreatedTime" : "createdTime")
+    if (!isValidTime(request.createdTime()) || !isValidTime(request.secretCreatedTime())) {
+      return (isValidTime(request.createdTime()) ? "secretCreatedTime" : "createdTime")
           + " must be a time after 1970-01-01 and before 2262-01-01";
     }
     if (request.destroyed() && (request.values() != null || request.json() != null)) {
@@ -91,8 +91,8 @@ final class ImportRequest implements AutoCloseable {
         : null;
   }
 
-  private static boolean isTime(Instant time) {
-    return time.isAfter(Instant.EPOCH) && time.isBefore(END);
+  private static boolean isValidTime(Instant time) {
+    return time.isAfter(Instant.EPOCH) && time.isBefore(MAX_TIME);
   }
 
   @Override

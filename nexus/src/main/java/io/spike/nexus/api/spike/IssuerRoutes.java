@@ -24,7 +24,7 @@ public final class IssuerRoutes {
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
-            (call, request) -> response(issuers, issuers.check(call, request.issuer(), request.cas())))),
+            (call, request) -> response(issuers, issuers.dryRunPut(call, request.issuer(), request.cas())))),
         withNameChecks(route(AuthEndpoints.GET_ISSUER,
             (call, request) -> response(issuers, issuers.get(call, request.tenant(), request.name())))),
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
@@ -38,13 +38,13 @@ public final class IssuerRoutes {
   }
 
   private static SpikeRoute<PutIssuerRequest> withDefinitionChecks(SpikeRoute<PutIssuerRequest> route) {
-    return route.on(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
+    return route.authorizedOn(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
         .validatedBy(request -> validationError(request.issuer().tenant()));
   }
 
   private static SpikeRoute<IssuerRequest> withNameChecks(SpikeRoute<IssuerRequest> route) {
-    return route.on(request -> IssuerNames.resource(request.tenant(), request.name()))
-        .validatedBy(request -> IssuerNames.isIssuer(request.name())
+    return route.authorizedOn(request -> IssuerNames.resource(request.tenant(), request.name()))
+        .validatedBy(request -> IssuerNames.isValidIssuerName(request.name())
             ? validationError(request.tenant())
             : "invalid issuer name: "
                 + "use at most 64 characters in 1 to 3 segments separated by '/'; a segment has letters, digits, '.', '_' "

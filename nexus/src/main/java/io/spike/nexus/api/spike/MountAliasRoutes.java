@@ -25,20 +25,20 @@ public final class MountAliasRoutes {
             (call, request) -> aliases
                 .put(call, request.tenant(), request.path(), request.folder(), request.createOnly(), request.dryRun())
                 .map(changed -> new PutMountAnswer(changed, null)))
-            .on(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())),
+            .authorizedOn(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())),
         route(MountEndpoints.LIST_MOUNTS,
             (call, request) -> aliases.list(call, request.tenant()).map(MountAliasRoutes::response))
-            .on(request -> resource(request.tenant()))
+            .authorizedOn(request -> resource(request.tenant()))
             .validatedBy(
                 request -> request.path().isEmpty() ? validationError(request.tenant()) : "a list request has no path"),
         route(MountEndpoints.DELETE_MOUNT,
             (call, request) -> new Result<>(new EmptyAnswer(null),
                 aliases.delete(call, request.tenant(), request.path())))
-            .on(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())));
+            .authorizedOn(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())));
   }
 
   private static String resource(String tenant) {
-    return new TenantPath(tenant, MountTable.NAME).full();
+    return new TenantPath(tenant, MountTable.RECORD_NAME).fullPath();
   }
 
   private static @Nullable String validationError(String tenant) {

@@ -17,9 +17,9 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
-import io.spike.nexus.seal.Sealing;
+import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.ShardReceipt;
-import io.spike.nexus.seal.Verification;
+import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.nio.ByteBuffer;
@@ -36,32 +36,32 @@ public final class OperatorRoutes {
 
   /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
   private static final int MAX_CIPHERTEXT = 65_536;
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_BYTES = {};
 
   private final RecoveryShards recovery;
   private final KeyRotations keys;
-  private final Verification verification;
+  private final BootstrapVerifier verification;
 
-  private OperatorRoutes(RecoveryShards recovery, KeyRotations keys, Verification verification) {
+  private OperatorRoutes(RecoveryShards recovery, KeyRotations keys, BootstrapVerifier verification) {
     this.recovery = recovery;
     this.keys = keys;
     this.verification = verification;
   }
 
-  public static List<SpikeRoute<?>> of(Sealing sealing, RecoveryShards recovery, KeyRotations keys,
-      Verification verification) {
+  public static List<SpikeRoute<?>> of(ClusterSealer sealing, RecoveryShards recovery, KeyRotations keys,
+      BootstrapVerifier verification) {
     OperatorRoutes routes = new OperatorRoutes(recovery, keys, verification);
     return List.of(
-        rawRoute(OperatorEndpoints.OPERATOR_RECOVER, (call, _) -> routes.recover(call)).inEveryState(),
-        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).validatedBy(routes::validationError).inEveryState(),
-        rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.done(sealing.seal(call))).inEveryState(),
-        rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.done(sealing.unseal(call))).inEveryState(),
+        rawRoute(OperatorEndpoints.OPERATOR_RECOVER, (call, _) -> routes.recover(call)).servedEvenIfNotReady(),
+        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).validatedBy(routes::validationError).servedEvenIfNotReady(),
+        rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.emptySuccess(sealing.seal(call))).servedEvenIfNotReady(),
+        rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.emptySuccess(sealing.unseal(call))).servedEvenIfNotReady(),
         route(OperatorEndpoints.OPERATOR_ROTATE, routes::rotate).validatedBy(OperatorRoutes::validationError),
-        route(OperatorEndpoints.VERIFY, routes::verify).validatedBy(OperatorRoutes::validationError).inEveryState());
+        route(OperatorEndpoints.VERIFY, routes::verify).validatedBy(OperatorRoutes::validationError).servedEvenIfNotReady());
   }
 
   private HttpResponse recover(Call call) throws Exception {
-    Result<RecoveryShards.Shards> result = recovery.recover(call);
+    Result<RecoveryShards.Shards> result = recovery.exportShards(call);
     SortedMap<Integer, byte[]> copies = new TreeMap<>();
     try (RecoveryShards.Shards shards = result.value(); RecoverAnswer response = new RecoverAnswer(copies, null)) {
       shards.all().forEach(shard -> copies.put(shard.index(), shard.value().copy()));
@@ -75,22 +75,22 @@ public final class OperatorRoutes {
       return "id must be from 1 to " + maxIndex;
     }
     byte[] shard = request.shard();
-    int any = 0;
+    int orOfAllBytes = 0;
     if (shard != null) {
       for (byte b : shard) {
-        any |= b;
+        orOfAllBytes |= b;
       }
     }
-    return any == 0 ? "shard must not be missing, null or zero" : null;
+    return orOfAllBytes == 0 ? "shard must not be missing, null or zero" : null;
   }
 
   private Result<RestoreAnswer> restore(Call call, RestoreRequest request) throws Exception {
     byte[] shard = request.shard();
-    return recovery.restore(call, Math.toIntExact(request.id()), shard == null ? NOTHING : shard)
-        .map(OperatorRoutes::progress);
+    return recovery.submitShard(call, Math.toIntExact(request.id()), shard == null ? NO_BYTES : shard)
+        .map(OperatorRoutes::toRestoreResponse);
   }
 
-  static RestoreAnswer progress(ShardReceipt receipt) {
+  static RestoreAnswer toRestoreResponse(ShardReceipt receipt) {
     return new RestoreAnswer(receipt.collected(), receipt.remaining(), receipt.restored(),
         receipt.message().isEmpty() ? null : receipt.message(), null);
   }
@@ -116,34 +116,34 @@ public final class OperatorRoutes {
 
   private Result<RotateAnswer> rotate(Call call, RotateRequest request) throws Exception {
     if (request.key().equals(RotateRequest.TENANT)) {
-      return rotated(keys.rotateTenantKey(call, request.tenant()),
+      return toRotateResponse(keys.rotateTenantKey(call, request.tenant()),
           "existing data is being re-encrypted in batches");
     }
     if (request.key().equals(RotateRequest.CIPHER)) {
-      return rotated(keys.rotateCipherKey(call, request.tenant()), null);
+      return toRotateResponse(keys.rotateCipherKey(call, request.tenant()), null);
     }
-    Result<KeyRotations.RootKey> root = keys.rotateRootKey(call, request.dropOldRecovery());
-    return rotated(new Result<>(root.value().epoch(), root.position()), root.value().progress());
+    Result<KeyRotations.RootKeyState> root = keys.rotateRootKey(call, request.dropOldRecovery());
+    return toRotateResponse(new Result<>(root.value().epoch(), root.position()), root.value().progress());
   }
 
-  private static Result<RotateAnswer> rotated(Result<Long> epoch, @Nullable String progress) {
+  private static Result<RotateAnswer> toRotateResponse(Result<Long> epoch, @Nullable String progress) {
     return new Result<>(new RotateAnswer(epoch.value(), progress, null), epoch.position());
   }
 
   private static @Nullable String validationError(VerifyRequest request) {
     byte[] nonce = request.nonce();
     byte[] ciphertext = request.ciphertext();
-    if (nonce == null || nonce.length != Crypto.NONCE) {
-      return "nonce must be " + Crypto.NONCE + " bytes long";
+    if (nonce == null || nonce.length != Crypto.NONCE_BYTES) {
+      return "nonce must be " + Crypto.NONCE_BYTES + " bytes long";
     }
-    return ciphertext != null && ciphertext.length > MAX_CIPHERTEXT + Crypto.TAG
-        ? "ciphertext must be at most " + (MAX_CIPHERTEXT + Crypto.TAG) + " bytes long, not " + ciphertext.length
+    return ciphertext != null && ciphertext.length > MAX_CIPHERTEXT + Crypto.TAG_BYTES
+        ? "ciphertext must be at most " + (MAX_CIPHERTEXT + Crypto.TAG_BYTES) + " bytes long, not " + ciphertext.length
         : null;
   }
 
   private Result<VerifyAnswer> verify(Call call, VerifyRequest request) throws Exception {
-    byte[] nonce = request.nonce() == null ? NOTHING : request.nonce();
-    byte[] ciphertext = request.ciphertext() == null ? NOTHING : request.ciphertext();
+    byte[] nonce = request.nonce() == null ? NO_BYTES : request.nonce();
+    byte[] ciphertext = request.ciphertext() == null ? NO_BYTES : request.ciphertext();
     Result<String> hash = verification.verify(call,
         ByteBuffer.allocate(nonce.length + ciphertext.length).put(nonce).put(ciphertext).array());
     return new Result<>(new VerifyAnswer(hash.value(), null), hash.position());

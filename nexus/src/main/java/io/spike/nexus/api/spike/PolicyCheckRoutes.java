@@ -38,15 +38,15 @@ public final class PolicyCheckRoutes {
   public static List<SpikeRoute<?>> of(PolicyChecks checks) {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
-        route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
+        route(PolicyEndpoints.EXPLAIN, routes::explain).authorizedOn(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
-        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::resource)
+        route(PolicyEndpoints.LINT, routes::lint).authorizedOn(PolicyCheckRoutes::resource)
             .validatedBy(PolicyCheckRoutes::validationError));
   }
 
   /** Linting a tenant's policies is authorized, and denials are recorded, in that tenant. */
   private static String resource(LintRequest request) {
-    return new TenantPath(request.tenant(), ReservedPaths.ACL).full();
+    return new TenantPath(request.tenant(), ReservedPaths.ACL).fullPath();
   }
 
   private static @Nullable String validationError(ExplainRequest request) {
@@ -54,7 +54,7 @@ public final class PolicyCheckRoutes {
     if (path != null) {
       return path;
     }
-    if (Permission.ofWord(request.action()).isEmpty()) {
+    if (Permission.ofWireName(request.action()).isEmpty()) {
       return "action must be one of " + PolicyDraft.PERMISSIONS;
     }
     try {
@@ -76,8 +76,8 @@ public final class PolicyCheckRoutes {
   }
 
   private Result<ExplainAnswer> explain(Call call, ExplainRequest request) throws Exception {
-    Result<PolicyChecks.Explained> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
-        Permission.ofWord(request.action()).orElseThrow());
+    Result<PolicyChecks.ExplainedDecision> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
+        Permission.ofWireName(request.action()).orElseThrow());
     return new Result<>(response(explained.value().decision(),
         explained.value().explanation(), explained.position().clusterEpoch()), explained.position());
   }
@@ -87,12 +87,12 @@ public final class PolicyCheckRoutes {
       case AuthorizationDecision.Allowed(String rule) -> new ExplainAnswer(true, rule, explanation.allowing()
           .filter(policy -> policy.toString().equals(rule)).map(policy -> version(policy, epoch)).orElse(null),
           List.of(), null);
-      case AuthorizationDecision.Closed(Tenant.State state) -> new ExplainAnswer(false,
+      case AuthorizationDecision.TenantNotServing(Tenant.State state) -> new ExplainAnswer(false,
           "the tenant is " + state.name().toLowerCase(Locale.ROOT), null, List.of(), null);
       case AuthorizationDecision.Denied(String rule, boolean always) -> new ExplainAnswer(false, rule, null, always
           ? List.of()
           : explanation.nearMisses().stream()
-              .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.missing().words())).toList(),
+              .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description())).toList(),
           null);
     };
   }
@@ -105,7 +105,7 @@ public final class PolicyCheckRoutes {
     Result<PolicyChecks.Findings> found = checks.lint(call, request.tenant(),
         request.policies().stream().map(PolicyRoutes::draft).toList());
     List<LintAnswer.Finding> findings = found.value().findings().stream()
-        .map(finding -> new LintAnswer.Finding(finding.policy(), finding.rule().word(), finding.text())).toList();
-    return new Result<>(new LintAnswer(findings, found.value().unchecked(), null), found.position());
+        .map(finding -> new LintAnswer.Finding(finding.policy(), finding.rule().ruleId(), finding.text())).toList();
+    return new Result<>(new LintAnswer(findings, found.value().uncheckedPolicies(), null), found.position());
   }
 }

@@ -39,14 +39,14 @@ public final class PolicyRoutes {
   public static List<SpikeRoute<?>> of(Policies policies) {
     PolicyRoutes routes = new PolicyRoutes(policies);
     return List.of(
-        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).on(ReservedPaths.ACL).auditedAs(PutPolicyRequest::name)
+        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).authorizedOn(ReservedPaths.ACL).auditedAs(PutPolicyRequest::name)
             .validatedBy(request -> draft(request).validationError()),
-        route(PolicyEndpoints.GET_POLICY, routes::get).on(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
+        route(PolicyEndpoints.GET_POLICY, routes::get).authorizedOn(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
-        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).on(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
+        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).authorizedOn(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
-        route(PolicyEndpoints.LIST_POLICIES, routes::list).on(ReservedPaths.ACL),
-        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL)
+        route(PolicyEndpoints.LIST_POLICIES, routes::list).authorizedOn(ReservedPaths.ACL),
+        route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)
             .auditedAs(PolicyHistoryRequest::name)
             .validatedBy(PolicyRoutes::validationError));
   }
@@ -64,11 +64,11 @@ public final class PolicyRoutes {
   }
 
   private HttpResponse put(Call call, PutPolicyRequest request) throws Exception {
-    return Responses.done(policies.put(call, draft(request), request.cas()));
+    return Responses.emptySuccess(policies.put(call, draft(request), request.cas()));
   }
 
   private HttpResponse delete(Call call, PolicyIdRequest request) throws Exception {
-    return Responses.done(policies.delete(call, request.id(), request.cas()));
+    return Responses.emptySuccess(policies.delete(call, request.id(), request.cas()));
   }
 
   private Result<PolicyAnswer> get(Call call, PolicyIdRequest request) throws Exception {
@@ -91,7 +91,7 @@ public final class PolicyRoutes {
 
   private static PolicyDetails details(ActivePolicy policy) {
     return new PolicyDetails(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
-        policy.text().permissions().stream().map(Permission::word).toList(), Clocks.instant(policy.created()),
+        policy.text().permissions().stream().map(Permission::wireName).toList(), Clocks.instant(policy.created()),
         Clocks.instant(policy.updated()), policy.version());
   }
 
@@ -99,8 +99,8 @@ public final class PolicyRoutes {
     Result<Policies.History> page = policies.history(call, request.name(), request.from());
     long epoch = page.position().clusterEpoch();
     List<PolicyHistoryAnswer.Change> changes = page.value().changes().stream()
-        .map(change -> new PolicyHistoryAnswer.Change(change.what().version(), change.what().deleted(),
-            new Position(epoch, change.what().sequence()), Clocks.instant(change.what().time()), change.actor()))
+        .map(change -> new PolicyHistoryAnswer.Change(change.revision().version(), change.revision().deleted(),
+            new Position(epoch, change.revision().sequence()), Clocks.instant(change.revision().time()), change.actor()))
         .toList();
     return new Result<>(new PolicyHistoryAnswer(changes, page.value().next(), null), page.position());
   }

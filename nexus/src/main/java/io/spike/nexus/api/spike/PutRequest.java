@@ -44,7 +44,7 @@ final class PutRequest implements AutoCloseable {
   /** The validation error; null if the path, key names and size are valid. */
   @Nullable
   String validationError() {
-    String pathError = SecretPaths.fault(path);
+    String pathError = SecretPaths.validationError(path);
     if (pathError != null || keyNameError != null) {
       return pathError != null ? pathError : keyNameError;
     }

@@ -12,7 +12,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.Reports;
-import io.spike.nexus.inspect.Simulation;
+import io.spike.nexus.inspect.PolicySimulation;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public final class ReportRoutes {
     ReportRoutes routes = new ReportRoutes(reports);
     return List.of(
         route(AuditEndpoints.AUDIT_DIFF, routes::diff).validatedBy(ReportRoutes::validationError),
-        route(AuditEndpoints.AUDIT_WHY, (call, request) -> reports.reasons().why(call, request.reference()))
+        route(AuditEndpoints.AUDIT_WHY, (call, request) -> reports.denialExplainer().explainDenial(call, request.reference()))
             .validatedBy(request -> request.reference().isEmpty() ? "reference must not be empty" : null),
         route(PolicyEndpoints.SIMULATE_POLICIES, routes::simulate).validatedBy(ReportRoutes::validationError));
   }
@@ -45,19 +45,19 @@ public final class ReportRoutes {
       return "from: " + e.getMessage();
     }
     try {
-      moment(request.to());
+      parseOptionalAsOf(request.to());
     } catch (IllegalArgumentException e) {
       return "to: " + e.getMessage();
     }
     return request.next() < 0 ? "next must not be negative" : null;
   }
 
-  private static Optional<AsOf> moment(String text) {
+  private static Optional<AsOf> parseOptionalAsOf(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(AsOf.parse(text));
   }
 
   private Result<DiffAnswer> diff(Call call, DiffRequest request) throws Exception {
-    return reports.differences().between(call, AsOf.parse(request.from()), moment(request.to()),
+    return reports.changeReport().between(call, AsOf.parse(request.from()), parseOptionalAsOf(request.to()),
         request.next());
   }
 
@@ -68,7 +68,7 @@ public final class ReportRoutes {
   }
 
   private Result<SimulateAnswer> simulate(Call call, SimulateRequest request) throws Exception {
-    Simulation.Change change = new Simulation.Change(request.policies().stream().map(PolicyRoutes::draft).toList(),
+    PolicySimulation.Change change = new PolicySimulation.Change(request.policies().stream().map(PolicyRoutes::draft).toList(),
         request.deleted());
     return reports.simulation().run(call, change, request.since(), request.after());
   }

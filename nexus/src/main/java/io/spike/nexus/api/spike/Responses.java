@@ -31,7 +31,7 @@ final class Responses {
     return new HttpResponse(status, JSON, body, position);
   }
 
-  static HttpResponse done(LogPosition position) {
+  static HttpResponse emptySuccess(LogPosition position) {
     return json(EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), position);
   }
 
@@ -39,21 +39,21 @@ final class Responses {
     return new HttpResponse(OK, OCTETS, body, position);
   }
 
-  static HttpResponse octets(HttpResponse.Streamed body, LogPosition position) {
+  static HttpResponse octets(HttpResponse.StreamedBody body, LogPosition position) {
     return new HttpResponse(OK, OCTETS, body, position);
   }
 
-  static HttpResponse lines(Lines<?> lines, LogPosition position) {
-    return new HttpResponse(OK, JSON_LINES, new HttpResponse.Streamed(-1, lines), position);
+  static HttpResponse jsonLines(JsonLinesStream<?> lines, LogPosition position) {
+    return new HttpResponse(OK, JSON_LINES, new HttpResponse.StreamedBody(-1, lines), position);
   }
 
   /** A 400 with one line of plain text, as Go's {@code http.Error} writes it; {@code message} is printable ASCII. */
-  static HttpResponse refusal(String line, String message) {
-    return new HttpResponse(BAD_REQUEST, TEXT, (line + "\n").getBytes(UTF_8), null).because(line, message);
+  static HttpResponse plainTextBadRequest(String line, String message) {
+    return new HttpResponse(BAD_REQUEST, TEXT, (line + "\n").getBytes(UTF_8), null).withError(line, message);
   }
 
   /** An error body with only a code. */
-  private static byte[] empty(ErrorCode code) {
+  private static byte[] errorBody(ErrorCode code) {
     return EmptyCodecs.ANSWER.encode(new EmptyAnswer(code));
   }
 
@@ -61,12 +61,12 @@ final class Responses {
   static Function<Failure, HttpResponse> failureRenderer(Function<ErrorCode, byte[]> body) {
     // SPIKE sends this before routing, so it has the same format on every route.
     return failure -> failure.code() == ErrorCode.STATE_NOT_READY
-        ? failed(failure)
+        ? renderFailure(failure)
         : json(failure.code().status(), body.apply(failure.code()), null);
   }
 
   /** The default rendering of a failure: only its code. */
-  static HttpResponse failed(Failure failure) {
-    return json(failure.code().status(), empty(failure.code()), null);
+  static HttpResponse renderFailure(Failure failure) {
+    return json(failure.code().status(), errorBody(failure.code()), null);
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** HTTP routes for the quotas of scopes, which are folders within a tenant. Requests call the folder {@code part}. */
 public final class ScopeLimitRoutes {
 
-  private static final List<TenantLimit> LIMITS = Arrays.stream(TenantLimit.values())
+  private static final List<TenantLimit> SUPPORTED_LIMITS = Arrays.stream(TenantLimit.values())
       .filter(limit -> ScopeEvent.LIMITS.contains(TenantRoutes.setting(limit))).toList();
 
   private ScopeLimitRoutes() {}
@@ -30,9 +30,9 @@ public final class ScopeLimitRoutes {
             (call, request) -> scopeLimits
                 .change(call, request.name(), request.part(), TenantRoutes.settings(request.limits()))
                 .map(scope -> response(List.of(scope))))
-            .on(Routes.TENANTS).auditedAs(ScopeLimitRoutes::scopePath).validatedBy(ScopeLimitRoutes::validationError),
+            .authorizedOn(Routes.TENANTS).auditedAs(ScopeLimitRoutes::scopePath).validatedBy(ScopeLimitRoutes::validationError),
         route(TenantEndpoints.LIST_SCOPES,
-            (call, request) -> scopeLimits.all(call, request.name()).map(ScopeLimitRoutes::response)).on(Routes.TENANTS)
+            (call, request) -> scopeLimits.list(call, request.name()).map(ScopeLimitRoutes::response)).authorizedOn(Routes.TENANTS)
             .auditedAs(TenantPartRequest::name));
   }
 
@@ -45,7 +45,7 @@ public final class ScopeLimitRoutes {
       return "part must be a folder inside the tenant, such as team-a or team-a/db, without a leading or "
           + "trailing slash";
     }
-    String path = SecretPaths.fault(scopePath(request) + "/-");
+    String path = SecretPaths.validationError(scopePath(request) + "/-");
     if (path != null) {
       return "part is not a valid secret path prefix: " + path;
     }
@@ -53,14 +53,14 @@ public final class ScopeLimitRoutes {
       return "limits must contain at least one limit";
     }
     String limits = TenantRoutes.validationError(request.limits());
-    return limits != null || LIMITS.stream().map(TenantLimit::wire).toList().containsAll(request.limits().keySet())
+    return limits != null || SUPPORTED_LIMITS.stream().map(TenantLimit::wire).toList().containsAll(request.limits().keySet())
         ? limits
         : "a scope supports only these limits: "
-            + LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "));
+            + SUPPORTED_LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "));
   }
 
   private static TenantPartsAnswer response(List<StoredScopes.Scope> scopes) {
     return new TenantPartsAnswer(scopes.stream().map(scope -> new TenantPartsAnswer.Part(scope.folder(),
-        TenantRoutes.limits(scope.limits()), TenantRoutes.use(scope.usage(), LIMITS))).toList(), null);
+        TenantRoutes.limits(scope.limits()), TenantRoutes.usageByLimit(scope.usage(), SUPPORTED_LIMITS))).toList(), null);
   }
 }

@@ -52,29 +52,29 @@ public final class SecretEditRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretEditRoutes routes = new SecretEditRoutes(secrets);
     return List.of(
-        route(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
+        route(SecretEndpoints.WRITE_SECRET, routes::write).authorizedOn(WriteSecretRequest::path)
             .validatedBy(SecretEditRoutes::validationError),
-        route(SecretEndpoints.WRITE_JSON, routes::writeJson).on(WriteJsonRequest::path)
+        route(SecretEndpoints.WRITE_JSON, routes::writeJson).authorizedOn(WriteJsonRequest::path)
             .validatedBy(request -> request.data() == null
                 ? "data must be a JSON object"
-                : SecretPaths.fault(request.path())),
-        routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
-        routes.versions(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
-        routes.versions(SecretEndpoints.DESTROY_VERSIONS, Action.DESTROY));
+                : SecretPaths.validationError(request.path())),
+        routes.versionChangeRoute(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
+        routes.versionChangeRoute(SecretEndpoints.UNDELETE_VERSIONS, Action.UNDELETE),
+        routes.versionChangeRoute(SecretEndpoints.DESTROY_VERSIONS, Action.DESTROY));
   }
 
-  private SpikeRoute<RemoveVersionsRequest> versions(Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
+  private SpikeRoute<RemoveVersionsRequest> versionChangeRoute(Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
       Action action) {
     return route(endpoint, (call, request) -> {
-      Result<Long> current = secrets.change(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+      Result<Long> current = secrets.changeVersions(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
           new VersionChange(action, request.versions(), request.all(), request.cas()));
       return current.map(version -> new RemoveVersionsAnswer(version, null));
-    }).on(RemoveVersionsRequest::path)
+    }).authorizedOn(RemoveVersionsRequest::path)
         .validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
   }
 
   private static @Nullable String validationError(WriteSecretRequest request) {
-    String path = SecretPaths.fault(request.path());
+    String path = SecretPaths.validationError(request.path());
     if (path != null) {
       return path;
     }
@@ -86,16 +86,16 @@ public final class SecretEditRoutes {
 
   private Result<WriteSecretAnswer> write(Call call, WriteSecretRequest request) throws Exception {
     TenantPath path = TenantPath.parse(request.path());
-    Result<SecretService.Found> written = request.patch()
-        ? secrets.patch(call, path, VersionSelection.CURRENT, json -> applyPatch(json, request), arguments(request),
+    Result<SecretService.VersionWithMetadata> written = request.patch()
+        ? secrets.patch(call, path, VersionSelection.CURRENT, json -> applyPatch(json, request), requestDigest(request),
             request.cas())
-        : writeAll(call, path, ValuesJson.encode(request.values()), request.cas());
+        : replaceAllValues(call, path, ValuesJson.encode(request.values()), request.cas());
     SecretValues values = request.values();
     return response(call, path, written, request.patch() ? null : values == null ? Set.of() : values.names(),
         request.removedKeys());
   }
 
-  private static RequestDigest arguments(WriteSecretRequest patch) {
+  private static RequestDigest requestDigest(WriteSecretRequest patch) {
     RequestDigest digest = new RequestDigest().addText("keys").addAndWipe(ValuesJson.encode(patch.values()));
     patch.removedKeys().forEach(digest::addText);
     return digest;
@@ -106,9 +106,9 @@ public final class SecretEditRoutes {
     RawJson data = RawJson.of(Objects.requireNonNull(request.data()));
     Map<String, RawJson> members = data.members();
     if (!request.patch()) {
-      return response(call, path, writeAll(call, path, data.bytes(), request.cas()), members.keySet(), List.of());
+      return response(call, path, replaceAllValues(call, path, data.bytes(), request.cas()), members.keySet(), List.of());
     }
-    Result<SecretService.Found> written = secrets.patch(call, path, VersionSelection.CURRENT,
+    Result<SecretService.VersionWithMetadata> written = secrets.patch(call, path, VersionSelection.CURRENT,
         json -> requireSizeLimit(RawJson.of(json).patched(data)),
         new RequestDigest().addText("merge").addAndWipe(data.bytes()),
         request.cas());
@@ -117,16 +117,16 @@ public final class SecretEditRoutes {
   }
 
   /** @param keys those of the new version; null for a patch, which loses only the keys that it removes */
-  private Result<WriteSecretAnswer> response(Call call, TenantPath path, Result<SecretService.Found> written,
+  private Result<WriteSecretAnswer> response(Call call, TenantPath path, Result<SecretService.VersionWithMetadata> written,
       @Nullable Set<String> keys, List<String> removedKeys) throws Exception {
     SecretState.Version version = written.value().version();
-    try (SecretValue replaced = secrets.replacedBy(call, path, version)) {
-      Set<String> before = Set.copyOf(SecretNameRoutes.keys(replaced));
-      List<String> lost = keys == null ? List.of() : without(before, keys);
-      List<String> missing = replaced == null ? List.of() : without(removedKeys, before);
-      List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, path) : List.of();
+    try (SecretValue replaced = secrets.valuesReplacedBy(call, path, version)) {
+      Set<String> before = Set.copyOf(SecretNameRoutes.keyNames(replaced));
+      List<String> droppedKeys = keys == null ? List.of() : without(before, keys);
+      List<String> missingKeys = replaced == null ? List.of() : without(removedKeys, before);
+      List<String> similarPaths = version.number() == 1 ? secrets.names().findSimilarPaths(call, path) : List.of();
       String warning = AttributeRules.validityWarning(written.value().metadata().attributes(), Instant.now());
-      return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours,
+      return new Result<>(new WriteSecretAnswer(version.number(), droppedKeys, missingKeys, similarPaths,
           warning.isEmpty() ? slashWarning(path, version) : warning, null),
           written.position());
     }
@@ -140,7 +140,7 @@ public final class SecretEditRoutes {
   }
 
   /** Wipes {@code json}. */
-  private Result<SecretService.Found> writeAll(Call call, TenantPath path, byte[] json, OptionalLong cas)
+  private Result<SecretService.VersionWithMetadata> replaceAllValues(Call call, TenantPath path, byte[] json, OptionalLong cas)
       throws Exception {
     try {
       return secrets.write(call, path, VersionSelection.CURRENT, requireSizeLimit(json), cas);

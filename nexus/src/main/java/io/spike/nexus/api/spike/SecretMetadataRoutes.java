@@ -44,19 +44,19 @@ public final class SecretMetadataRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretMetadataRoutes routes = new SecretMetadataRoutes(secrets);
     return List.of(
-        SpikeRoute.route(SecretEndpoints.READ_METADATA, routes::read).on(ReadMetadataRequest::path)
-            .validatedBy(request -> SecretPaths.fault(request.path())),
-        SpikeRoute.route(SecretEndpoints.WRITE_METADATA, routes::write).on(WriteMetadataRequest::path)
+        SpikeRoute.route(SecretEndpoints.READ_METADATA, routes::read).authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
+        SpikeRoute.route(SecretEndpoints.WRITE_METADATA, routes::write).authorizedOn(WriteMetadataRequest::path)
             .validatedBy(SecretMetadataRoutes::validationError));
   }
 
   private Result<ReadMetadataResponse> read(Call call, ReadMetadataRequest request) throws Exception {
     return secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT, 0).map(described -> {
-      MetadataFields own = described.secret().metadata();
-      long lifetime = own.lifetime(Long.MAX_VALUE);
-      return new ReadMetadataResponse(described.secret().current(), described.secret().head(VersionSelection.NEWEST),
-          new SecretSettings(own.maxVersions(),
-              own.casRequired(), lifetime == 0 ? "" : format(lifetime), own.customMetadata()),
+      MetadataFields secretMetadata = described.secret().metadata();
+      long lifetime = secretMetadata.lifetime(Long.MAX_VALUE);
+      return new ReadMetadataResponse(described.secret().currentVersionNumber(), described.secret().selectedVersionNumber(VersionSelection.NEWEST),
+          new SecretSettings(secretMetadata.maxVersions(),
+              secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata()),
           described.secret().info(request.path()), null);
     });
   }
@@ -69,7 +69,7 @@ public final class SecretMetadataRoutes {
     if (request.removedCustomMetadata().stream().anyMatch(request.customMetadata()::containsKey)) {
       return "a key of the custom metadata cannot be both set and removed";
     }
-    return request.isEmpty() ? "the request names no setting to change" : SecretPaths.fault(request.path());
+    return request.isEmpty() ? "the request names no setting to change" : SecretPaths.validationError(request.path());
   }
 
   private Result<WriteMetadataResponse> write(Call call, WriteMetadataRequest request) throws Exception {
@@ -77,7 +77,7 @@ public final class SecretMetadataRoutes {
     Long maxVersions = request.maxVersions();
     Boolean casRequired = request.casRequired();
     String duration = request.deleteVersionAfter();
-    Long lifetime = duration == null ? null : lifetime(duration);
+    Long lifetime = duration == null ? null : parseLifetimeNanos(duration);
     long now = System.currentTimeMillis() * 1_000_000;
     LogPosition position = secrets.updateMetadata(call, path, VersionSelection.CURRENT, old -> {
       MetadataFields next = maxVersions == null ? old : old.withMaxVersions(maxVersions.intValue());
@@ -87,11 +87,11 @@ public final class SecretMetadataRoutes {
       request.removedCustomMetadata().forEach(custom::remove);
       custom.putAll(request.customMetadata());
       return next.withCustomMetadata(custom);
-    }, arguments(request));
+    }, requestDigest(request));
     return new Result<>(new WriteMetadataResponse(warnings(request, secrets.latest(path)), null), position);
   }
 
-  private static RequestDigest arguments(WriteMetadataRequest request) {
+  private static RequestDigest requestDigest(WriteMetadataRequest request) {
     RequestDigest digest = new RequestDigest().addText(request.maxVersions()).addText(request.casRequired())
         .addText(request.deleteVersionAfter()).add(request.customMetadata().size());
     new TreeMap<>(request.customMetadata()).forEach((key, value) -> digest.addText(key).addText(value));
@@ -99,7 +99,7 @@ public final class SecretMetadataRoutes {
     return digest;
   }
 
-  private static long lifetime(String text) throws Failure {
+  private static long parseLifetimeNanos(String text) throws Failure {
     Failure invalid = Failure.badRequest("deleteVersionAfter must be 0 or a duration such as 90m or 720h, at most "
         + MAX_LIFETIME.toHours() + "h");
     if (text.length() > MAX_DURATION_LENGTH) {
@@ -113,20 +113,20 @@ public final class SecretMetadataRoutes {
   }
 
   private static List<String> warnings(WriteMetadataRequest request, SecretState secret) {
-    MetadataFields own = secret.metadata();
+    MetadataFields secretMetadata = secret.metadata();
     List<String> warnings = new ArrayList<>();
-    if (secret.current() == 0) {
+    if (secret.currentVersionNumber() == 0) {
       warnings.add("the secret has no current version; the metadata applies once it is written");
     }
     MetadataRules.credentialWarning(request.customMetadata().keySet()).ifPresent(warnings::add);
-    if (request.casRequired() != null && secret.casRequired() != own.casRequired()) {
+    if (request.casRequired() != null && secret.casRequired() != secretMetadata.isCasRequired()) {
       warnings.add("the tenant's configuration still requires check-and-set");
     }
-    if (request.maxVersions() != null && own.maxVersions() != 0
-        && secret.defaults().maxVersions() > own.maxVersions()) {
+    if (request.maxVersions() != null && secretMetadata.maxVersions() != 0
+        && secret.defaults().maxVersions() > secretMetadata.maxVersions()) {
       warnings.add("the tenant's higher limit of " + secret.defaults().maxVersions() + " versions applies");
     }
-    if (request.deleteVersionAfter() != null && secret.lifetime() != own.lifetime(Long.MAX_VALUE)) {
+    if (request.deleteVersionAfter() != null && secret.lifetime() != secretMetadata.lifetime(Long.MAX_VALUE)) {
       warnings.add(secret.lifetime() == 0
           ? "the tenant's configuration disables expiry"
           : "the tenant's version lifetime of " + format(secret.lifetime()) + " applies");

@@ -44,19 +44,19 @@ public final class SecretNameRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
-        route(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).auditedAs(ListNamesRequest::prefix)
-            .validatedBy(request -> limitFault(request.limit())),
-        route(SecretEndpoints.SECRET_DETAILS, routes::details).on(GetSecretRequest::path)
-            .validatedBy(request -> SecretPaths.fault(request.path())));
+        route(SecretEndpoints.SECRET_NAMES, routes::listNames).authorizedOn(ReservedPaths.SECRETS).auditedAs(ListNamesRequest::prefix)
+            .validatedBy(request -> limitError(request.limit())),
+        route(SecretEndpoints.SECRET_DETAILS, routes::details).authorizedOn(GetSecretRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())));
   }
 
-  static @Nullable String limitFault(long limit) {
+  static @Nullable String limitError(long limit) {
     return limit < 0 || limit > Limits.MAX_NAMES
         ? "limit must be 1 to " + Limits.MAX_NAMES + ", not " + limit
         : null;
   }
 
-  private Result<ListNamesAnswer> names(Call call, ListNamesRequest request) throws Exception {
+  private Result<ListNamesAnswer> listNames(Call call, ListNamesRequest request) throws Exception {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
     Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Query(request.prefix(), request.deep(),
         request.contains(), request.withDeleted(), request.after(), limit));
@@ -76,8 +76,8 @@ public final class SecretNameRoutes {
       for (SecretDescription.Version version : described.versions()) {
         versions.add(version(version));
       }
-      return new Result<>(new SecretDetails(path.full(), secret.current(),
-          described.maxVersions(), Clocks.instant(secret.created()), Clocks.instant(secret.updated()),
+      return new Result<>(new SecretDetails(path.fullPath(), secret.currentVersionNumber(),
+          described.maxVersions(), Clocks.instant(secret.createdTime()), Clocks.instant(secret.updatedTime()),
           described.lastRead(), secret.casRequired(),
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
           secret.metadata().customMetadata(),
@@ -88,18 +88,18 @@ public final class SecretNameRoutes {
 
   private static SecretDetails.Version version(SecretDescription.Version described) throws BadMessageException {
     SecretState.Version version = described.state();
-    State state = version.readable() ? State.LIVE : version.destroyed() ? State.DESTROYED : State.DELETED;
+    State state = version.isReadable() ? State.LIVE : version.isDestroyed() ? State.DESTROYED : State.DELETED;
     return new SecretDetails.Version(version.number(), state, described.restorable(),
         Clocks.instant(version.stored().created()),
-        time(version.destroyed() ? version.stored().destroyed() : version.deleted()), described.writtenBy(),
-        keys(described.value()), time(version.stored().live() ? version.expiry() : 0));
+        time(version.isDestroyed() ? version.stored().destroyed() : version.deletedTime()), described.writtenBy(),
+        keyNames(described.value()), time(version.stored().live() ? version.expiry() : 0));
   }
 
   private static @Nullable Instant time(long nanos) {
     return nanos == 0 ? null : Clocks.instant(nanos);
   }
 
-  static List<String> keys(@Nullable SecretValue value) throws BadMessageException {
+  static List<String> keyNames(@Nullable SecretValue value) throws BadMessageException {
     if (value == null) {
       return List.of();
     }

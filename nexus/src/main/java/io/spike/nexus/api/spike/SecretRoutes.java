@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretRoutes {
 
-  private static final int MAX_VERSIONS_NAMED = 10_000;
+  private static final int MAX_VERSIONS_PER_REQUEST = 10_000;
 
   private final SecretService secrets;
   private final SecretImport imports;
@@ -56,32 +56,32 @@ public final class SecretRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets, SecretImport imports) {
     SecretRoutes routes = new SecretRoutes(secrets, imports);
     return List.of(
-        parsedRoute(SecretEndpoints.PUT_SECRET, PutRequest::parse, routes::put).on(PutRequest::path)
+        parsedRoute(SecretEndpoints.PUT_SECRET, PutRequest::parse, routes::put).authorizedOn(PutRequest::path)
             .validatedBy(PutRequest::validationError),
-        routes.versions(SecretEndpoints.DELETE_SECRET, Action.DELETE),
-        routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
-        routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
-        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path)
+        routes.versionChangeRoute(SecretEndpoints.DELETE_SECRET, Action.DELETE),
+        routes.versionChangeRoute(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
+        routes.versionChangeRoute(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
+        rawRoute(SecretEndpoints.GET_SECRET, routes::get).authorizedOn(GetSecretRequest::path)
             .validatedBy(SecretRoutes::validationError),
-        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path)
+        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).authorizedOn(GetSecretRequest::path)
             .validatedBy(SecretRoutes::validationError),
-        route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
-        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path)
+        route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).authorizedOn(ReservedPaths.SECRETS),
+        route(SecretEndpoints.METADATA, routes::metadata).authorizedOn(GetSecretRequest::path)
             .validatedBy(SecretRoutes::validationError),
-        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion).on(ImportRequest::path)
+        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion).authorizedOn(ImportRequest::path)
             .validatedBy(ImportRequest::validationError));
   }
 
-  private SpikeRoute<SecretVersionsRequest> versions(Endpoint<SecretVersionsRequest, ?> endpoint,
+  private SpikeRoute<SecretVersionsRequest> versionChangeRoute(Endpoint<SecretVersionsRequest, ?> endpoint,
       Action action) {
     return rawRoute(endpoint,
-        (call, request) -> Responses.done(secrets.change(call, TenantPath.parse(request.path()),
+        (call, request) -> Responses.emptySuccess(secrets.changeVersions(call, TenantPath.parse(request.path()),
             VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()))
-        .on(SecretVersionsRequest::path).validatedBy(SecretRoutes::validationError);
+        .authorizedOn(SecretVersionsRequest::path).validatedBy(SecretRoutes::validationError);
   }
 
   private static @Nullable String validationError(GetSecretRequest request) {
-    return SecretPaths.fault(request.path());
+    return SecretPaths.validationError(request.path());
   }
 
   private static @Nullable String validationError(SecretVersionsRequest request) {
@@ -89,13 +89,13 @@ public final class SecretRoutes {
   }
 
   static @Nullable String validationError(String path, List<Long> versions) {
-    return versions.size() > MAX_VERSIONS_NAMED
-        ? "versions must have at most " + MAX_VERSIONS_NAMED + " elements, not " + versions.size()
-        : SecretPaths.fault(path);
+    return versions.size() > MAX_VERSIONS_PER_REQUEST
+        ? "versions must have at most " + MAX_VERSIONS_PER_REQUEST + " elements, not " + versions.size()
+        : SecretPaths.validationError(path);
   }
 
   private HttpResponse put(Call call, PutRequest request) throws Exception {
-    return Responses.done(secrets.put(call, TenantPath.parse(request.path()), request.value()).position());
+    return Responses.emptySuccess(secrets.put(call, TenantPath.parse(request.path()), request.value()).position());
   }
 
   private HttpResponse get(Call call, GetSecretRequest request) throws Exception {
@@ -116,7 +116,7 @@ public final class SecretRoutes {
   }
 
   private Result<ListSecretsAnswer> list(Call call) throws Exception {
-    Result<List<String>> paths = secrets.names().all(call);
+    Result<List<String>> paths = secrets.names().listAll(call);
     return new Result<>(new ListSecretsAnswer(paths.value(), null),
         paths.position());
   }
@@ -126,25 +126,25 @@ public final class SecretRoutes {
     Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
         0);
     SecretState secret = found.value().secret();
-    if (secret.version(VersionSelection.CURRENT, request.version()).filter(SecretState.Version::readable).isEmpty()) {
-      throw SecretService.NO_VERSION;
+    if (secret.version(VersionSelection.CURRENT, request.version()).filter(SecretState.Version::isReadable).isEmpty()) {
+      throw SecretService.VERSION_NOT_FOUND;
     }
     SortedMap<Long, SecretVersion> versions = new TreeMap<>();
     for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
       // SPIKE has no destroyed versions, so its clients see them as deleted.
-      long deleted = version.deleted() != 0 ? version.deleted() : version.stored().destroyed();
+      long deleted = version.deletedTime() != 0 ? version.deletedTime() : version.stored().destroyed();
       versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
-          version.readable() ? null : Clocks.instant(deleted)));
+          version.isReadable() ? null : Clocks.instant(deleted)));
     }
-    SecretMetadata metadata = new SecretMetadata(secret.current(), secret.oldest(), Clocks.instant(secret.created()),
-        Clocks.instant(secret.updated()), found.value().maxVersions());
+    SecretMetadata metadata = new SecretMetadata(secret.currentVersionNumber(), secret.oldestVersionNumber(), Clocks.instant(secret.createdTime()),
+        Clocks.instant(secret.updatedTime()), found.value().maxVersions());
     return new Result<>(new SecretMetadataAnswer(versions, metadata, null),
         found.position());
   }
 
   private HttpResponse importVersion(Call call, ImportRequest request) throws Exception {
     Result<Boolean> imported = request.dryRun()
-        ? imports.rehearse(call, request.version())
+        ? imports.dryRun(call, request.version())
         : imports.importVersion(call, request.version());
     return Responses.json(ImportCodecs.ANSWER.encode(new ImportSecretAnswer(imported.value(), null)),
         imported.position());

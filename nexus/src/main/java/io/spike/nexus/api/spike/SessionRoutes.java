@@ -21,7 +21,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.issuer.CodeFlow;
+import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
@@ -37,39 +37,39 @@ public final class SessionRoutes {
 
   private final Logins logins;
   private final Tokens tokens;
-  private final CodeFlow codes;
+  private final OidcCodeFlow codeFlow;
 
-  private SessionRoutes(Logins logins, Tokens tokens, CodeFlow codes) {
-    this.codes = codes;
+  private SessionRoutes(Logins logins, Tokens tokens, OidcCodeFlow codeFlow) {
+    this.codeFlow = codeFlow;
     this.logins = logins;
     this.tokens = tokens;
   }
 
-  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, CodeFlow codes) {
-    SessionRoutes routes = new SessionRoutes(logins, tokens, codes);
+  public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, OidcCodeFlow codeFlow) {
+    SessionRoutes routes = new SessionRoutes(logins, tokens, codeFlow);
     return List.of(
-        SpikeRoute.sourced(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
-            .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
+        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
+            .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
-            (_, request) -> routes.options(request))
+            (_, request) -> routes.loginOptions(request))
             .authenticatedBy(_ -> Optional.empty()),
         SpikeRoute.rawRoute(AuthEndpoints.AUTHORIZE, (_, request) -> routes.authorize(request))
             .authenticatedBy(_ -> Optional.empty()),
-        SpikeRoute.sourced(AuthEndpoints.CODE_LOGIN, routes::redeem, (_, login) -> routes.login(login))
-            .on(Logins.Verified::resource).authenticatedBy(login -> Optional.of(login.credential())),
-        SpikeRoute.sourced(AuthEndpoints.LOGOUT, (request, _) -> {
-          var _ = Route.body(AuthEndpoints.LOGOUT.requestCodec()::decode).of(request, Map.of());
+        SpikeRoute.httpRequestRoute(AuthEndpoints.CODE_LOGIN, routes::redeemAuthorizationCode, (_, login) -> routes.login(login))
+            .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
+        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, (request, _) -> {
+          var _ = Route.bodyReader(AuthEndpoints.LOGOUT.requestCodec()::decode).read(request, Map.of());
           return request;
         }, routes::logout),
-        SpikeRoute.sourced(AuthEndpoints.WHOAMI, (request, _) -> request, routes::whoami));
+        SpikeRoute.httpRequestRoute(AuthEndpoints.WHOAMI, (request, _) -> request, routes::whoami));
   }
 
   private TrustedIssuer issuer(String tenant, String name) throws Exception {
     return logins.issuer(tenant, name).orElseThrow(() -> Logins.UNKNOWN_ISSUER);
   }
 
-  private Logins.Verified verify(HttpRequest request, Map<String, String> variables) throws Exception {
-    LoginRequest login = Route.body(AuthEndpoints.LOGIN.requestCodec()::decode).of(request, variables);
+  private Logins.VerifiedLogin verify(HttpRequest request, Map<String, String> variables) throws Exception {
+    LoginRequest login = Route.bodyReader(AuthEndpoints.LOGIN.requestCodec()::decode).read(request, variables);
     if (login.jwt().isBlank()) {
       throw Failure.badRequest("jwt is required");
     }
@@ -82,27 +82,27 @@ public final class SessionRoutes {
     }
     Issuer issuer = issuer(request.tenant(), request.issuer()).definition();
     return json(AuthEndpoints.AUTHORIZE, new AuthorizeResponse(
-        codes.authorizationUrl(issuer, logins.needsMixUpDefense(issuer), request.state(), request.codeChallenge()),
+        codeFlow.authorizationUrl(issuer, logins.needsMixUpDefense(issuer), request.state(), request.codeChallenge()),
         issuer.issuer(), null));
   }
 
-  private Logins.Verified redeem(HttpRequest request, Map<String, String> variables) throws Exception {
-    CodeLoginRequest login = Route.body(AuthEndpoints.CODE_LOGIN.requestCodec()::decode).of(request, variables);
+  private Logins.VerifiedLogin redeemAuthorizationCode(HttpRequest request, Map<String, String> variables) throws Exception {
+    CodeLoginRequest login = Route.bodyReader(AuthEndpoints.CODE_LOGIN.requestCodec()::decode).read(request, variables);
     if (login.code().isEmpty() || login.codeVerifier().isEmpty()) {
       throw Failure.badRequest("code and codeVerifier are required");
     }
     TrustedIssuer issuer = issuer(login.tenant(), login.issuer());
     return logins.verify(request, issuer, login.role(),
-        codes.idToken(issuer.definition(), logins.needsMixUpDefense(issuer.definition()), login));
+        codeFlow.redeemForIdToken(issuer.definition(), logins.needsMixUpDefense(issuer.definition()), login));
   }
 
-  private HttpResponse login(Logins.Verified login) {
-    Tokens.Issued issued = logins.issue(login, Token.Type.SERVICE);
+  private HttpResponse login(Logins.VerifiedLogin login) {
+    Tokens.IssuedToken issued = logins.issue(login, Token.Type.SERVICE);
     return json(AuthEndpoints.LOGIN,
         new LoginAnswer(issued.text(), issued.token().id().toString(), expiry(issued.token()), null));
   }
 
-  private HttpResponse options(IssuerRequest request) throws Exception {
+  private HttpResponse loginOptions(IssuerRequest request) throws Exception {
     Issuer issuer = issuer(request.tenant(), request.name()).definition();
     boolean untrusted = logins.needsMixUpDefense(issuer);
     if (untrusted && !request.mixUpDefense()) {
@@ -128,27 +128,27 @@ public final class SessionRoutes {
     if (text.isPresent()) {
       Optional<Token> token = tokens.find(text.get());
       if (token.isEmpty()) {
-        throw call.permissions().invalidToken(tokens.invalidReason(text.get()));
+        throw call.permissions().invalidTokenDenial(tokens.invalidReason(text.get()));
       }
       expires = expiry(token.get());
     }
-    List<String> roles = Stream.concat(principal.roles().stream().map(SessionRoutes::word).sorted(),
+    List<String> roles = Stream.concat(principal.roles().stream().map(SessionRoutes::toKebabCase).sorted(),
         principal.scope().map(Object::toString).stream()).toList();
-    return json(AuthEndpoints.WHOAMI, new WhoAmIAnswer(principal.toString(), word(credential.method()), roles,
+    return json(AuthEndpoints.WHOAMI, new WhoAmIAnswer(principal.toString(), toKebabCase(credential.method()), roles,
         credential.tenant(), principal.login(), expires, null));
   }
 
   private static Optional<String> token(Call call, HttpRequest request) {
-    return AuthenticatorChain.bearer(request)
+    return AuthenticatorChain.bearerToken(request)
         .filter(_ -> call.principal().credential().method() == Credential.Method.TOKEN);
   }
 
-  private static String word(Enum<?> constant) {
+  private static String toKebabCase(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static Instant expiry(Token token) {
-    return Instant.EPOCH.plusNanos(token.until());
+    return Instant.EPOCH.plusNanos(token.expiresAt());
   }
 
   private static <R> HttpResponse json(Endpoint<?, R> endpoint, R response) {

@@ -9,8 +9,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Match;
-import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.RouteMatch;
+import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.PathTable;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -33,9 +33,9 @@ public final class SpikeApi implements Api {
   private static final String POST = "POST";
   private static final String OCTETS = "application/octet-stream";
   /** The maximum length of a method, path or action echoed in a response. */
-  private static final int MAX_ECHOED = 100;
+  private static final int MAX_ECHOED_LENGTH = 100;
 
-  private final List<SpikeRoute<?>> all;
+  private final List<SpikeRoute<?>> allRoutes;
   private final PathTable<List<SpikeRoute<?>>> table;
   private final boolean onTokenListener;
 
@@ -45,11 +45,11 @@ public final class SpikeApi implements Api {
 
   private SpikeApi(List<SpikeRoute<?>> routes, boolean onTokenListener) {
     this.onTokenListener = onTokenListener;
-    this.all = List.copyOf(routes);
+    this.allRoutes = List.copyOf(routes);
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
-    for (SpikeRoute<?> route : all) {
+    for (SpikeRoute<?> route : allRoutes) {
       List<SpikeRoute<?>> candidates = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
-      if (candidates.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
+      if (candidates.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.requiresOctetStream()))) {
         throw new IllegalArgumentException(route.method() + " " + route.path() + " is registered twice");
       }
       candidates.add(route);
@@ -59,7 +59,7 @@ public final class SpikeApi implements Api {
 
   /** The same routes for the token listener. */
   public SpikeApi forTokenListener() {
-    return new SpikeApi(all, true);
+    return new SpikeApi(allRoutes, true);
   }
 
   @Override
@@ -69,24 +69,24 @@ public final class SpikeApi implements Api {
 
   /** All routes, unordered. */
   public List<SpikeRoute<?>> routes() {
-    return all;
+    return allRoutes;
   }
 
   /** The first path segments after {@code /v1/}. */
-  public Set<String> roots() {
-    return all.stream().map(route -> route.path().split("/")).filter(parts -> parts.length > 2)
+  public Set<String> topLevelPathSegments() {
+    return allRoutes.stream().map(route -> route.path().split("/")).filter(parts -> parts.length > 2)
         .map(parts -> parts[2]).collect(Collectors.toSet());
   }
 
   @Override
-  public boolean takes(String path) {
+  public boolean handlesPath(String path) {
     return true;
   }
 
   @Override
-  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
-    Match<?> match = match(request);
-    if (match != null && match.route().always()) {
+  public RouteMatch<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+    RouteMatch<?> match = match(request);
+    if (match != null && match.route().isServedIfNotReady()) {
       return match;
     }
     if (match == null && !POST.equals(request.method())) {
@@ -101,27 +101,27 @@ public final class SpikeApi implements Api {
     return match;
   }
 
-  private @Nullable Match<?> match(HttpRequest request) throws Failure {
+  private @Nullable RouteMatch<?> match(HttpRequest request) throws Failure {
     Optional<PathTable.Found<List<SpikeRoute<?>>>> candidates = table.find(request.path());
     if (candidates.isEmpty()) {
       return null;
     }
     // SPIKE requires an exact match, without parameters.
-    boolean octets = request.header("Content-Type").filter(OCTETS::equals).isPresent();
+    boolean isOctetStream = request.header("Content-Type").filter(OCTETS::equals).isPresent();
     String action = action(request);
-    Match<?> match = null;
+    RouteMatch<?> match = null;
     for (SpikeRoute<?> route : candidates.get().value()) {
       // Most routes ignore the content type.
-      if (serves(route, request.method(), action, octets)) {
-        return new Match<>(route.route());
+      if (serves(route, request.method(), action, isOctetStream)) {
+        return new RouteMatch<>(route.route());
       }
-      match = serves(route, request.method(), action, false) ? new Match<>(route.route()) : match;
+      match = serves(route, request.method(), action, false) ? new RouteMatch<>(route.route()) : match;
     }
     return match;
   }
 
-  private static boolean serves(SpikeRoute<?> route, String method, String action, boolean octets) {
-    return route.octets() == octets && route.action().equals(action) && route.method().equals(method);
+  private static boolean serves(SpikeRoute<?> route, String method, String action, boolean isOctetStream) {
+    return route.requiresOctetStream() == isOctetStream && route.action().equals(action) && route.method().equals(method);
   }
 
   private static String action(HttpRequest request) {
@@ -129,25 +129,25 @@ public final class SpikeApi implements Api {
   }
 
   private String describe(HttpRequest request) {
-    return truncate(request.method()) + " " + target(request);
+    return truncate(request.method()) + " " + auditTarget(request);
   }
 
   @Override
-  public String target(HttpRequest request) {
+  public String auditTarget(HttpRequest request) {
     return Routes.withAction(truncate(request.path()), truncate(action(request)));
   }
 
   private static String truncate(String text) {
-    return text.length() <= MAX_ECHOED ? text : text.substring(0, MAX_ECHOED) + "...";
+    return text.length() <= MAX_ECHOED_LENGTH ? text : text.substring(0, MAX_ECHOED_LENGTH) + "...";
   }
 
   @Override
-  public HttpResponse failed(Failure failure) {
-    return Responses.failed(failure);
+  public HttpResponse renderFailure(Failure failure) {
+    return Responses.renderFailure(failure);
   }
 
   @Override
-  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
+  public void addHeaders(HttpResponse response, ResponseContext origin, BiConsumer<String, String> add) {
     add.accept(Headers.NODE, origin.node());
     add.accept(Headers.REQUEST_ID, origin.requestId());
     // These name the API ports, which a client without a certificate cannot use.
@@ -169,7 +169,7 @@ public final class SpikeApi implements Api {
     Failure failure = response.failure();
     if (failure != null) {
       failure.currentVersion().ifPresent(version -> add.accept(Headers.CURRENT_VERSION, Long.toString(version)));
-      failure.neighbour().ifPresent(path -> add.accept(Headers.NEIGHBOUR, URLEncoder.encode(path, UTF_8)));
+      failure.similarPath().ifPresent(path -> add.accept(Headers.NEIGHBOUR, URLEncoder.encode(path, UTF_8)));
     }
   }
 }

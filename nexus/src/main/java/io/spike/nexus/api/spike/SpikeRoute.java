@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An endpoint bound to its handler. The endpoint supplies the URL, the codecs, the error format and the operation that the pipeline
- * authorizes and audits. The caller is authorized on the endpoint's path unless {@link #on} names another resource.
+ * authorizes and audits. The caller is authorized on the endpoint's path unless {@link #authorizedOn} names another resource.
  *
  * @param <Q> the request as the handler receives it
  */
@@ -45,52 +45,52 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
 
   /** For a handler that needs the request in another form than the endpoint's type. */
   static <Q> SpikeRoute<Q> parsedRoute(Endpoint<?, ?> endpoint, Route.Parser<Q> parser, Route.Handler<Q> handler) {
-    return bind(endpoint, new Route<>(operation(endpoint), Route.body(parser), _ -> endpoint.path(), handler));
+    return bind(endpoint, new Route<>(operation(endpoint), Route.bodyReader(parser), _ -> endpoint.path(), handler));
   }
 
   /** For a handler that needs more of the HTTP request than its body. */
-  static <Q> SpikeRoute<Q> sourced(Endpoint<?, ?> endpoint, Route.Source<Q> source, Route.Handler<Q> handler) {
+  static <Q> SpikeRoute<Q> httpRequestRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source, Route.Handler<Q> handler) {
     return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), handler));
   }
 
   /** For a handler that reads the body as it arrives, after the caller is authorized on {@code resource}. */
-  static SpikeRoute<StreamingBody> streamed(Endpoint<byte[], ?> endpoint, String resource,
+  static SpikeRoute<StreamingBody> streamingRoute(Endpoint<byte[], ?> endpoint, String resource,
       Route.Handler<StreamingBody> handler) {
     return bind(endpoint, Route.streamed(operation(endpoint), resource, handler));
   }
 
   /** For a long-lived GET, which reads its query parameters and reserves no memory for a body. */
-  static <Q> SpikeRoute<Q> query(Endpoint<?, ?> endpoint, Route.Source<Q> source, Route.Handler<Q> handler) {
+  static <Q> SpikeRoute<Q> queryRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source, Route.Handler<Q> handler) {
     return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), _ -> endpoint.path(),
         _ -> null, handler, null, false, null, true, null));
   }
 
   private static <Q> SpikeRoute<Q> bind(Endpoint<?, ?> endpoint, Route<Q> route) {
-    return new SpikeRoute<>(endpoint, route.failing(Responses.failureRenderer(endpoint::errorBody)));
+    return new SpikeRoute<>(endpoint, route.withFailureRenderer(Responses.failureRenderer(endpoint::errorBody)));
   }
 
   private static Operation operation(Endpoint<?, ?> endpoint) {
-    return Operation.named(endpoint.operation()).orElseThrow(
+    return Operation.findByAuditName(endpoint.operation()).orElseThrow(
         () -> new IllegalArgumentException(endpoint + " names the unknown operation '" + endpoint.operation() + "'"));
   }
 
   /** Authorizes the caller on the resource that a request names, and records that resource. */
-  SpikeRoute<Q> on(Function<Q, String> resource) {
-    return new SpikeRoute<>(endpoint, route.on(resource));
+  SpikeRoute<Q> authorizedOn(Function<Q, String> resource) {
+    return new SpikeRoute<>(endpoint, route.authorizedOn(resource));
   }
 
-  SpikeRoute<Q> on(String resource) {
-    return on(_ -> resource);
+  SpikeRoute<Q> authorizedOn(String resource) {
+    return authorizedOn(_ -> resource);
   }
 
-  /** Records {@code subject} in place of the resource. Call it after {@link #on}. */
+  /** Records {@code subject} in place of the resource. Call it after {@link #authorizedOn}. */
   SpikeRoute<Q> auditedAs(Function<Q, String> subject) {
-    return new SpikeRoute<>(endpoint, route.about(subject));
+    return new SpikeRoute<>(endpoint, route.auditedAs(subject));
   }
 
   /** Validates a request after authorization: {@code validator} returns the message of a 400 response, or null. */
   SpikeRoute<Q> validatedBy(Function<Q, @Nullable String> validator) {
-    return new SpikeRoute<>(endpoint, route.checked(validator));
+    return new SpikeRoute<>(endpoint, route.validatedBy(validator));
   }
 
   /** See {@link Route#authenticatedBy}. */
@@ -99,13 +99,13 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   /** Also serves requests while the node is sealed or the cluster is not initialized. */
-  SpikeRoute<Q> inEveryState() {
-    return new SpikeRoute<>(endpoint, route.inEveryState());
+  SpikeRoute<Q> servedEvenIfNotReady() {
+    return new SpikeRoute<>(endpoint, route.servedEvenIfNotReady());
   }
 
   /** Authorizes the caller on {@code resource} before the body is read. */
-  SpikeRoute<Q> authorizedFirstBy(String resource) {
-    return new SpikeRoute<>(endpoint, route.authorizedFirstBy(resource));
+  SpikeRoute<Q> authorizedBeforeBodyOn(String resource) {
+    return new SpikeRoute<>(endpoint, route.authorizedBeforeBodyOn(resource));
   }
 
   public String method() {
@@ -121,7 +121,7 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   /** Whether it serves only requests with {@code Content-Type: application/octet-stream}. */
-  public boolean octets() {
+  public boolean requiresOctetStream() {
     return endpoint.requestType() == byte[].class;
   }
 

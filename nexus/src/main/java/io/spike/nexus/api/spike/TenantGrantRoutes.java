@@ -27,9 +27,9 @@ public final class TenantGrantRoutes {
             (call, request) -> response(
                 grants.grantAccess(call, request.name(), request.reason().strip(),
                     Duration.ofSeconds(request.seconds()))))
-            .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name).validatedBy(TenantGrantRoutes::validationError),
-        route(TenantEndpoints.LIST_GRANTS, (call, request) -> response(grants.all(call, request.name())))
-            .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name));
+            .authorizedOn(Routes.TENANTS).auditedAs(TenantGrantRequest::name).validatedBy(TenantGrantRoutes::validationError),
+        route(TenantEndpoints.LIST_GRANTS, (call, request) -> response(grants.list(call, request.name())))
+            .authorizedOn(Routes.TENANTS).auditedAs(TenantGrantRequest::name));
   }
 
   private static @Nullable String validationError(TenantGrantRequest request) {

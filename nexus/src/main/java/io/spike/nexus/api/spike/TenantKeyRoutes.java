@@ -9,7 +9,7 @@ import io.spike.api.TenantKeyRequest;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.seal.TenantKeyHolding;
+import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
@@ -24,22 +24,22 @@ public final class TenantKeyRoutes {
 
   private static final int MAX_SHARDS = 255;
 
-  private final TenantKeyHolding keys;
+  private final TenantHeldKeyService keys;
   private final TenantLifecycle lifecycle;
 
-  private TenantKeyRoutes(TenantKeyHolding keys, TenantLifecycle lifecycle) {
+  private TenantKeyRoutes(TenantHeldKeyService keys, TenantLifecycle lifecycle) {
     this.keys = keys;
     this.lifecycle = lifecycle;
   }
 
-  public static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle lifecycle) {
+  public static List<SpikeRoute<?>> of(TenantHeldKeyService keys, TenantLifecycle lifecycle) {
     TenantKeyRoutes routes = new TenantKeyRoutes(keys, lifecycle);
     return List.of(
-        route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+        route(TenantEndpoints.HOLD_TENANT_KEY, routes::switchToTenantHeldKey).authorizedOn(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::shareSetError),
-        route(TenantEndpoints.RETURN_TENANT_KEY, routes::returnKey).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+        route(TenantEndpoints.RETURN_TENANT_KEY, routes::switchToRootKey).authorizedOn(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::validationError),
-        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).on(Routes.TENANTS)
+        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).authorizedOn(Routes.TENANTS)
             .auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::shardError));
   }
@@ -69,23 +69,23 @@ public final class TenantKeyRoutes {
     return shards(request).size() == 1 ? validationError(request) : "shards must contain exactly one shard";
   }
 
-  private Result<TenantAnswer> hold(Call call, TenantKeyRequest request) throws Exception {
-    keys.hold(call, request.name(), Math.toIntExact(request.threshold()), List.copyOf(shards(request).values()));
-    return tenant(call, request.name());
+  private Result<TenantAnswer> switchToTenantHeldKey(Call call, TenantKeyRequest request) throws Exception {
+    keys.switchToTenantHeldKey(call, request.name(), Math.toIntExact(request.threshold()), List.copyOf(shards(request).values()));
+    return tenantResponse(call, request.name());
   }
 
-  private Result<TenantAnswer> returnKey(Call call, TenantKeyRequest request) throws Exception {
-    keys.returnKey(call, request.name());
-    return tenant(call, request.name());
+  private Result<TenantAnswer> switchToRootKey(Call call, TenantKeyRequest request) throws Exception {
+    keys.switchToRootKey(call, request.name());
+    return tenantResponse(call, request.name());
   }
 
-  private Result<TenantAnswer> tenant(Call call, String name) throws Exception {
+  private Result<TenantAnswer> tenantResponse(Call call, String name) throws Exception {
     return lifecycle.get(call, name).map(tenant -> TenantRoutes.response(List.of(tenant)));
   }
 
   private Result<RestoreAnswer> submitShard(Call call, TenantKeyRequest request) throws Exception {
     SortedMap<Integer, byte[]> one = shards(request);
     return keys.submitShard(call, request.name(), one.firstKey(), List.copyOf(one.values()).getFirst())
-        .map(OperatorRoutes::progress);
+        .map(OperatorRoutes::toRestoreResponse);
   }
 }

@@ -21,7 +21,7 @@ import io.spike.nexus.move.TenantRestore;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.ImportKey;
-import io.spike.store.move.Origin;
+import io.spike.store.move.ExportSource;
 import io.spike.store.tenant.TenantPath;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,16 +45,16 @@ public final class TenantMoveRoutes {
   public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
     TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
     return List.of(
-        route(TenantEndpoints.TENANT_RESTORE, routes::restore).on(request -> TenantRestore.samplePath(request.path()))
+        route(TenantEndpoints.TENANT_RESTORE, routes::restore).authorizedOn(request -> TenantRestore.representativePath(request.path()))
             .auditedAs(TenantRestoreRequest::path).validatedBy(TenantMoveRoutes::validationError),
-        route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n")).inEveryState(),
-        route(TenantEndpoints.TENANT_EXPORT, routes::export).on(request -> TenantRestore.samplePath(root(request)))
-            .auditedAs(TenantMoveRoutes::root).validatedBy(TenantMoveRoutes::validationError),
-        route(TenantEndpoints.TENANT_IMPORT, routes::importChunk).on(Routes.TENANTS)
+        route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n")).servedEvenIfNotReady(),
+        route(TenantEndpoints.TENANT_EXPORT, routes::export).authorizedOn(request -> TenantRestore.representativePath(tenantPathPrefix(request)))
+            .auditedAs(TenantMoveRoutes::tenantPathPrefix).validatedBy(TenantMoveRoutes::validationError),
+        route(TenantEndpoints.TENANT_IMPORT, routes::importChunk).authorizedOn(Routes.TENANTS)
             .validatedBy(request -> request.part() == null ? "part is required" : null));
   }
 
-  private static String root(TenantExportRequest request) {
+  private static String tenantPathPrefix(TenantExportRequest request) {
     return "tenants/" + request.name() + "/";
   }
 
@@ -75,27 +75,27 @@ public final class TenantMoveRoutes {
         request.after());
     return new Result<>(new TenantExportAnswer(chunk.value().encrypted(),
         chunk.value().next(), chunk.value().secrets(), chunk.value().versions(),
-        chunk.value().notCarried().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
+        chunk.value().omissions().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason())).toList(),
         null), chunk.position());
   }
 
   private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
-    Result<TenantImport.Imported> result = imports.importChunk(call, Objects.requireNonNull(request.part()),
+    Result<TenantImport.ChunkResult> result = imports.importChunk(call, Objects.requireNonNull(request.part()),
         request.logKey(),
         request.dryRun());
-    TenantImport.Imported imported = result.value();
-    Origin origin = imported.origin();
+    TenantImport.ChunkResult imported = result.value();
+    ExportSource origin = imported.origin();
     return new Result<>(new TenantImportAnswer(origin.tenant(), origin.logKey(),
-        position(origin.position()), Clocks.instant(origin.time()), HexFormat.of().formatHex(origin.file()),
+        position(origin.position()), Clocks.instant(origin.time()), HexFormat.of().formatHex(origin.fileId()),
         imported.number(), imported.last(), imported.versions().imported(), imported.versions().existing(),
         imported.policies().imported(), imported.policies().existing(),
-        imported.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
+        imported.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason())).toList(),
         imported.history().length == 0 ? null : imported.history(), imported.warnings(), null),
         result.position());
   }
 
   private static @Nullable String validationError(TenantRestoreRequest request) {
-    String path = SecretPaths.fault(TenantRestore.samplePath(request.path()));
+    String path = SecretPaths.validationError(TenantRestore.representativePath(request.path()));
     if (path != null) {
       return path;
     }
@@ -120,7 +120,7 @@ public final class TenantMoveRoutes {
     Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Request(request.path(),
         AsOf.parse(request.to()), position(request.seen()), request.after(), request.dryRun()));
     return new Result<>(new TenantRestoreAnswer(position(page.value().to()),
-        position(page.value().seen()), page.value().changes(), page.value().nextPath(), null), page.position());
+        position(page.value().concurrencyBaseline()), page.value().changes(), page.value().nextPath(), null), page.position());
   }
 
   private static Position position(LogPosition position) {

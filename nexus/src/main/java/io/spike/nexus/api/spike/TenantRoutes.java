@@ -14,7 +14,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.policy.Policies;
-import io.spike.nexus.tenant.OperatorClosure;
+import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.TenantView;
@@ -59,11 +59,11 @@ public final class TenantRoutes {
         tenantRoute(TenantEndpoints.GET_TENANT, (call, request) -> lifecycle.get(call, request.name())),
         tenantRoute(TenantEndpoints.UPDATE_TENANT, routes::update),
         tenantRoute(TenantEndpoints.SUSPEND_TENANT,
-            (call, request) -> lifecycle.set(call, request.name(), TenantSetting.SUSPENDED, true)),
+            (call, request) -> lifecycle.setFlag(call, request.name(), TenantSetting.SUSPENDED, true)),
         tenantRoute(TenantEndpoints.RESUME_TENANT,
-            (call, request) -> lifecycle.set(call, request.name(), TenantSetting.SUSPENDED, false)),
-        tenantRoute(TenantEndpoints.CLOSE_TENANT, (call, request) -> lifecycle.close(call, request.name(), true)),
-        tenantRoute(TenantEndpoints.OPEN_TENANT, (call, request) -> lifecycle.close(call, request.name(), false)),
+            (call, request) -> lifecycle.setFlag(call, request.name(), TenantSetting.SUSPENDED, false)),
+        tenantRoute(TenantEndpoints.CLOSE_TENANT, (call, request) -> lifecycle.setClosedToOperators(call, request.name(), true)),
+        tenantRoute(TenantEndpoints.OPEN_TENANT, (call, request) -> lifecycle.setClosedToOperators(call, request.name(), false)),
         tenantRoute(TenantEndpoints.SEAL_TENANT, (call, request) -> lifecycle.seal(call, request.name())),
         tenantRoute(TenantEndpoints.UNSEAL_TENANT, (call, request) -> lifecycle.unseal(call, request.name())),
         tenantRoute(TenantEndpoints.ERASE_TENANT,
@@ -79,15 +79,15 @@ public final class TenantRoutes {
 
   private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
     if (Boolean.TRUE.equals(request.closedToOperator()) && !request.policies().isEmpty()) {
-      throw Failure.badRequest(OperatorClosure.NO_POLICIES
+      throw Failure.badRequest(OperatorLockout.POLICY_WRITE_DENIED
           + ". Create the tenant without policies, or create it open to operators and have its pilot "
           + "review the policies and close it");
     }
     // Otherwise the tenant would be created without some of its policies.
     for (PutPolicyRequest policy : request.policies()) {
-      policies.awaitSupport(call, PolicyRoutes.draft(policy).text(request.name()));
+      policies.awaitRequiredFeatureLevel(call, PolicyRoutes.draft(policy).toPolicyText(request.name()));
     }
-    Result<TenantView> tenant = lifecycle.create(call, request.name(), change(request));
+    Result<TenantView> tenant = lifecycle.create(call, request.name(), toTenantChange(request));
     for (PutPolicyRequest policy : request.policies()) {
       policies.putForTenant(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
     }
@@ -99,7 +99,7 @@ public final class TenantRoutes {
       throw Failure.badRequest("policies can be given only when a tenant is created; its pilot changes them with"
           + " 'spike policy apply'");
     }
-    return lifecycle.change(call, request.name(), change(request));
+    return lifecycle.change(call, request.name(), toTenantChange(request));
   }
 
   static TenantAnswer response(List<TenantView> tenants) {
@@ -152,7 +152,7 @@ public final class TenantRoutes {
     return new TenantSettings(settings);
   }
 
-  private static TenantChange change(TenantRequest request) {
+  private static TenantChange toTenantChange(TenantRequest request) {
     Map<TenantSetting, Long> settings = new HashMap<>(settings(request.limits()).values());
     Boolean closed = request.closedToOperator();
     if (closed != null) {
@@ -181,9 +181,9 @@ public final class TenantRoutes {
     return new TenantDetails(tenant.name(), Integer.toUnsignedLong(tenant.record().number()),
         tenant.record().state().name().toLowerCase(Locale.ROOT), Clocks.instant(tenant.record().created()),
         tenant.description().tenantClass(), tenant.description().labels(), limits(settings),
-        use(tenant.use(), List.of(TenantLimit.values())),
-        settings.is(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().lifecycle().holders().shares(),
-        tenant.record().lifecycle().holders().threshold(), tenant.record().lifecycle().certified());
+        usageByLimit(tenant.usage(), List.of(TenantLimit.values())),
+        settings.isEnabled(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().lifecycle().heldKeyShares().shares(),
+        tenant.record().lifecycle().heldKeyShares().threshold(), tenant.record().lifecycle().certificateSequence());
   }
 
   /** The limits that are set, by name. */
@@ -199,10 +199,10 @@ public final class TenantRoutes {
   }
 
   /** Usage by limit name; omits limits whose usage is not tracked. */
-  static Map<String, Long> use(Usage use, List<TenantLimit> limits) {
+  static Map<String, Long> usageByLimit(Usage usage, List<TenantLimit> limits) {
     Map<String, Long> used = new TreeMap<>(
-        Map.of(TenantLimit.SECRETS.wire(), use.secrets(), TenantLimit.VERSIONS.wire(), use.versions(),
-            TenantLimit.BYTES.wire(), use.bytes(), TenantLimit.POLICIES.wire(), use.policies()));
+        Map.of(TenantLimit.SECRETS.wire(), usage.secrets(), TenantLimit.VERSIONS.wire(), usage.versions(),
+            TenantLimit.BYTES.wire(), usage.bytes(), TenantLimit.POLICIES.wire(), usage.policies()));
     used.keySet().retainAll(limits.stream().map(TenantLimit::wire).toList());
     return used;
   }

@@ -44,19 +44,19 @@ public final class TypedSecretRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     TypedSecretRoutes routes = new TypedSecretRoutes(secrets);
     return List.of(
-        rawRoute(SecretEndpoints.READ_TYPED, routes::read).on(ReadTypedRequest::path)
-            .validatedBy(request -> SecretPaths.fault(request.path())),
-        route(SecretEndpoints.WRITE_TYPED, routes::write).on(WriteTypedRequest::path)
+        rawRoute(SecretEndpoints.READ_TYPED, routes::read).authorizedOn(ReadTypedRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
+        route(SecretEndpoints.WRITE_TYPED, routes::write).authorizedOn(WriteTypedRequest::path)
             .validatedBy(TypedSecretRoutes::validationError),
-        route(SecretEndpoints.SEARCH_SECRETS, routes::search).on(ReservedPaths.SECRETS)
+        route(SecretEndpoints.SEARCH_SECRETS, routes::search).authorizedOn(ReservedPaths.SECRETS)
             .auditedAs(SearchSecretsRequest::prefix)
-            .validatedBy(request -> SecretNameRoutes.limitFault(request.limit())));
+            .validatedBy(request -> SecretNameRoutes.limitError(request.limit())));
   }
 
   private HttpResponse read(Call call, ReadTypedRequest request) throws Exception {
-    Result<SecretService.Typed> found = secrets.readTyped(call, TenantPath.parse(request.path()),
+    Result<SecretService.ValueWithAttributes> found = secrets.readTyped(call, TenantPath.parse(request.path()),
         request.ignoreValidity());
-    try (SecretService.Typed typed = found.value()) {
+    try (SecretService.ValueWithAttributes typed = found.value()) {
       byte[] json = typed.value().json();
       return Responses.json(SecretEndpoints.READ_TYPED.responseCodec().encode(
           new ReadTypedResponse(typed.secret().info(request.path()), RawJson.of(json).isNull() ? null : json, null)),
@@ -67,7 +67,7 @@ public final class TypedSecretRoutes {
   private static @Nullable String validationError(WriteTypedRequest request) {
     return request.attributes() == null
         ? "attributes must be a JSON object"
-        : Stream.of(SecretPaths.fault(request.path()), AttributeRules.check(request.path(), request.attributes()),
+        : Stream.of(SecretPaths.validationError(request.path()), AttributeRules.check(request.path(), request.attributes()),
             AttributeRules.time("creationTimestamp", request.creationTimestamp()),
             AttributeRules.time("lastUpdated", request.lastUpdated())).filter(Objects::nonNull).findFirst()
             .orElse(null);

@@ -36,13 +36,13 @@ public final class WatchRoutes {
   }
 
   public static List<SpikeRoute<?>> of(Watches watches) {
-    return List.of(SpikeRoute.query(SecretEndpoints.WATCH,
+    return List.of(SpikeRoute.queryRoute(SecretEndpoints.WATCH,
         (request, _) -> new WatchRequest(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
             request.query("include").orElse(""), request.query("since").orElse("")),
-        new WatchRoutes(watches)::watch).on(WatchRoutes::subject).validatedBy(WatchRoutes::validationError));
+        new WatchRoutes(watches)::watch).authorizedOn(WatchRoutes::auditSubject).validatedBy(WatchRoutes::validationError));
   }
 
-  private static String subject(WatchRequest request) {
+  private static String auditSubject(WatchRequest request) {
     return request.path().isEmpty() ? Routes.WATCH : request.path();
   }
 
@@ -51,42 +51,42 @@ public final class WatchRoutes {
       return "path must be at most " + Limits.MAX_PATH_BYTES + " characters long";
     }
     try {
-      from(request);
+      parseFrom(request);
     } catch (IllegalArgumentException _) {
       return "from must be a position such as 1.42";
     }
     try {
-      include(request);
+      parseInclude(request);
     } catch (IllegalArgumentException _) {
       return "include must be metadata, expiry, or both separated by a comma";
     }
     try {
       // Throws for a time that nanoseconds since 1970 cannot hold.
-      boolean hasSince = since(request).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
+      boolean hasSince = parseSince(request).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
       return hasSince && request.from().isEmpty() ? "since requires from" : null;
     } catch (DateTimeParseException | ArithmeticException _) {
       return "since must be a time such as 2026-01-02T03:04:05Z";
     }
   }
 
-  private static Set<Watches.Include> include(WatchRequest query) {
+  private static Set<Watches.Include> parseInclude(WatchRequest query) {
     return Arrays.stream(query.include().split(",")).filter(word -> !word.isEmpty())
         .map(word -> Watches.Include.valueOf(word.toUpperCase(Locale.ROOT))).collect(Collectors.toSet());
   }
 
-  private static Optional<Instant> since(WatchRequest query) {
+  private static Optional<Instant> parseSince(WatchRequest query) {
     return query.since().isEmpty() ? Optional.empty() : Optional.of(Instant.parse(query.since()));
   }
 
-  private static Optional<Position> from(WatchRequest request) {
+  private static Optional<Position> parseFrom(WatchRequest request) {
     return request.from().isEmpty() ? Optional.empty() : Optional.of(Position.parse(request.from()));
   }
 
   private HttpResponse watch(Call call, WatchRequest request) throws Exception {
-    Result<Watch> watch = watches.watch(call, request.path(), from(request), include(request), since(request));
-    return Responses.lines(new Lines<>(watch.value(), WatchCodecs.LINE) {
+    Result<Watch> watch = watches.watch(call, request.path(), parseFrom(request), parseInclude(request), parseSince(request));
+    return Responses.jsonLines(new JsonLinesStream<>(watch.value(), WatchCodecs.LINE) {
       @Override
-      List<WatchLine> next() throws Exception {
+      List<WatchLine> nextItems() throws Exception {
         return watch.value().next();
       }
     }, watch.position());

@@ -1,7 +1,7 @@
 package io.spike.nexus.api.vault;
 
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.http.Match;
+import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
 import io.spike.store.metadata.MountTable;
@@ -17,20 +17,20 @@ final class AliasPaths {
   private AliasPaths() {}
 
   /** Moves a match for {@code secret/} and the rest of the alias's path into the alias's folder. */
-  static Match<?> inFolder(Match<?> match, MountResolver.Resolved alias) throws Failure {
+  static RouteMatch<?> prependAliasFolder(RouteMatch<?> match, MountResolver.ResolvedAlias alias) throws Failure {
     Map<String, String> variables = new HashMap<>(match.variables());
     String path = alias.folder() + variables.getOrDefault(VaultRequest.PATH, "");
-    MountRules.requireInside(alias.tenant(), path);
+    MountRules.requireInsideTenant(alias.tenant(), path);
     variables.put(VaultRequest.PATH, path);
-    return new Match<>(match.route(), variables);
+    return new RouteMatch<>(match.route(), variables);
   }
 
   /** The equivalent of a decoded path such as {@code kv/data/db}; the path itself if it has none. */
-  static String belowSecret(MountTable aliases, String tenant, String path) {
+  static String toDefaultMountPath(MountTable aliases, String tenant, String path) {
     return aliases.find(path).map(alias -> {
       String[] parts = path.substring(alias.getKey().length()).split("/", 2);
-      return parts.length == 2 && MountRules.isInside(tenant, alias.getValue() + parts[1])
-          ? MountRoutes.MOUNT + parts[0] + "/" + alias.getValue() + parts[1]
+      return parts.length == 2 && MountRules.isInsideTenant(tenant, alias.getValue() + parts[1])
+          ? MountRoutes.DEFAULT_MOUNT + parts[0] + "/" + alias.getValue() + parts[1]
           : path;
     }).orElse(path);
   }

@@ -9,7 +9,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Match;
+import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.TrustedIssuer;
@@ -35,7 +35,7 @@ final class IssuerLoginRoute {
   private final Route<Login> route;
 
   /** An authenticated login; {@code verified} is null for a JWT-SVID. */
-  private record Login(VaultRequest request, Credential credential, Logins.@Nullable Verified verified)
+  private record Login(VaultRequest request, Credential credential, Logins.@Nullable VerifiedLogin verified)
       implements
         AutoCloseable {
 
@@ -54,17 +54,17 @@ final class IssuerLoginRoute {
     this.svids = svids;
     this.tokens = tokens;
     this.route = new Route<>(Operation.LOGIN, this::read, Login::resource, this::issue)
-        .authenticatedBy(login -> Optional.ofNullable(login.verified).map(Logins.Verified::credential))
-        .failing(IssuerLoginRoute::failed);
+        .authenticatedBy(login -> Optional.ofNullable(login.verified).map(Logins.VerifiedLogin::credential))
+        .withFailureRenderer(IssuerLoginRoute::renderFailure);
   }
 
   /** Matches a POST to {@code path} if it could name an issuer. */
-  Optional<Match<?>> find(String namespace, String path) {
+  Optional<RouteMatch<?>> find(String namespace, String path) {
     String name = path.startsWith(PREFIX) && path.endsWith(SUFFIX) && path.length() > (PREFIX + SUFFIX).length()
         ? path.substring(PREFIX.length(), path.length() - SUFFIX.length())
         : "";
-    return IssuerNames.isIssuer(name)
-        ? Optional.of(new Match<>(route, Map.of(VaultRequest.NAMESPACE, namespace, VaultRequest.PATH, name)))
+    return IssuerNames.isValidIssuerName(name)
+        ? Optional.of(new RouteMatch<>(route, Map.of(VaultRequest.NAMESPACE, namespace, VaultRequest.PATH, name)))
         : Optional.empty();
   }
 
@@ -85,7 +85,7 @@ final class IssuerLoginRoute {
     }
     Optional<TrustedIssuer> issuer = logins.issuer(request.namespace(), request.path());
     if (issuer.isPresent()) {
-      Logins.Verified verified = logins.verify(request.http(), issuer.get(), request.text("role").orElse(""),
+      Logins.VerifiedLogin verified = logins.verify(request.http(), issuer.get(), request.text("role").orElse(""),
           jwt(request));
       return new Login(request, verified.credential(), verified);
     }
@@ -101,19 +101,19 @@ final class IssuerLoginRoute {
 
   /** Batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. */
   private HttpResponse issue(Call call, Login login) throws Failure {
-    Logins.Verified verified = login.verified;
-    return LoginRoutes.auth(call, login.request, verified == null
-        ? tokens.issue(login.credential, TokenParameters.ofLogin(login.request), Token.UNLIMITED)
-        : logins.issue(verified, TokenParameters.typeOfLogin(login.request, Token.Type.BATCH)));
+    Logins.VerifiedLogin verified = login.verified;
+    return LoginRoutes.authResponse(call, login.request, verified == null
+        ? tokens.issue(login.credential, TokenParameters.loginLifetime(login.request), Token.UNLIMITED)
+        : logins.issue(verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
   }
 
   /** Unlike other denials, a rejected login says why. */
-  private static HttpResponse failed(Failure failure) {
+  private static HttpResponse renderFailure(Failure failure) {
     String message = String.valueOf(failure.message());
     if (failure == Logins.UNKNOWN_ISSUER) {
       return VaultFailures.errors(403, VaultFailures.multiError("permission denied", UnsupportedRoutes.LOGIN_HELP));
     }
-    return failure.code() == ErrorCode.ACCESS_UNAUTHORIZED && message.startsWith(Logins.REJECTED)
+    return failure.code() == ErrorCode.ACCESS_UNAUTHORIZED && message.startsWith(Logins.REJECTED_PREFIX)
         ? VaultFailures.errors(403, VaultFailures.multiError("permission denied", message))
         : VaultFailures.render(failure);
   }

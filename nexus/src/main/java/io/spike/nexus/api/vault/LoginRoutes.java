@@ -49,19 +49,19 @@ final class LoginRoutes {
     LoginRoutes routes = new LoginRoutes(tokens, svids);
     Route<?> byCertificate = new Route<>(Operation.LOGIN, routes::read, login -> login.credential().id().toString(),
         routes::login);
-    Route<?> lookup = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
+    Route<?> lookup = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
         (call, request) -> routes.lookup(call, request, tokenInBody(request).or(() -> ownToken(request))));
-    Route<?> lookupSelf = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
+    Route<?> lookupSelf = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
         (call, request) -> routes.lookup(call, request, ownToken(request)));
-    Route<?> renew = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+    Route<?> renew = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.renew(call, request, requiredToken(request)));
-    Route<?> renewSelf = VaultRequest.openRoute(Operation.TOKEN_CHANGE, (call, request) -> routes.renew(call, request,
+    Route<?> renewSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, (call, request) -> routes.renew(call, request,
         ownToken(request).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
-    Route<?> revoke = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+    Route<?> revoke = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
-    Route<?> revokeSelf = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+    Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.revoke(call, request, ownToken(request)));
-    Route<?> create = VaultRequest.openRoute(Operation.LOGIN, routes::create);
+    Route<?> create = VaultRequest.anyCallerRoute(Operation.LOGIN, routes::create);
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
@@ -91,7 +91,7 @@ final class LoginRoutes {
       return new Login(request, certificate.isPresent()
           ? certificate.get()
           : svids.verify(
-              AuthenticatorChain.bearer(in).orElseThrow(() -> Failure.badRequest("no client certificate found"))));
+              AuthenticatorChain.bearerToken(in).orElseThrow(() -> Failure.badRequest("no client certificate found"))));
     } catch (Failure e) {
       request.close();
       throw e;
@@ -99,24 +99,24 @@ final class LoginRoutes {
   }
 
   private HttpResponse login(Call call, Login login) throws Failure {
-    return auth(call, login.request(),
-        tokens.issue(login.credential(), TokenParameters.ofLogin(login.request()), Token.UNLIMITED));
+    return authResponse(call, login.request(),
+        tokens.issue(login.credential(), TokenParameters.loginLifetime(login.request()), Token.UNLIMITED));
   }
 
-  static HttpResponse auth(Call call, VaultRequest request, Tokens.Issued issued) {
+  static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued) {
     Token token = issued.token();
-    return Envelope.auth(call, request, out -> {
+    return VaultEnvelope.auth(call, request, out -> {
       out.name("client_token").string(issued.text()).name("accessor").string("");
-      policies(out, "policies");
-      policies(out, "token_policies");
+      writeDefaultPolicy(out, "policies");
+      writeDefaultPolicy(out, "token_policies");
       out.name("identity_policies").nullValue().name("metadata").beginObject().name("spiffe_id")
-          .string(token.id().toString()).endObject().name("lease_duration").number(seconds(token.until() - now()))
+          .string(token.id().toString()).endObject().name("lease_duration").number(seconds(token.expiresAt() - now()))
           .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string(type(token))
           .name("orphan").bool(true).name("mfa_requirement").nullValue().name("num_uses").number(0);
     });
   }
 
-  private static void policies(JsonOutput out, String name) {
+  private static void writeDefaultPolicy(JsonOutput out, String name) {
     out.name(name).beginArray().string("default").endArray();
   }
 
@@ -138,47 +138,47 @@ final class LoginRoutes {
 
   /** The token that authenticates the request; empty if the caller needs none. */
   private static Optional<String> ownToken(VaultRequest request) {
-    return AuthenticatorChain.bearer(request.http()).filter(Tokens::isToken);
+    return AuthenticatorChain.bearerToken(request.http()).filter(Tokens::isToken);
   }
 
   /** An invalid token may be the caller's own, just revoked through another node. */
-  private void denyIfOwn(Call call, VaultRequest request, String text)
+  private void denyIfOwnToken(Call call, VaultRequest request, String tokenText)
       throws DeniedException, TenantClosedException {
-    if (ownToken(request).filter(text::equals).isPresent()) {
-      throw call.permissions().invalidToken(tokens.invalidReason(text));
+    if (ownToken(request).filter(tokenText::equals).isPresent()) {
+      throw call.permissions().invalidTokenDenial(tokens.invalidReason(tokenText));
     }
   }
 
-  private HttpResponse lookup(Call call, VaultRequest request, Optional<String> text) throws Exception {
-    if (text.isEmpty()) {
+  private HttpResponse lookup(Call call, VaultRequest request, Optional<String> tokenText) throws Exception {
+    if (tokenText.isEmpty()) {
       // A client certificate acts as a login that never needs renewal.
-      return Envelope.data(call, request, null,
+      return VaultEnvelope.data(call, request, null,
           out -> writeLookup(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
-              .name("path").string(path(null))
+              .name("path").string(loginPath(null))
               .name("explicit_max_ttl").number(0));
     }
-    Optional<Token> found = tokens.find(text.get());
+    Optional<Token> found = tokens.find(tokenText.get());
     if (found.isEmpty()) {
-      denyIfOwn(call, request, text.get());
+      denyIfOwnToken(call, request, tokenText.get());
       return VaultFailures.error(403, "access_unauthorized", "bad token");
     }
     Token token = found.get();
-    long creationTtl = seconds(tokens.creationTtl(text.get()));
-    return Envelope.data(call, request, null, out -> {
-      writeLookup(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
-          SecretRoutes.time(token.until()), token.renewable());
-      out.name("path").string(path(token.login()));
+    long creationTtl = seconds(tokens.creationTtl(tokenText.get()));
+    return VaultEnvelope.data(call, request, null, out -> {
+      writeLookup(out, tokenText.get(), token.id().toString(), type(token), seconds(token.expiresAt() - now()), creationTtl,
+          SecretRoutes.formatTime(token.expiresAt()), token.renewable());
+      out.name("path").string(loginPath(token.login()));
       out.name("explicit_max_ttl")
-          .number(token.latest() == Token.UNLIMITED ? 0 : seconds(token.latest() - token.issued()));
-      out.name("creation_time").number(token.issued() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
-          .string(SecretRoutes.time(token.issued()));
+          .number(token.maxExpiresAt() == Token.UNLIMITED ? 0 : seconds(token.maxExpiresAt() - token.issuedAt()));
+      out.name("creation_time").number(token.issuedAt() / TimeUnit.SECONDS.toNanos(1)).name("issue_time")
+          .string(SecretRoutes.formatTime(token.issuedAt()));
       if (token.type() == Token.Type.PERIODIC) {
         out.name("period").number(creationTtl);
       }
     });
   }
 
-  private static String path(Credential.@Nullable Login login) {
+  private static String loginPath(Credential.@Nullable Login login) {
     return "auth/" + (login == null ? "cert" : login.issuer()) + "/login";
   }
 
@@ -186,7 +186,7 @@ final class LoginRoutes {
       long creationTtl,
       String until, boolean renewable) {
     out.name("id").string(id).name("accessor").string("");
-    policies(out, "policies");
+    writeDefaultPolicy(out, "policies");
     out.name("ttl").number(ttl).name("creation_ttl").number(creationTtl).name("expire_time");
     if (until.isEmpty()) {
       out.nullValue();
@@ -198,42 +198,42 @@ final class LoginRoutes {
         .string(spiffeId).endObject().name("display_name").string(spiffeId).name("entity_id").string("");
   }
 
-  private HttpResponse renew(Call call, VaultRequest request, String text) throws Exception {
+  private HttpResponse renew(Call call, VaultRequest request, String tokenText) throws Exception {
     long increment = TokenParameters.duration(request, "increment");
     long before = now();
-    Optional<Token> renewed = tokens.renew(call, text, increment);
+    Optional<Token> renewed = tokens.renew(call, tokenText, increment);
     if (renewed.isEmpty()) {
-      denyIfOwn(call, request, text);
+      denyIfOwnToken(call, request, tokenText);
       throw Failure.badRequest("token not found");
     }
     Token token = renewed.get();
     boolean periodic = token.type() == Token.Type.PERIODIC;
-    long creationTtl = tokens.creationTtl(text);
+    long creationTtl = tokens.creationTtl(tokenText);
     if (periodic && increment != 0 && increment != creationTtl) {
       request.warn("increment is ignored: a periodic token is renewed for its period");
     }
     TokenParameters.warnIfCapped(request, "TTL", periodic || increment == 0 ? creationTtl : increment,
-        Math.min(token.until() - before, tokens.grantedTtl(0)));
-    return auth(call, request, new Tokens.Issued(text, token));
+        Math.min(token.expiresAt() - before, tokens.grantedTtl(0)));
+    return authResponse(call, request, new Tokens.IssuedToken(tokenText, token));
   }
 
-  private HttpResponse revoke(Call call, VaultRequest request, Optional<String> text) throws Exception {
-    if (text.isPresent()) {
-      tokens.revoke(call, text.get());
+  private HttpResponse revoke(Call call, VaultRequest request, Optional<String> tokenText) throws Exception {
+    if (tokenText.isPresent()) {
+      tokens.revoke(call, tokenText.get());
     }
-    return Envelope.done(call, request, null);
+    return VaultEnvelope.emptySuccess(call, request, null);
   }
 
   /** Creates another token for the same identity, with the same limits. */
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
-    Tokens.Lifetime requested = TokenParameters.ofCreate(request, tokens);
+    Tokens.Lifetime requested = TokenParameters.createdTokenLifetime(request, tokens);
     Credential caller = call.principal().credential();
     Optional<String> parent = ownToken(request).filter(_ -> caller.method() == Credential.Method.TOKEN);
-    Optional<Tokens.Issued> issued = tokens.create(caller, parent, requested);
+    Optional<Tokens.IssuedToken> issued = tokens.createChild(caller, parent, requested);
     if (issued.isEmpty()) {
-      throw call.permissions().invalidToken(tokens.invalidReason(parent.orElseThrow()));
+      throw call.permissions().invalidTokenDenial(tokens.invalidReason(parent.orElseThrow()));
     }
     TokenParameters.warnIfShorter(request, requested, issued.get().token());
-    return auth(call, request, issued.get());
+    return authResponse(call, request, issued.get());
   }
 }

@@ -27,10 +27,10 @@ import java.util.OptionalLong;
 /** Routes for secret metadata, the mount's configuration and listing. */
 final class MetadataRoutes {
 
-  private static final long NEVER = -1;
-  private static final String MANDATED = "\"cas_required\" set to false, but is mandated by backend config. "
+  private static final long EXPIRY_DISABLED = -1;
+  private static final String CAS_MANDATED_WARNING = "\"cas_required\" set to false, but is mandated by backend config. "
       + "This value will be ignored.";
-  private static final String OMITTED = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
+  private static final String OMITTED_PATHS_WARNING = "Secrets whose path has an empty, '.' or '..' segment are not listed, because Vault's "
       + "clients cannot address them. See them with 'spike secret list'.";
 
   private final SecretService secrets;
@@ -39,59 +39,59 @@ final class MetadataRoutes {
     this.secrets = secrets;
   }
 
-  static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
+  static Map<String, Map<String, Route<?>>> of(SecretService secrets, VaultIndexCheck index) {
     MetadataRoutes routes = new MetadataRoutes(secrets);
     Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
-        index.requireReached((call, request) -> routes.list(call, request, false)));
+        index.requireIndexReached((call, request) -> routes.list(call, request, false)));
     Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
-        index.requireReached((call, request) -> routes.list(call, request, true)));
+        index.requireIndexReached((call, request) -> routes.list(call, request, true)));
     return Map.of(
         "metadata/{path...}", Map.of(
-            "GET", VaultRequest.secret(Operation.SECRET_METADATA, index.requireReached(routes::read)),
-            "POST", VaultRequest.secret(Operation.SECRET_METADATA_UPDATE, routes::write),
-            "PATCH", VaultRequest.secret(Operation.SECRET_METADATA_UPDATE, routes::patch),
-            "DELETE", VaultRequest.secret(Operation.SECRET_DESTROY,
-                (call, request) -> Envelope.done(call, request, secrets.remove(call, request.secretPath()))),
+            "GET", VaultRequest.secretRoute(Operation.SECRET_METADATA, index.requireIndexReached(routes::read)),
+            "POST", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::write),
+            "PATCH", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::patch),
+            "DELETE", VaultRequest.secretRoute(Operation.SECRET_DESTROY,
+                (call, request) -> VaultEnvelope.emptySuccess(call, request, secrets.remove(call, request.secretPath()))),
             "LIST", list,
             "SCAN", scan),
         "metadata", Map.of("LIST", list, "SCAN", scan),
         "metadata/", Map.of("LIST", list, "SCAN", scan),
         "config", Map.of(
-            "GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, index.requireReached(routes::readConfig)),
-            "POST", VaultRequest.tenant(Operation.TENANT_DEFAULTS_UPDATE, routes::writeConfig)));
+            "GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, index.requireIndexReached(routes::readConfig)),
+            "POST", VaultRequest.tenantRoute(Operation.TENANT_DEFAULTS_UPDATE, routes::writeConfig)));
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
     Result<SecretDescription> found = secrets.describe(call, request.secretPath(), VersionSelection.NEWEST, 0);
     SecretState secret = found.value().secret();
-    long newest = secret.head(VersionSelection.NEWEST);
-    MetadataFields own = secret.metadata();
+    long newestVersion = secret.selectedVersionNumber(VersionSelection.NEWEST);
+    MetadataFields secretMetadata = secret.metadata();
     List<SecretState.Version> versions = secret.versions(VersionSelection.NEWEST);
     long first = versions.isEmpty() ? 0 : versions.getFirst().number();
-    return Envelope.data(call, request, found.position(), out -> {
-      out.name("cas_required").bool(own.casRequired()).name("created_time")
-          .string(SecretRoutes.time(newest == 0 ? own.created() : secret.created()))
-          .name("current_version").number(newest).name("custom_metadata");
-      SecretRoutes.labels(out, own.customMetadata());
-      out.name("delete_version_after").string(Durations.format(own.lifetime(Long.MAX_VALUE)))
-          .name("max_versions").number(own.maxVersions())
+    return VaultEnvelope.data(call, request, found.position(), out -> {
+      out.name("cas_required").bool(secretMetadata.isCasRequired()).name("created_time")
+          .string(SecretRoutes.formatTime(newestVersion == 0 ? secretMetadata.created() : secret.createdTime()))
+          .name("current_version").number(newestVersion).name("custom_metadata");
+      SecretRoutes.writeCustomMetadata(out, secretMetadata.customMetadata());
+      out.name("delete_version_after").string(Durations.format(secretMetadata.lifetime(Long.MAX_VALUE)))
+          .name("max_versions").number(secretMetadata.maxVersions())
           .name("oldest_version").number(first > 1 ? first : 0).name("updated_time")
-          .string(SecretRoutes.time(versions.isEmpty() ? own.updated() : versions.getLast().stored().created()))
+          .string(SecretRoutes.formatTime(versions.isEmpty() ? secretMetadata.updated() : versions.getLast().stored().created()))
           .name("versions").beginObject();
       for (SecretState.Version version : versions) {
         out.name(Long.toString(version.number())).beginObject()
-            .name("created_time").string(SecretRoutes.time(version.stored().created()))
+            .name("created_time").string(SecretRoutes.formatTime(version.stored().created()))
             .name("deletion_time").string(SecretRoutes.deletionTime(version))
-            .name("destroyed").bool(version.destroyed()).endObject();
+            .name("destroyed").bool(version.isDestroyed()).endObject();
       }
       out.endObject();
     });
   }
 
   private HttpResponse write(Call call, VaultRequest request) throws Exception {
-    MetadataUpdate change = change(request, false);
+    MetadataUpdate change = parseUpdate(request, false);
     if (request.unreadFields().size() == request.fields().size()) {
-      return Envelope.done(call, request, null);
+      return VaultEnvelope.emptySuccess(call, request, null);
     }
     return update(call, request, change);
   }
@@ -101,33 +101,33 @@ final class MetadataRoutes {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    MetadataUpdate change = change(request, true);
+    MetadataUpdate change = parseUpdate(request, true);
     secrets.describe(call, request.secretPath(), VersionSelection.NEWEST, 0);
     return update(call, request, change);
   }
 
   /** Warns a caller who disables check-and-set if the mount still requires it. */
   private HttpResponse update(Call call, VaultRequest request, MetadataUpdate change) throws Exception {
-    boolean mandated = !request.booleanField("cas_required").orElse(true)
-        && secrets.defaults(call, request.namespace()).value().casRequired();
-    if (mandated) {
-      request.warn(MANDATED);
+    boolean isCasMandated = !request.booleanField("cas_required").orElse(true)
+        && secrets.defaults(call, request.namespace()).value().isCasRequired();
+    if (isCasMandated) {
+      request.warn(CAS_MANDATED_WARNING);
     }
-    MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(request::warn);
-    return Envelope.done(call, request,
-        secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, arguments(request)));
+    MetadataRules.credentialWarning(change.apply(MetadataFields.NONE).customMetadata().keySet()).ifPresent(request::warn);
+    return VaultEnvelope.emptySuccess(call, request,
+        secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, requestDigest(request)));
   }
 
-  private static RequestDigest arguments(VaultRequest request) {
+  private static RequestDigest requestDigest(VaultRequest request) {
     RequestDigest digest = new RequestDigest().addText(request.http().method());
     request.fields().forEach((name, value) -> digest.addText(name).add(value.bytes()));
     return digest;
   }
 
   /** Converts the request's fields to a metadata change. In a patch, null resets a field to its default. */
-  private static MetadataUpdate change(VaultRequest request, boolean patch) throws Failure {
+  private static MetadataUpdate parseUpdate(VaultRequest request, boolean patch) throws Failure {
     rejectMetadataCas(request);
-    OptionalLong maxVersions = versions(request, patch);
+    OptionalLong maxVersions = parseMaxVersions(request, patch);
     Optional<Boolean> cas = patch && isNull(request, "cas_required")
         ? Optional.of(false)
         : request.booleanField("cas_required");
@@ -135,11 +135,11 @@ final class MetadataRoutes {
         ? OptionalLong.of(0)
         : request.duration("delete_version_after");
     if (lifetime.orElse(0) < 0) {
-      throw VaultRequest.invalid("delete_version_after", "must not be negative");
+      throw VaultRequest.invalidField("delete_version_after", "must not be negative");
     }
     RawJson labels = request.fieldOrNull("custom_metadata").orElse(null);
     if (labels != null && !labels.isNull() && !labels.isObject()) {
-      throw VaultRequest.invalid("custom_metadata", "expected an object with string values");
+      throw VaultRequest.invalidField("custom_metadata", "expected an object with string values");
     }
     long now = System.currentTimeMillis() * 1_000_000;
     return old -> {
@@ -158,7 +158,7 @@ final class MetadataRoutes {
     for (Map.Entry<String, RawJson> member : members.entrySet()) {
       RawJson value = member.getValue();
       if (value.isObject() || value.isArray()) {
-        throw VaultRequest.invalid("custom_metadata", "values must be strings");
+        throw VaultRequest.invalidField("custom_metadata", "values must be strings");
       }
       if (value.isNull()) {
         next.compute(member.getKey(), (_, _) -> patch ? null : "");
@@ -181,12 +181,12 @@ final class MetadataRoutes {
     return request.fieldOrNull(name).filter(RawJson::isNull).isPresent();
   }
 
-  private static OptionalLong versions(VaultRequest request, boolean patch) throws Failure {
+  private static OptionalLong parseMaxVersions(VaultRequest request, boolean patch) throws Failure {
     OptionalLong maxVersions = patch && isNull(request, "max_versions")
         ? OptionalLong.of(0)
         : request.number("max_versions");
     if (maxVersions.orElse(0) < 0 || maxVersions.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
-      throw VaultRequest.invalid("max_versions", "must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
+      throw VaultRequest.invalidField("max_versions", "must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
     }
     return maxVersions;
   }
@@ -194,8 +194,8 @@ final class MetadataRoutes {
   private HttpResponse readConfig(Call call, VaultRequest request) throws Exception {
     Result<MetadataFields> found = secrets.defaults(call, request.namespace());
     MetadataFields all = found.value();
-    return Envelope.data(call, request, found.position(),
-        out -> out.name("cas_required").bool(all.casRequired()).name("delete_version_after")
+    return VaultEnvelope.data(call, request, found.position(),
+        out -> out.name("cas_required").bool(all.isCasRequired()).name("delete_version_after")
             .string(all.lifetime(Long.MAX_VALUE) < 0 ? "-1s" : Durations.format(all.lifetime(Long.MAX_VALUE)))
             .name("max_versions").number(all.maxVersions()));
   }
@@ -208,38 +208,38 @@ final class MetadataRoutes {
               + "to change them for the whole namespace, or set them in each secret's metadata");
     }
     rejectMetadataCas(request);
-    OptionalLong maxVersions = versions(request, false);
+    OptionalLong maxVersions = parseMaxVersions(request, false);
     Optional<Boolean> cas = request.booleanField("cas_required");
     OptionalLong lifetime = request.duration("delete_version_after");
     if (maxVersions.isEmpty() && cas.isEmpty() && lifetime.isEmpty()) {
-      return Envelope.done(call, request, null);
+      return VaultEnvelope.emptySuccess(call, request, null);
     }
     long now = System.currentTimeMillis() * 1_000_000;
-    return Envelope.done(call, request, secrets.updateDefaults(call, request.namespace(), old -> {
+    return VaultEnvelope.emptySuccess(call, request, secrets.updateDefaults(call, request.namespace(), old -> {
       MetadataFields next = maxVersions.isPresent() ? old.withMaxVersions((int) maxVersions.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
-      return lifetime.isPresent() ? next.withLifetime(now, Math.max(lifetime.getAsLong(), NEVER)) : next;
-    }, arguments(request)));
+      return lifetime.isPresent() ? next.withLifetime(now, Math.max(lifetime.getAsLong(), EXPIRY_DISABLED)) : next;
+    }, requestDigest(request)));
   }
 
-  private HttpResponse list(Call call, VaultRequest request, boolean deep) throws Exception {
-    String below = request.path().isEmpty() || request.path().endsWith("/") ? request.path() : request.path() + "/";
-    Result<SecretNames.Folder> found = secrets.names().folder(call, request.namespace(), below, deep,
-        request.queryText("after"), Math.clamp(request.query("limit"), 0, Integer.MAX_VALUE));
+  private HttpResponse list(Call call, VaultRequest request, boolean recursive) throws Exception {
+    String folder = request.path().isEmpty() || request.path().endsWith("/") ? request.path() : request.path() + "/";
+    Result<SecretNames.Folder> found = secrets.names().folder(call, request.namespace(), folder, recursive,
+        request.queryText("after"), Math.clamp(request.queryNumber("limit"), 0, Integer.MAX_VALUE));
     SecretNames.Folder listing = found.value();
-    if (listing.omitted()) {
-      request.warn(OMITTED);
+    if (listing.hasOmittedPaths()) {
+      request.warn(OMITTED_PATHS_WARNING);
     }
     if (listing.names().isEmpty()) {
-      if (listing.omitted()) {
-        return Envelope.warnings(404, call, found.position(), request.warnings());
+      if (listing.hasOmittedPaths()) {
+        return VaultEnvelope.warnings(404, call, found.position(), request.warnings());
       }
       throw Failure.notFound("no secrets found under this path");
     }
-    return Envelope.data(call, request, found.position(), out -> keys(out, listing.names()));
+    return VaultEnvelope.data(call, request, found.position(), out -> writeKeys(out, listing.names()));
   }
 
-  static void keys(JsonOutput out, List<String> keys) {
+  static void writeKeys(JsonOutput out, List<String> keys) {
     out.name("keys").beginArray();
     keys.forEach(out::string);
     out.endArray();

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 /** Mount routes. Every mount is KV version 2: {@code secret/}, and the aliases of the namespace. */
 final class MountRoutes {
 
-  static final String MOUNT = "secret/";
+  static final String DEFAULT_MOUNT = "secret/";
 
-  private static final long LEASE = 2_764_800;
+  private static final long LEASE_TTL_SECONDS = 2_764_800;
   /** Values that mean "not set". */
-  private static final Set<String> EMPTY = Set.of("", "false", "null", "[]", "{}");
+  private static final Set<String> UNSET_VALUES = Set.of("", "false", "null", "[]", "{}");
 
   private final MountResolver aliases;
 
@@ -33,79 +33,79 @@ final class MountRoutes {
 
   static Map<String, Map<String, Route<?>>> of(MountResolver aliases) {
     MountRoutes routes = new MountRoutes(aliases);
-    Route<?> mounts = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
-        (call, request) -> Envelope.dataAndTopLevel(call, request, routes.all(call, request)));
+    Route<?> mounts = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
+        (call, request) -> VaultEnvelope.dataAndTopLevel(call, request, routes.visibleMounts(call, request)));
     return Map.of(
         "sys/internal/ui/mounts/{path...}",
-        Map.of("GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::preflight)),
-        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::listForUi)),
+        Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::preflight)),
+        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::listForUi)),
         "sys/mounts", Map.of("GET", mounts),
         "sys/mounts/{path...}", Map.of(
-            "GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::read),
-            "POST", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::create),
-            "DELETE", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::disable)));
+            "GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::read),
+            "POST", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::create),
+            "DELETE", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::disable)));
   }
 
-  private Envelope.Members all(Call call, VaultRequest request) throws Exception {
-    List<String> visible = aliases.visible(call.principal(), request.namespace(), call.deadline());
-    return out -> Stream.concat(Stream.of(MOUNT), visible.stream())
-        .forEach(mount -> members(out.name(mount).beginObject(), mount).endObject());
+  private VaultEnvelope.FieldWriter visibleMounts(Call call, VaultRequest request) throws Exception {
+    List<String> visible = aliases.visibleMounts(call.principal(), request.namespace(), call.deadline());
+    return out -> Stream.concat(Stream.of(DEFAULT_MOUNT), visible.stream())
+        .forEach(mount -> writeMountFields(out.name(mount).beginObject(), mount).endObject());
   }
 
   private HttpResponse listForUi(Call call, VaultRequest request) throws Exception {
-    Envelope.Members all = all(call, request);
-    return Envelope.data(call, request, null, out -> {
+    VaultEnvelope.FieldWriter all = visibleMounts(call, request);
+    return VaultEnvelope.data(call, request, null, out -> {
       all.accept(out.name("secret").beginObject());
       out.endObject().name("auth").beginObject().endObject();
     });
   }
 
   /** The mount that contains the request's path. */
-  private Optional<String> containing(Call call, VaultRequest request) throws Exception {
+  private Optional<String> findMount(Call call, VaultRequest request) throws Exception {
     String path = request.path() + "/";
-    return path.startsWith(MOUNT)
-        ? Optional.of(MOUNT)
-        : aliases.table(call.principal(), request.namespace(), call.deadline()).find(path).map(Map.Entry::getKey);
+    return path.startsWith(DEFAULT_MOUNT)
+        ? Optional.of(DEFAULT_MOUNT)
+        : aliases.aliasTable(call.principal(), request.namespace(), call.deadline()).find(path).map(Map.Entry::getKey);
   }
 
   /** For a path that starts with its namespace, the mount with that prefix: the CLI inserts {@code data/} after it. */
-  private Optional<String> containingInNamespace(Call call, VaultRequest request) throws Exception {
+  private Optional<String> findMountWithNamespacePrefix(Call call, VaultRequest request) throws Exception {
     String[] parts = (request.path() + "/").split("/", 2);
     if (!VaultKvApi.namespace(request.http()).isEmpty() || !TenantPath.NAME.matcher(parts[0]).matches()
         || !(request.namespace().isEmpty() || request.namespace().equals(parts[0]))) {
       return Optional.empty();
     }
-    return (parts[1].startsWith(MOUNT)
-        ? Optional.of(MOUNT)
-        : aliases.table(call.principal(), parts[0], call.deadline()).find(parts[1]).map(Map.Entry::getKey))
+    return (parts[1].startsWith(DEFAULT_MOUNT)
+        ? Optional.of(DEFAULT_MOUNT)
+        : aliases.aliasTable(call.principal(), parts[0], call.deadline()).find(parts[1]).map(Map.Entry::getKey))
         .map(mount -> parts[0] + "/" + mount);
   }
 
   /** Clients assume KV version 1 if this returns 404. */
   private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
-    Optional<String> found = containing(call, request);
-    return (found.isPresent() ? found : containingInNamespace(call, request))
-        .map(mount -> Envelope.data(call, request, null, out -> members(out.name("path").string(mount), mount)))
+    Optional<String> found = findMount(call, request);
+    return (found.isPresent() ? found : findMountWithNamespacePrefix(call, request))
+        .map(mount -> VaultEnvelope.data(call, request, null, out -> writeMountFields(out.name("path").string(mount), mount)))
         .orElseGet(() -> VaultFailures.error(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + request.path() + "/\""));
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
-    Optional<String> mount = containing(call, request);
+    Optional<String> mount = findMount(call, request);
     if (mount.isPresent() && isMount(request, mount.get())) {
-      return Envelope.dataAndTopLevel(call, request, out -> members(out, mount.get()));
+      return VaultEnvelope.dataAndTopLevel(call, request, out -> writeMountFields(out, mount.get()));
     }
     return mount.isPresent() && isTune(request, mount.get())
-        ? Envelope.dataAndTopLevel(call, request,
-            out -> out.name("default_lease_ttl").number(LEASE).name("max_lease_ttl").number(LEASE)
+        ? VaultEnvelope.dataAndTopLevel(call, request,
+            out -> out.name("default_lease_ttl").number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS)
                 .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
                 .name("version").string("2").endObject())
         : badRequest("No secret engine mount at " + request.path().replaceFirst("/tune$", "") + "/");
   }
 
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
-    Optional<String> mount = containing(call, request);
+    Optional<String> mount = findMount(call, request);
     if (mount.isEmpty()) {
       return badRequest("cannot mount another secrets engine: only KV version 2 is supported, at secret/ and at "
           + "aliases created with 'spike mount put'");
@@ -113,17 +113,17 @@ final class MountRoutes {
     if (!isTune(request, mount.get())) {
       return badRequest("path is already in use at " + mount.get());
     }
-    return isVersionTwo(request)
-        ? Envelope.noContent(null)
+    return onlySelectsKvVersionTwo(request)
+        ? VaultEnvelope.noContent(null)
         : badRequest(mount.get() + " cannot be tuned: write its settings to secret/config");
   }
 
   private HttpResponse disable(Call call, VaultRequest request) throws Exception {
-    return containing(call, request).filter(mount -> isMount(request, mount))
-        .map(mount -> badRequest(mount.equals(MOUNT)
+    return findMount(call, request).filter(mount -> isMount(request, mount))
+        .map(mount -> badRequest(mount.equals(DEFAULT_MOUNT)
             ? "secret/ is the only secrets engine and cannot be disabled"
             : mount + " is a mount alias: delete it with 'spike mount delete'"))
-        .orElseGet(() -> Envelope.noContent(null));
+        .orElseGet(() -> VaultEnvelope.noContent(null));
   }
 
   private static HttpResponse badRequest(String message) {
@@ -131,12 +131,12 @@ final class MountRoutes {
   }
 
   /** Whether the request only selects version 2, as the commands that enable it do. They also send empty fields. */
-  private static boolean isVersionTwo(VaultRequest request) {
+  private static boolean onlySelectsKvVersionTwo(VaultRequest request) {
     RawJson options = request.field("options").orElse(RawJson.NULL);
     return options.isObject() && options.members().size() == 1
         && options.members().getOrDefault("version", RawJson.NULL).text().equals("2")
         && request.fields().entrySet().stream()
-            .allMatch(field -> field.getKey().equals("options") || EMPTY.contains(field.getValue().text()));
+            .allMatch(field -> field.getKey().equals("options") || UNSET_VALUES.contains(field.getValue().text()));
   }
 
   private static boolean isMount(VaultRequest request, String mount) {
@@ -148,8 +148,8 @@ final class MountRoutes {
   }
 
   /** The version is a string and the type is {@code kv}; clients compare both. */
-  private static JsonOutput members(JsonOutput out, String mount) {
-    boolean isAlias = !mount.equals(MOUNT);
+  private static JsonOutput writeMountFields(JsonOutput out, String mount) {
+    boolean isAlias = !mount.equals(DEFAULT_MOUNT);
     String uuid = isAlias
         ? UUID.nameUUIDFromBytes(mount.getBytes(StandardCharsets.UTF_8)).toString()
         : "5b1ce000-0000-4000-8000-000000000001";
@@ -160,6 +160,6 @@ final class MountRoutes {
         .string(uuid).name("plugin_version").string("")
         .name("running_plugin_version").string("v0.20.0+builtin").name("running_sha256").string("")
         .name("deprecation_status").string("supported").name("config").beginObject().name("default_lease_ttl")
-        .number(LEASE).name("max_lease_ttl").number(LEASE).name("force_no_cache").bool(false).endObject();
+        .number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS).name("force_no_cache").bool(false).endObject();
   }
 }

@@ -43,31 +43,31 @@ final class SecretRoutes {
     this.secrets = secrets;
   }
 
-  static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
+  static Map<String, Map<String, Route<?>>> of(SecretService secrets, VaultIndexCheck index) {
     SecretRoutes routes = new SecretRoutes(secrets);
-    Route<?> write = VaultRequest.secret(Operation.SECRET_PUT, routes::write);
+    Route<?> write = VaultRequest.secretRoute(Operation.SECRET_PUT, routes::write);
     return Map.of(
         "data/{path...}", Map.of(
-            "GET", VaultRequest.secret(Operation.SECRET_GET, index.requireReached(routes::read)),
+            "GET", VaultRequest.secretRoute(Operation.SECRET_GET, index.requireIndexReached(routes::read)),
             "POST", write,
-            "PATCH", VaultRequest.secret(Operation.SECRET_PUT, routes::patch),
-            "DELETE", VaultRequest.secret(Operation.SECRET_DELETE,
-                (call, request) -> routes.change(call, request, Action.DELETE, List.of()))),
+            "PATCH", VaultRequest.secretRoute(Operation.SECRET_PUT, routes::patch),
+            "DELETE", VaultRequest.secretRoute(Operation.SECRET_DELETE,
+                (call, request) -> routes.changeVersions(call, request, Action.DELETE, List.of()))),
         "subkeys/{path...}",
-        Map.of("GET", VaultRequest.secret(Operation.SECRET_SUBKEYS, index.requireReached(routes::subkeys))),
+        Map.of("GET", VaultRequest.secretRoute(Operation.SECRET_SUBKEYS, index.requireIndexReached(routes::subkeys))),
         "delete/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_DELETE, Action.DELETE)),
         "undelete/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_UNDELETE, Action.UNDELETE)),
         "destroy/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_DESTROY, Action.DESTROY)));
   }
 
-  private HttpResponse change(Call call, VaultRequest request, Action action, List<Long> versions) throws Exception {
-    return Envelope.done(call, request,
-        secrets.change(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions))
+  private HttpResponse changeVersions(Call call, VaultRequest request, Action action, List<Long> versions) throws Exception {
+    return VaultEnvelope.emptySuccess(call, request,
+        secrets.changeVersions(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions))
             .position());
   }
 
   private Route<VaultRequest> versionsRoute(Operation operation, Action action) {
-    return VaultRequest.secret(operation, (call, request) -> {
+    return VaultRequest.secretRoute(operation, (call, request) -> {
       List<Long> versions = request.versions();
       if (versions.isEmpty()) {
         throw Failure
@@ -75,83 +75,83 @@ final class SecretRoutes {
                 ? "no version number provided"
                 : "No version number provided");
       }
-      return change(call, request, action, versions);
+      return changeVersions(call, request, action, versions);
     });
   }
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
-    Result<SecretService.Found> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
-        request.query("version"));
-    try (SecretService.Found secret = found.value()) {
+    Result<SecretService.VersionWithMetadata> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
+        request.queryNumber("version"));
+    try (SecretService.VersionWithMetadata secret = found.value()) {
       return response(call, request, found.position(), secret, "data",
           secret.value() == null ? null : RawJson.of(secret.value().json()));
     }
   }
 
   /** An unreadable version is a 404 whose body gives the reason. */
-  private static HttpResponse response(Call call, VaultRequest request, LogPosition position, SecretService.Found found,
+  private static HttpResponse response(Call call, VaultRequest request, LogPosition position, SecretService.VersionWithMetadata found,
       String name,
       @Nullable RawJson data) {
-    return Envelope.data(found.value() == null ? 404 : 200, call, request, position, out -> {
+    return VaultEnvelope.data(found.value() == null ? 404 : 200, call, request, position, out -> {
       out.name(name).raw(data == null ? RawJson.NULL : data).name("metadata").beginObject();
-      metadata(out, found.metadata().customMetadata(), found.version());
+      writeVersionMetadata(out, found.metadata().customMetadata(), found.version());
       out.endObject();
     });
   }
 
-  private static void metadata(JsonOutput out, SortedMap<String, String> labels, SecretState.Version version) {
-    out.name("created_time").string(time(version.stored().created())).name("custom_metadata");
-    labels(out, labels);
-    out.name("deletion_time").string(deletionTime(version)).name("destroyed").bool(version.destroyed())
+  private static void writeVersionMetadata(JsonOutput out, SortedMap<String, String> customMetadata, SecretState.Version version) {
+    out.name("created_time").string(formatTime(version.stored().created())).name("custom_metadata");
+    writeCustomMetadata(out, customMetadata);
+    out.name("deletion_time").string(deletionTime(version)).name("destroyed").bool(version.isDestroyed())
         .name("version").number(version.number());
   }
 
   /** Writes null if there is no custom metadata. */
-  static void labels(JsonOutput out, SortedMap<String, String> labels) {
-    if (labels.isEmpty()) {
+  static void writeCustomMetadata(JsonOutput out, SortedMap<String, String> customMetadata) {
+    if (customMetadata.isEmpty()) {
       out.nullValue();
       return;
     }
     out.beginObject();
-    labels.forEach((name, value) -> out.name(name).string(value));
+    customMetadata.forEach((name, value) -> out.name(name).string(value));
     out.endObject();
   }
 
   /** When the version was deleted, or else when it expires. */
   static String deletionTime(SecretState.Version version) {
-    return time(version.deleted() != 0 ? version.deleted() : version.expiry());
+    return formatTime(version.deletedTime() != 0 ? version.deletedTime() : version.expiry());
   }
 
   /** Empty if the time is not set. */
-  static String time(long nanos) {
+  static String formatTime(long nanos) {
     return nanos == 0 ? "" : GoTime.format(Clocks.instant(nanos));
   }
 
   private HttpResponse subkeys(Call call, VaultRequest request) throws Exception {
-    long depth = request.query("depth");
-    Result<SecretService.Found> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
-        request.query("version"));
-    try (SecretService.Found secret = found.value()) {
+    long depth = request.queryNumber("depth");
+    Result<SecretService.VersionWithMetadata> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
+        request.queryNumber("version"));
+    try (SecretService.VersionWithMetadata secret = found.value()) {
       return response(call, request, found.position(), secret, "subkeys",
-          secret.value() == null ? null : structure(RawJson.of(secret.value().json()), depth == 0 ? -1 : depth));
+          secret.value() == null ? null : keysWithoutValues(RawJson.of(secret.value().json()), depth == 0 ? -1 : depth));
     }
   }
 
   /** Only the key names, down to {@code depth} levels. */
-  private static RawJson structure(RawJson value, long depth) {
+  private static RawJson keysWithoutValues(RawJson value, long depth) {
     if (!value.isObject() || depth == 0 || value.length() == 2) {
       return RawJson.NULL;
     }
     JsonOutput out = new JsonOutput().beginObject();
-    value.members().forEach((name, below) -> out.name(name).raw(structure(below, depth - 1)));
+    value.members().forEach((name, below) -> out.name(name).raw(keysWithoutValues(below, depth - 1)));
     return RawJson.of(out.endObject().finish());
   }
 
   private HttpResponse write(Call call, VaultRequest request) throws Exception {
     byte[] json = data(request).bytes();
     try {
-      return written(call, request,
-          secrets.write(call, request.secretPath(), VersionSelection.NEWEST, json, cas(request)));
+      return writeResponse(call, request,
+          secrets.write(call, request.secretPath(), VersionSelection.NEWEST, json, parseCas(request)));
     } finally {
       Crypto.wipe(json);
     }
@@ -160,7 +160,7 @@ final class SecretRoutes {
   private static RawJson data(VaultRequest request) throws Failure {
     RawJson data = request.field("data").orElseThrow(() -> Failure.badRequest("no data provided"));
     if (!data.isObject()) {
-      throw VaultRequest.invalid("data", "expected an object");
+      throw VaultRequest.invalidField("data", "expected an object");
     }
     if (data.length() > Limits.MAX_VALUE_BYTES) {
       throw VaultFailures.TOO_LARGE;
@@ -168,13 +168,13 @@ final class SecretRoutes {
     return data;
   }
 
-  private static OptionalLong cas(VaultRequest request) throws Failure {
+  private static OptionalLong parseCas(VaultRequest request) throws Failure {
     RawJson options = request.field("options").orElse(RawJson.NULL);
     if (options.isNull()) {
       return OptionalLong.empty();
     }
     if (!options.isObject()) {
-      throw VaultRequest.invalid("options", "expected an object such as {\"cas\": 1}");
+      throw VaultRequest.invalidField("options", "expected an object such as {\"cas\": 1}");
     }
     List<String> unknown = options.members().keySet().stream().filter(name -> !name.equals("cas")).sorted().toList();
     if (!unknown.isEmpty()) {
@@ -191,14 +191,14 @@ final class SecretRoutes {
     }
   }
 
-  private static HttpResponse written(Call call, VaultRequest request, Result<SecretService.Found> result) {
-    SecretService.Found written = result.value();
+  private static HttpResponse writeResponse(Call call, VaultRequest request, Result<SecretService.VersionWithMetadata> result) {
+    SecretService.VersionWithMetadata written = result.value();
     String warning = AttributeRules.validityWarning(written.metadata().attributes(), Instant.now());
     if (!warning.isEmpty()) {
       request.warn(warning);
     }
-    return Envelope.data(200, call, request, result.position(),
-        out -> metadata(out, written.metadata().customMetadata(), written.version()));
+    return VaultEnvelope.data(200, call, request, result.position(),
+        out -> writeVersionMetadata(out, written.metadata().customMetadata(), written.version()));
   }
 
   private HttpResponse patch(Call call, VaultRequest request) throws Exception {
@@ -207,19 +207,19 @@ final class SecretRoutes {
       return refusal.get();
     }
     RawJson patch = data(request);
-    Result<SecretService.Found> result = secrets.patch(call, request.secretPath(), VersionSelection.NEWEST, old -> {
+    Result<SecretService.VersionWithMetadata> result = secrets.patch(call, request.secretPath(), VersionSelection.NEWEST, old -> {
       byte[] json = RawJson.of(old).patched(patch);
       if (json.length > Limits.MAX_VALUE_BYTES) {
         Crypto.wipe(json);
         throw VaultFailures.TOO_LARGE;
       }
       return json;
-    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), cas(request));
-    SecretService.Found written = result.value();
-    return !written.version().readable()
-        ? Envelope.data(404, call, request, result.position(),
-            out -> metadata(out, written.metadata().customMetadata(), written.version()))
-        : written(call, request, result);
+    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), parseCas(request));
+    SecretService.VersionWithMetadata written = result.value();
+    return !written.version().isReadable()
+        ? VaultEnvelope.data(404, call, request, result.position(),
+            out -> writeVersionMetadata(out, written.metadata().customMetadata(), written.version()))
+        : writeResponse(call, request, result);
   }
 
   /** The 415 response if the body is not a merge patch. Clients then fall back to a read and a write. */

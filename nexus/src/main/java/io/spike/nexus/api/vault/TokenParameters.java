@@ -14,20 +14,20 @@ final class TokenParameters {
 
   private TokenParameters() {}
 
-  static Tokens.Lifetime ofLogin(VaultRequest request) throws Failure {
+  static Tokens.Lifetime loginLifetime(VaultRequest request) throws Failure {
     for (String role : List.of("role", "name")) {
       warnIfSet(request, role, "an SVID needs no role, and its token has the permissions of its SPIFFE ID");
     }
-    return new Tokens.Lifetime(typeOfLogin(request, Token.Type.SERVICE), 0, 0);
+    return new Tokens.Lifetime(loginTokenType(request, Token.Type.SERVICE), 0, 0);
   }
 
-  static Token.Type typeOfLogin(VaultRequest request, Token.Type byDefault) throws Failure {
+  static Token.Type loginTokenType(VaultRequest request, Token.Type byDefault) throws Failure {
     String sent = request.http().header(TYPE_HEADER).orElse("");
     return sent.isEmpty() ? byDefault : type(TYPE_HEADER, sent);
   }
 
   /** Rejects a request for fewer permissions, because the token would have them all. */
-  static Tokens.Lifetime ofCreate(VaultRequest request, Tokens tokens) throws Failure {
+  static Tokens.Lifetime createdTokenLifetime(VaultRequest request, Tokens tokens) throws Failure {
     rejectIfSet(request, "policies", "a token always has the permissions of its SPIFFE ID");
     rejectIfSet(request, "id", "custom token IDs are not supported");
     rejectIfSet(request, "entity_alias", "identity entities are not supported");
@@ -67,8 +67,8 @@ final class TokenParameters {
   /** Warns if a new token expires earlier than requested. */
   static void warnIfShorter(VaultRequest request, Tokens.Lifetime requested, Token token) {
     boolean periodic = requested.type() == Token.Type.PERIODIC;
-    long maxTtl = token.latest() - token.issued();
-    warnIfCapped(request, periodic ? "period" : "TTL", requested.ttl(), token.until() - token.issued());
+    long maxTtl = token.maxExpiresAt() - token.issuedAt();
+    warnIfCapped(request, periodic ? "period" : "TTL", requested.ttl(), token.expiresAt() - token.issuedAt());
     if (requested.maxTtl() > requested.ttl() && requested.type() != Token.Type.BATCH) {
       warnIfCapped(request, "explicit_max_ttl", requested.maxTtl(), maxTtl);
     }
@@ -78,11 +78,11 @@ final class TokenParameters {
   }
 
   /** Uses Vault's wording. Durations are nanoseconds. */
-  static void warnIfCapped(VaultRequest request, String what, long requested, long granted) {
+  static void warnIfCapped(VaultRequest request, String parameterName, long requested, long granted) {
     if (seconds(requested) > seconds(granted)) {
       request.warn(
-          what + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
-              + what + " value is capped accordingly");
+          parameterName + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
+              + parameterName + " value is capped accordingly");
     }
   }
 
@@ -118,15 +118,15 @@ final class TokenParameters {
         : value.isObject() ? !value.members().isEmpty() : !value.text().isEmpty()).isPresent();
   }
 
-  private static void rejectIfSet(VaultRequest request, String name, String why) throws Failure {
+  private static void rejectIfSet(VaultRequest request, String name, String reason) throws Failure {
     if (isSet(request, name)) {
-      throw Failure.badRequest(why + ": omit " + name);
+      throw Failure.badRequest(reason + ": omit " + name);
     }
   }
 
-  private static void warnIfSet(VaultRequest request, String name, String why) {
+  private static void warnIfSet(VaultRequest request, String name, String reason) {
     if (isSet(request, name)) {
-      request.warn(name + " is ignored: " + why);
+      request.warn(name + " is ignored: " + reason);
     }
   }
 }

@@ -46,25 +46,25 @@ enum UnsupportedRoutes {
 
   /** The fallback route for an unmatched path. */
   static Route<?> route(String path) {
-    UnsupportedRoutes family = List.of(values()).stream().filter(each -> each.has(path)).findFirst().orElse(ENGINES);
-    return VaultRequest.openRoute(Operation.CAPABILITIES_READ,
-        (call, _) -> family.refused(path, call.principal().has(Role.SUPERUSER)));
+    UnsupportedRoutes feature = List.of(values()).stream().filter(each -> each.matches(path)).findFirst().orElse(ENGINES);
+    return VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
+        (call, _) -> feature.rejectionResponse(path, call.principal().has(Role.SUPERUSER)));
   }
 
-  private boolean has(String path) {
+  private boolean matches(String path) {
     return path.equals(root) || path.startsWith(root + "/");
   }
 
   /** As in Vault, only a superuser can tell from the status that the path does not exist. */
-  private HttpResponse refused(String path, boolean isSuperuser) {
+  private HttpResponse rejectionResponse(String path, boolean isSuperuser) {
     if (this == WRAPPING || this == NAMESPACES) {
       // Clients hide the message of a 404: they look for a secret instead, or report that there are no namespaces.
       return VaultFailures.error(400, "api_bad_request", message);
     }
     return isSuperuser
         ? VaultFailures.errors(404, "no handler for route \"" + path + "\". route entry not found. " + message)
-            .because("api_not_found", message)
+            .withError("api_not_found", message)
         : VaultFailures.errors(403, VaultFailures.multiError("permission denied", message))
-            .because("access_unauthorized", message);
+            .withError("access_unauthorized", message);
   }
 }

@@ -17,14 +17,14 @@ final class VaultFailures {
   /** Rendered as 405. */
   static final Failure UNSUPPORTED = Failure.badRequest("unsupported operation");
   /** Rendered as 405, with its message. */
-  static final Failure NO_PUSH = Failure.badRequest(
+  static final Failure WEBHOOK_READ_ONLY = Failure.badRequest(
       "the webhook is read-only: for a PushSecret, use a SecretStore with the Vault provider");
   /** Rendered as 413. */
   static final Failure TOO_LARGE = Failure.badRequest("put failed due to value being too large: the limit is 1 MiB");
   /** Rendered as 412: the client's position is ahead of this node or from another cluster. */
-  static final Failure NO_INDEX = Failure.notReady(Reason.LAGGING, "required index state not present");
+  static final Failure INDEX_NOT_REACHED = Failure.notReady(Reason.LAGGING, "required index state not present");
   /** Rendered as 404, with its message. */
-  static final Failure NO_NAMESPACE = Failure.notFound("namespace not found");
+  static final Failure NAMESPACE_NOT_FOUND = Failure.notFound("namespace not found");
 
   private static final String JSON = "application/json";
   private static final String CAS_MISMATCH = "check-and-set parameter did not match the current version";
@@ -33,7 +33,7 @@ final class VaultFailures {
 
   static HttpResponse render(Failure failure) {
     String message = failure.message() == null ? "internal error" : failure.message();
-    if (failure == UNSUPPORTED || failure == NO_PUSH) {
+    if (failure == UNSUPPORTED || failure == WEBHOOK_READ_ONLY) {
       return errors(405, multiError(message));
     }
     if (failure == SecretService.CAS_REQUIRED) {
@@ -49,14 +49,14 @@ final class VaultFailures {
       // Vault Agent logs in again only when it finds these words.
       return errors(403, multiError("permission denied", "invalid token"));
     }
-    if (failure == NO_INDEX) {
+    if (failure == INDEX_NOT_REACHED) {
       return errors(412, message);
     }
     return switch (failure.code()) {
       case ACCESS_UNAUTHORIZED -> errors(403, failure == Failure.NO_CREDENTIALS
           ? "permission denied"
-          : multiError(message.startsWith(Failure.DENIED_BECAUSE) ? message : "permission denied"));
-      case API_NOT_FOUND -> failure == NO_NAMESPACE || failure == Tenants.UNKNOWN
+          : multiError(message.startsWith(Failure.DENIAL_REASON_PREFIX) ? message : "permission denied"));
+      case API_NOT_FOUND -> failure == NAMESPACE_NOT_FOUND || failure == Tenants.NOT_FOUND
           ? errors(404, "namespace not found")
           : errors(404);
       case ENTITY_EXISTS -> errors(400, CAS_MISMATCH);
@@ -89,6 +89,6 @@ final class VaultFailures {
 
   /** A failure with a status that no native error code has; the message is audited. */
   static HttpResponse error(int status, String code, String message) {
-    return errors(status, message).because(code, new String(message.getBytes(UTF_8), UTF_8));
+    return errors(status, message).withError(code, new String(message.getBytes(UTF_8), UTF_8));
   }
 }

@@ -13,8 +13,8 @@ import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.Match;
-import io.spike.nexus.http.Origin;
+import io.spike.nexus.http.RouteMatch;
+import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.PathTable;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.issuer.Issuers;
@@ -44,37 +44,37 @@ public final class VaultKvApi implements Api {
   private static final String ROOT = "/v1/";
   /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
   private static final String SPIKE_SDK_PATH = "/v1/auth/initialization";
-  private static final Set<String> OPEN = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
-  private static final String NAMESPACE = "X-Vault-Namespace";
-  private static final String WRAP = "X-Vault-Wrap-TTL";
-  private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
-  private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False", "");
+  private static final Set<String> UNAUTHENTICATED_PATHS = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
+  private static final String NAMESPACE_HEADER = "X-Vault-Namespace";
+  private static final String WRAP_TTL_HEADER = "X-Vault-Wrap-TTL";
+  private static final Set<String> TRUE_VALUES = Set.of("1", "t", "T", "TRUE", "true", "True");
+  private static final Set<String> FALSE_VALUES = Set.of("0", "f", "F", "FALSE", "false", "False", "");
 
   private final PathTable<Map<String, Route<?>>> routes;
   private final AuthenticatorChain authenticator;
   private final IssuerLoginRoute issuerLogin;
-  private final Webhook webhook;
+  private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
-  private final Set<String> otherRoots;
+  private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> otherRoots) {
-    Index index = new Index(node);
+      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> nativeApiSegments) {
+    VaultIndexCheck index = new VaultIndexCheck(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
-    SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+    SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
     MetadataRoutes.of(secrets, index)
-        .forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
+        .forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
     all.putAll(MountRoutes.of(aliases));
     all.putAll(AuthMethodRoutes.of(issuers));
     all.putAll(StatusRoutes.of(node));
-    all.putAll(TokenRoutes.of(node, aliases));
+    all.putAll(CapabilityRoutes.of(node, aliases));
     all.putAll(LoginRoutes.of(tokens, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
     this.routes = new PathTable<>(all);
-    this.webhook = new Webhook(secrets, index);
+    this.webhook = new ExternalSecretsWebhook(secrets, index);
     this.aliases = aliases;
-    this.otherRoots = Set.copyOf(otherRoots);
+    this.nativeApiSegments = Set.copyOf(nativeApiSegments);
   }
 
   /**
@@ -82,39 +82,39 @@ public final class VaultKvApi implements Api {
    * here.
    */
   @Override
-  public boolean takes(String path) {
+  public boolean handlesPath(String path) {
     if (!path.startsWith(ROOT) || path.equals(SPIKE_SDK_PATH)) {
-      return Webhook.takes(path);
+      return ExternalSecretsWebhook.handlesPath(path);
     }
     int slash = path.indexOf('/', ROOT.length());
-    return slash > 0 && !otherRoots.contains(path.substring(ROOT.length(), slash));
+    return slash > 0 && !nativeApiSegments.contains(path.substring(ROOT.length(), slash));
   }
 
   @Override
-  public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
-    Address address = address(request, notReady.isEmpty());
+  public RouteMatch<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
+    NamespacedPath address = parseNamespacedPath(request, notReady.isEmpty());
     String path = address.path;
     String namespace = address.namespace;
     if (!namespace.isEmpty() && !TenantPath.NAME.matcher(namespace).matches()) {
-      throw VaultFailures.NO_NAMESPACE;
+      throw VaultFailures.NAMESPACE_NOT_FOUND;
     }
     if (isRelative(path)) {
       throw Failure.badRequest("relative paths not supported");
     }
-    if (request.header(WRAP).isPresent()) {
-      throw Failure.badRequest("response wrapping is not supported: omit the " + WRAP + " header");
+    if (request.header(WRAP_TTL_HEADER).isPresent()) {
+      throw Failure.badRequest("response wrapping is not supported: omit the " + WRAP_TTL_HEADER + " header");
     }
-    if (Webhook.takes(request.path())) {
+    if (ExternalSecretsWebhook.handlesPath(request.path())) {
       requireReady(notReady);
       return webhook.find(request, namespace);
     }
-    Optional<Match<?>> login = method(request).equals("POST") ? issuerLogin.find(namespace, path) : Optional.empty();
+    Optional<RouteMatch<?>> login = method(request).equals("POST") ? issuerLogin.find(namespace, path) : Optional.empty();
     if (login.isPresent()) {
       return login.get();
     }
     if (needsAlias(request, address)) {
       requireReady(notReady);
-      return belowAlias(request, path);
+      return matchAliasPath(request, path);
     }
     return match(request, address, notReady);
   }
@@ -123,24 +123,24 @@ public final class VaultKvApi implements Api {
     return (path.indexOf('.') >= 0 || path.indexOf('%') >= 0) && DOT_SEGMENT.matcher(path).find();
   }
 
-  private static boolean needsAlias(HttpRequest request, Address address) {
-    return !Webhook.takes(request.path()) && !MountRules.BUILT_IN.contains(first(address.path));
+  private static boolean needsAlias(HttpRequest request, NamespacedPath address) {
+    return !ExternalSecretsWebhook.handlesPath(request.path()) && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment(address.path));
   }
 
-  private Match<?> belowAlias(HttpRequest request, String path) {
+  private RouteMatch<?> matchAliasPath(HttpRequest request, String path) {
     Route<?> unknown = UnsupportedRoutes.route(path);
-    return new Match<>(unknown, Map.of(), (caller, deadline) -> {
-      Optional<MountResolver.Resolved> found = aliases.resolve(caller, namespace(request), path, deadline);
+    return new RouteMatch<>(unknown, Map.of(), (caller, deadline) -> {
+      Optional<MountResolver.ResolvedAlias> found = aliases.resolve(caller, namespace(request), path, deadline);
       if (found.isEmpty()) {
-        return new Match<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restriction()));
+        return new RouteMatch<>(unknown, Map.of(VaultRequest.NAMESPACE, caller.restrictedTenant()));
       }
-      MountResolver.Resolved alias = found.get();
-      return AliasPaths.inFolder(
-          match(request, new Address(alias.tenant(), MountRoutes.MOUNT + alias.rest()), Optional.empty()), alias);
+      MountResolver.ResolvedAlias alias = found.get();
+      return AliasPaths.prependAliasFolder(
+          match(request, new NamespacedPath(alias.tenant(), MountRoutes.DEFAULT_MOUNT + alias.remainingPath()), Optional.empty()), alias);
     });
   }
 
-  private Match<?> match(HttpRequest request, Address address, Optional<Failure> notReady) throws Failure {
+  private RouteMatch<?> match(HttpRequest request, NamespacedPath address, Optional<Failure> notReady) throws Failure {
     String path = address.path;
     Optional<PathTable.Found<Map<String, Route<?>>>> found = isFolder(path) && method(request).equals("GET")
         ? Optional.empty()
@@ -148,13 +148,13 @@ public final class VaultKvApi implements Api {
     Route<?> route = found.isEmpty() ? null : found.get().value().get(method(request));
     if (found.isEmpty() || route == null) {
       requireReady(notReady);
-      if (found.isPresent() && !InvalidPaths.isRoot(path)) {
+      if (found.isPresent() && !InvalidKvPathRoutes.isRoot(path)) {
         throw VaultFailures.UNSUPPORTED;
       }
-      Route<?> none = path.startsWith(MountRoutes.MOUNT)
-          ? InvalidPaths.route(request, path)
+      Route<?> fallbackRoute = path.startsWith(MountRoutes.DEFAULT_MOUNT)
+          ? InvalidKvPathRoutes.route(request, path)
           : UnsupportedRoutes.route(path);
-      return address.match(none, Map.of(VaultRequest.NAMESPACE, address.namespace));
+      return address.match(fallbackRoute, Map.of(VaultRequest.NAMESPACE, address.namespace));
     }
     Map<String, String> variables = new HashMap<>(found.get().variables());
     variables.put(VaultRequest.NAMESPACE, address.namespace);
@@ -163,35 +163,35 @@ public final class VaultKvApi implements Api {
 
   /** A folder is not a secret, and clients expect 404 when they read one. */
   private static boolean isFolder(String path) {
-    return path.startsWith(MountRoutes.MOUNT + "data/") && path.endsWith("/");
+    return path.startsWith(MountRoutes.DEFAULT_MOUNT + "data/") && path.endsWith("/");
   }
 
   /** A request's namespace and path. */
-  private record Address(String namespace, String path) {
+  private record NamespacedPath(String namespace, String path) {
 
     /** Status and login paths need no prior authentication. */
-    Match<?> match(Route<?> route, Map<String, String> variables) {
-      Route<?> chosen = OPEN.contains(path) || LoginRoutes.isLogin(path) ? route.open() : route;
-      return new Match<>(chosen, variables);
+    RouteMatch<?> match(Route<?> route, Map<String, String> variables) {
+      Route<?> chosen = UNAUTHENTICATED_PATHS.contains(path) || LoginRoutes.isLogin(path) ? route.withoutAuthentication() : route;
+      return new RouteMatch<>(chosen, variables);
     }
   }
 
   /**
    * A caller confined to a tenant need not name it.
    *
-   * @param readable whether this node has the keys to determine that tenant
+   * @param canReadTokens whether this node has the keys to determine that tenant
    */
-  private Address address(HttpRequest request, boolean readable) throws Failure {
-    boolean isWebhook = Webhook.takes(request.path());
+  private NamespacedPath parseNamespacedPath(HttpRequest request, boolean canReadTokens) throws Failure {
+    boolean isWebhook = ExternalSecretsWebhook.handlesPath(request.path());
     String path = request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
-    String namespace = isWebhook ? Webhook.tenant(request) : namespace(request);
-    String first = first(path);
-    if (!isWebhook && !MountRules.BUILT_IN.contains(first)
-        && MountRules.BUILT_IN.contains(first(path.substring(Math.min(path.length(), first.length() + 1))))) {
-      path = path.substring(first.length() + 1);
-      namespace = namespace.isEmpty() ? first : namespace + "/" + first;
+    String namespace = isWebhook ? ExternalSecretsWebhook.tenant(request) : namespace(request);
+    String firstSegment = firstSegment(path);
+    if (!isWebhook && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment)
+        && MountRules.BUILT_IN_MOUNTS.contains(firstSegment(path.substring(Math.min(path.length(), firstSegment.length() + 1))))) {
+      path = path.substring(firstSegment.length() + 1);
+      namespace = namespace.isEmpty() ? firstSegment : namespace + "/" + firstSegment;
     }
-    return new Address(namespace.isEmpty() && readable ? authenticator.restriction(request) : namespace, path);
+    return new NamespacedPath(namespace.isEmpty() && canReadTokens ? authenticator.restrictedTenant(request) : namespace, path);
   }
 
   @Override
@@ -212,14 +212,14 @@ public final class VaultKvApi implements Api {
     }
   }
 
-  private static String first(String path) {
+  private static String firstSegment(String path) {
     int slash = path.indexOf('/');
     return slash < 0 ? path : path.substring(0, slash);
   }
 
   /** The namespace in the header; empty for none. */
   static String namespace(HttpRequest request) {
-    String name = request.header(NAMESPACE).map(value -> OUTER_SLASHES.matcher(value.strip()).replaceAll(""))
+    String name = request.header(NAMESPACE_HEADER).map(value -> OUTER_SLASHES.matcher(value.strip()).replaceAll(""))
         .orElse("");
     return name.equals("root") ? "" : name;
   }
@@ -244,30 +244,30 @@ public final class VaultKvApi implements Api {
   /** A boolean in the query, as Go reads it; false if absent or empty. */
   static boolean booleanQuery(HttpRequest request, String name) throws Failure {
     String sent = request.query(name).orElse("");
-    if (!TRUE.contains(sent) && !FALSE.contains(sent)) {
+    if (!TRUE_VALUES.contains(sent) && !FALSE_VALUES.contains(sent)) {
       throw Failure.badRequest(name + " must be true or false");
     }
-    return TRUE.contains(sent);
+    return TRUE_VALUES.contains(sent);
   }
 
   /**
-   * Reads are always current, regardless of another API's headers; see {@link Index}. Resolving an alias has already
+   * Reads are always current, regardless of another API's headers; see {@link VaultIndexCheck}. Resolving an alias has already
    * caught this node up, so such a read needs no second round trip.
    */
   @Override
-  public ReadMode mode(Operation operation, HttpRequest request) throws Failure {
-    return needsAlias(request, address(request, false)) ? new ReadMode(Consistency.LOCAL, null) : ReadMode.DEFAULT;
+  public ReadMode readMode(Operation operation, HttpRequest request) throws Failure {
+    return needsAlias(request, parseNamespacedPath(request, false)) ? new ReadMode(Consistency.LOCAL, null) : ReadMode.DEFAULT;
   }
 
   @Override
-  public HttpResponse failed(Failure failure) {
+  public HttpResponse renderFailure(Failure failure) {
     return VaultFailures.render(failure);
   }
 
   /** Omits secret names. */
   @Override
-  public String target(HttpRequest request) {
-    if (Webhook.takes(request.path())) {
+  public String auditTarget(HttpRequest request) {
+    if (ExternalSecretsWebhook.handlesPath(request.path())) {
       return "/secrets";
     }
     String[] parts = request.path().split("/", 5);
@@ -275,8 +275,8 @@ public final class VaultKvApi implements Api {
   }
 
   @Override
-  public void headers(HttpResponse response, Origin origin, BiConsumer<String, String> add) {
-    add.accept(Index.HEADER, new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
+  public void addHeaders(HttpResponse response, ResponseContext origin, BiConsumer<String, String> add) {
+    add.accept(VaultIndexCheck.HEADER, new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
     add.accept(Headers.REQUEST_ID, origin.requestId());
     add.accept("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
     if (response.status() == 503) {

@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
  * @param path the secret's path or other suffix of the route's path, decoded once
  * @param unreadFields names in the body that the handler has not read
  * @param unreadQuery the same for the query
- * @param notices warnings that the handler has added
+ * @param handlerWarnings warnings that the handler has added
  */
 record VaultRequest(HttpRequest http, String namespace, String path, RawJson body, Set<String> unreadFields,
-    Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
+    Set<String> unreadQuery, List<String> handlerWarnings) implements AutoCloseable {
 
   static final String NAMESPACE = "namespace";
   static final String PATH = "path";
 
-  private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
+  private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
 
   /** Reads the body, where the method has one. */
   static VaultRequest read(HttpRequest http, Map<String, String> variables) throws Exception {
-    RawJson body = WRITES.contains(http.method()) ? parse(http.body()) : RawJson.NULL;
+    RawJson body = METHODS_WITH_BODY.contains(http.method()) ? parse(http.body()) : RawJson.NULL;
     try {
       if (!body.isObject() && !body.isNull()) {
         throw Failure.badRequest("failed to decode JSON input: the body must be an object");
@@ -69,20 +69,20 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
   }
 
   /** A route about one secret. */
-  static Route<VaultRequest> secret(Operation operation, Route.Handler<VaultRequest> handler) {
+  static Route<VaultRequest> secretRoute(Operation operation, Route.Handler<VaultRequest> handler) {
     return new Route<>(operation, VaultRequest::read, VaultRequest::fullPath, handler)
-        .checked(VaultRequest::validationError);
+        .validatedBy(VaultRequest::validationError);
   }
 
   /** A route about all secrets of a tenant. */
-  static Route<VaultRequest> tenant(Operation operation, Route.Handler<VaultRequest> handler) {
-    return new Route<>(operation, VaultRequest::read, VaultRequest::reserved, handler);
+  static Route<VaultRequest> tenantRoute(Operation operation, Route.Handler<VaultRequest> handler) {
+    return new Route<>(operation, VaultRequest::read, VaultRequest::allSecretsResource, handler);
   }
 
   /** A route open to any caller, except from a credential that is restricted to another namespace. */
-  static Route<VaultRequest> openRoute(Operation operation, Route.Handler<VaultRequest> handler) {
-    return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler)
-        .inTenant(VaultRequest::namespace);
+  static Route<VaultRequest> anyCallerRoute(Operation operation, Route.Handler<VaultRequest> handler) {
+    return new Route<>(operation, VaultRequest::read, _ -> operation.auditName(), handler)
+        .withTenantCheck(VaultRequest::namespace);
   }
 
   /** The SPIKE path of the secret. */
@@ -90,12 +90,12 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
     return namespace.isEmpty() ? path : "tenants/" + namespace + "/" + path;
   }
 
-  private String reserved() {
+  private String allSecretsResource() {
     return namespace.isEmpty() ? ReservedPaths.SECRETS : "tenants/" + namespace + "/" + ReservedPaths.SECRETS;
   }
 
   private @Nullable String validationError() {
-    return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(fullPath());
+    return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.validationError(fullPath());
   }
 
   TenantPath secretPath() {
@@ -132,7 +132,7 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
   }
 
   /** A numeric query parameter; 0 if it is absent or empty. */
-  long query(String name) throws Failure {
+  long queryNumber(String name) throws Failure {
     String sent = queryText(name);
     return sent.isEmpty() ? 0 : number(name, sent);
   }
@@ -146,7 +146,7 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
     try {
       return Long.parseLong(text.trim());
     } catch (NumberFormatException _) {
-      throw invalid(name, "expected an integer");
+      throw invalidField(name, "expected an integer");
     }
   }
 
@@ -158,7 +158,7 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
     return switch (sent.get().text().toLowerCase(Locale.ROOT)) {
       case "true", "t", "1" -> Optional.of(true);
       case "false", "f", "0", "" -> Optional.of(false);
-      default -> throw invalid(name, "expected true or false");
+      default -> throw invalidField(name, "expected true or false");
     };
   }
 
@@ -168,7 +168,7 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
     try {
       return sent.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Durations.parse(sent.get().text()));
     } catch (IllegalArgumentException _) {
-      throw invalid(name, "expected a duration such as 90, 30s or 1h30m");
+      throw invalidField(name, "expected a duration such as 90, 30s or 1h30m");
     }
   }
 
@@ -188,22 +188,22 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
   }
 
   void warn(String warning) {
-    notices.add(warning);
+    handlerWarnings.add(warning);
   }
 
   /** The handler's warnings, then Vault's about the parameters that it has not read. */
   List<String> warnings() {
     if (unreadFields.isEmpty() && unreadQuery.isEmpty()) {
-      return notices;
+      return handlerWarnings;
     }
     TreeSet<String> unread = new TreeSet<>(unreadFields);
     unread.addAll(unreadQuery);
-    List<String> all = new ArrayList<>(notices);
+    List<String> all = new ArrayList<>(handlerWarnings);
     all.add("Endpoint ignored these unrecognized parameters: [" + String.join(" ", unread) + "]");
     return all;
   }
 
-  static Failure invalid(String name, String why) {
+  static Failure invalidField(String name, String why) {
     return Failure.badRequest("Field validation failed: error converting input for field \"" + name + "\": " + why);
   }
 

@@ -1,0 +1,64 @@
+package io.spike.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Measures several systems under test alternately, reversing the order each round, so that drift in machine speed
+ * affects all equally.
+ */
+final class AlternatingRunner {
+
+  private AlternatingRunner() {}
+
+  /**
+   * @param warmUp per round and subject, divided among its cases; not measured
+   * @param measured per round and case
+   * @param perSecond the fixed rate, see {@link LoadGenerator#runAtFixedRate}; 0 for a closed loop
+   * @return one series per case, in order
+   */
+  static List<Series> run(List<SystemUnderTest> subjects, int inFlight, Duration warmUp, Duration measured, int rounds,
+      double perSecond, Consumer<String> progress) throws BenchException, InterruptedException {
+    Map<SystemUnderTest.Case, List<Round>> results = new LinkedHashMap<>();
+    for (int round = 1; round <= rounds; round++) {
+      for (SystemUnderTest subject : round % 2 == 1 ? subjects : subjects.reversed()) {
+        progress.accept(subject.key() + ": round " + round + " of " + rounds + ", concurrency " + inFlight);
+        measure(subject, inFlight, warmUp, measured, perSecond)
+            .forEach((each, result) -> results.computeIfAbsent(each, _ -> new ArrayList<>()).add(result));
+      }
+    }
+    return results.entrySet().stream()
+        .map(entry -> new Series(entry.getKey().key(), entry.getKey().title(), entry.getValue())).toList();
+  }
+
+  /** Warms up all cases of a subject, then measures each. */
+  private static Map<SystemUnderTest.Case, Round> measure(SystemUnderTest subject, int inFlight, Duration warmUp, Duration measured,
+      double perSecond) throws BenchException, InterruptedException {
+    Map<SystemUnderTest.Case, Round> warmUps = new LinkedHashMap<>();
+    Map<SystemUnderTest.Case, Round> results = new LinkedHashMap<>();
+    try (SystemUnderTest.Handle handle = subject.open()) {
+      for (SystemUnderTest.Case each : subject.cases()) {
+        warmUps.put(each, runLoad(handle, each, inFlight, warmUp.dividedBy(subject.cases().size()), perSecond));
+      }
+      for (Map.Entry<SystemUnderTest.Case, Round> warmedUpCase : warmUps.entrySet()) {
+        ResourceUsage.Meter meter = new ResourceUsage.Meter(subject.servers().get(), subject.directory());
+        Round round = runLoad(handle, warmedUpCase.getKey(), inFlight, measured, perSecond);
+        results.put(warmedUpCase.getKey(), meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmedUpCase.getValue()));
+      }
+    }
+    return results;
+  }
+
+  private static Round runLoad(SystemUnderTest.Handle handle, SystemUnderTest.Case load, int inFlight, Duration time, double perSecond)
+      throws InterruptedException {
+    handle.beforeLoad();
+    int clients = load.clients().applyAsInt(inFlight);
+    return perSecond > 0
+        ? LoadGenerator.runAtFixedRate(clients, perSecond, Duration.ZERO, time, load.operation())
+        : LoadGenerator.runClosedLoop(clients, Duration.ZERO, time, load.operation());
+  }
+}

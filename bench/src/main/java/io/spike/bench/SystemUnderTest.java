@@ -1,0 +1,70 @@
+package io.spike.bench;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A system under test, and the loads to measure on it.
+ *
+ * @param key its name in progress messages
+ * @param cases measured in this order in each round; at least one
+ * @param servers its current server processes; empty if unknown
+ * @param directory on the disk that holds their data
+ * @param setup opened before each round and closed after it
+ * @param warmUpKey identifies the code paths exercised, so that later subjects on the same processes need less warm-up;
+ *     empty if it has its own processes
+ */
+record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> servers, Path directory, Setup setup,
+    String warmUpKey) {
+
+  /**
+   * One load, which yields one {@link Series}.
+   *
+   * @param key its name in JSON
+   * @param title its name in the table
+   * @param clients maps the requested concurrency to this load's number of clients
+   */
+  record Case(String key, String title, LoadGenerator.Operation operation, IntUnaryOperator clients) {}
+
+  /** Starts resources that would disturb the measurement of other subjects. */
+  @FunctionalInterface
+  interface Setup {
+    /** Returns a handle that stops them. */
+    Handle open() throws BenchException, InterruptedException;
+  }
+
+  /** Started resources. */
+  @FunctionalInterface
+  interface Handle extends AutoCloseable {
+    /** Called before each case's warm-up and before its measurement. */
+    default void beforeLoad() {}
+
+    @Override
+    void close() throws BenchException;
+  }
+
+  /** A subject with one case. */
+  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers, Path directory,
+      Setup setup, String warmUpKey) {
+    this(key, List.of(new Case(key, title, operation, IntUnaryOperator.identity())), servers, directory, setup, warmUpKey);
+  }
+
+  /** An always-running subject with one case. */
+  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers,
+      Path directory) {
+    this(key, title, operation, servers, directory, () -> () -> {}, "");
+  }
+
+  /** A copy that counts as warmed up once another system with this key has run. */
+  SystemUnderTest withWarmUpKey(String sharedWarmUpKey) {
+    return new SystemUnderTest(key, cases, servers, directory, setup, sharedWarmUpKey);
+  }
+
+  /** Starts the subject's resources; close the result after the round. */
+  Handle open() throws BenchException, InterruptedException {
+    return setup.open();
+  }
+}

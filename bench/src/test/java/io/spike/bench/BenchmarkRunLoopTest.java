@@ -1,0 +1,83 @@
+package io.spike.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+
+class BenchmarkRunLoopTest {
+
+  private static final Duration SHORT = Duration.ofMillis(50);
+
+  @Test
+  void orderOfMeasuredSystemsReversesEachRound() throws Exception {
+    AtomicInteger calls = new AtomicInteger();
+    SystemUnderTest first = new SystemUnderTest("a", "first", () -> pause(calls), Stream::empty, Path.of(""));
+    SystemUnderTest second = new SystemUnderTest("b", "second", () -> pause(calls), Stream::empty, Path.of(""));
+    List<String> messages = new ArrayList<>();
+    List<Series> series = AlternatingRunner.run(List.of(first, second), 2, Duration.ZERO, SHORT, 3, 0, messages::add);
+    assertThat(messages).extracting(text -> text.substring(0, 1)).containsExactly("a", "b", "b", "a", "a", "b");
+    assertThat(series).extracting(Series::key).containsExactly("a", "b");
+    assertThat(series).allSatisfy(some -> assertThat(some.rounds()).hasSize(3));
+    assertThat(calls).hasPositiveValue();
+  }
+
+  @Test
+  void setupAndTeardownSurroundEachMeasurementOfSystem() throws Exception {
+    List<String> messages = new ArrayList<>();
+    SystemUnderTest withSetup = new SystemUnderTest("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""),
+        () -> {
+          messages.add("opened");
+          return () -> messages.add("closed");
+        }, "");
+    SystemUnderTest other = new SystemUnderTest("b", "second", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""));
+    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, 0, text -> messages.add(text.substring(0, 1)));
+    assertThat(messages).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
+  }
+
+  @Test
+  void medianRoundIsChosenByThroughput() {
+    List<Round> rounds = Stream.of(200, 1000, 50).map(BenchmarkRunLoopTest::round).toList();
+    Series series = new Series("a", "a", rounds);
+    assertThat(series.median()).isSameAs(rounds.getFirst());
+    assertThat(series.lowestRate()).isEqualTo(50);
+    assertThat(series.highestRate()).isEqualTo(1000);
+  }
+
+  @Test
+  void usageMeterReportsProcessCpuAndMemory() throws InterruptedException {
+    ResourceUsage.Meter meter = new ResourceUsage.Meter(Stream.of(ProcessHandle.current()), Path.of(""));
+    long end = System.nanoTime() + Duration.ofMillis(300).toNanos();
+    long sum = 0;
+    while (System.nanoTime() < end) {
+      sum += end;
+    }
+    Optional<ResourceUsage> used = meter.read();
+    assertThat(sum).isNotZero();
+    assertThat(used).hasValueSatisfying(usage -> {
+      assertThat(usage.servers()).isPositive();
+      assertThat(usage.residentBytes()).isGreaterThan(1 << 20);
+    });
+    assertThat(new ResourceUsage.Meter(Stream.empty(), Path.of("")).read()).isEmpty();
+  }
+
+  private static Round round(int completed) {
+    Histogram latencies = new Histogram(3);
+    latencies.recordValueWithCount(1, completed);
+    return new Round(1, Duration.ofSeconds(1), latencies, Map.of());
+  }
+
+  private static void pause(AtomicInteger calls) {
+    calls.incrementAndGet();
+    LockSupport.parkNanos(1_000_000);
+  }
+}

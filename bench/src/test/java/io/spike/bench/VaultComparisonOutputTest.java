@@ -1,0 +1,51 @@
+package io.spike.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+class VaultComparisonOutputTest {
+
+  /** One round of a single request for each duration. */
+  private static Series series(String key, int... millis) {
+    return new Series(key, key, Arrays.stream(millis).mapToObj(time -> Round.ofSingleOperation(Duration.ofMillis(time))).toList());
+  }
+
+  @Test
+  void tableShowsMediansRangesAndRatioToVault() {
+    Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2, 4, 5), series("spike-connect", 10)),
+        List.of(series("vault-put", 10, 10, 10), series("etcd-put", 1, 1, 1)));
+    List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 64).text().lines()
+        .map(line -> line.strip().replaceAll(" {2,}", "|")).toList();
+    assertThat(lines).startsWith("Requests per second|SPIKE|Vault|etcd|SPIKE / Vault",
+        "put, 64 clients|250 (200-500)|100 (100-100)|1000 (1000-1000)|2.50 (2.00-5.00)")
+        .contains("get, new connection each|100|-|-|-");
+  }
+
+  @Test
+  void tableOmitsRatioWithoutVault() {
+    Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2)), List.of());
+    assertThat(new ComparisonTable(report, List.of("SPIKE"), 8).text()).contains("put, 8 clients")
+        .doesNotContain("Vault", "Target", "NaN");
+  }
+
+  @Test
+  void plotDrawsAllClustersOnOneScale() throws Exception {
+    String svg = ThroughputPlot.draw("Title", Duration.ofSeconds(5), List
+        .of(new ThroughputPlot.Line("SPIKE", List.of(0.0, 1000.0)),
+            new ThroughputPlot.Line("Vault", List.of(500.0, 500.0))));
+    NodeList lines = DocumentBuilderFactory.newInstance().newDocumentBuilder()
+        .parse(new ByteArrayInputStream(svg.getBytes(UTF_8))).getElementsByTagName("polyline");
+    assertThat(((Element) lines.item(0)).getAttribute("points")).isEqualTo("224,280 544,40");
+    assertThat(((Element) lines.item(1)).getAttribute("points")).isEqualTo("224,160 544,160");
+    assertThat(svg).contains(">1,000<", ">10 s<", ">SPIKE<", ">Vault<");
+  }
+}

@@ -1,0 +1,36 @@
+package io.spike.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FaultHarnessOptionsTest {
+
+  private static Options parse(String line) {
+    return Options.parse(List.of(line.split(" ", -1)), Path.of("/checkout"));
+  }
+
+  @Test
+  void dockerSoakOmitsUpgradeScenario() {
+    Options options = parse("--backend docker --hours 1.5");
+    assertThat(options.soakDuration()).isEqualTo(Duration.ofMinutes(90));
+    assertThat(options.scenarios()).hasSize(Scenario.values().length - 2).doesNotContain(Scenario.UPGRADE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"--scenario crash,crush|not 'crush'", "--hours 0|--hours must be a number",
+      "--hours NaN|--hours must be a number", "--rounds x|--rounds must be a whole number", "--seed|needs a value",
+      "--fast|unknown option", "--backend docker --scenario upgrade|needs --backend netns",
+      "--broken skip-fsync --hours 1|cannot be combined", "--seed 1 --seed 2|more than once",
+      "--runs 2 --hours 1|cannot be combined", "--release 7814bfe|a --scenario other than upgrade",
+      "--upgrade-from main|not 'main'"})
+  void invalidOptionsAreExplained(String line, String message) {
+    assertThatIllegalArgumentException().isThrownBy(() -> parse(line)).withMessageContaining(message);
+  }
+}

@@ -1,0 +1,45 @@
+package io.spike.chaos.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.chaos.fault.Fault;
+import io.spike.chaos.fault.Schedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FaultScenarioTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void seedDeterminesSchedule(Scenario scenario) {
+    Schedule first = scenario.schedule(7, 2);
+    assertThat(scenario.schedule(7, 2)).isEqualTo(first).isNotEqualTo(scenario.schedule(8, 2));
+  }
+
+  @Test
+  void diskLossScenarioCoversBothClusterSizesWithAndWithoutSnapshots() {
+    assertThat(LongStream.range(5, 9).mapToObj(seed -> Scenario.LOST_DISKS.clusterSpec(Path.of("spike"), seed).nodes()
+        + " " + Scenario.LOST_DISKS.hasSnapshots(seed)))
+        .containsExactlyInAnyOrder("3 true", "3 false", "5 true", "5 false");
+  }
+
+  @Test
+  void everyFaultBelongsToSomeScenario() {
+    assertThat(Arrays.stream(Scenario.values()).flatMap(scenario -> scenario.faults().stream()))
+        .contains(Fault.values());
+  }
+
+  @Test
+  void documentationListsEveryScenarioFaultAndInjectedBug() throws IOException {
+    assertThat(Files.readString(Path.of("../docs/fault-testing.md"))).contains(
+        Stream.of(Scenario.values(), Fault.values(), Defect.values()).flatMap(Arrays::stream)
+            .map(name -> "`" + name + "`").toList());
+  }
+}

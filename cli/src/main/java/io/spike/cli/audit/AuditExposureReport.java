@@ -1,0 +1,187 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditQuery;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesRequest;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.TimeRangeFlags;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.client.Audit;
+import io.spike.identity.SpiffeId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: report which identity has
+ * seen which version of which secret. A {@link SecretUse} sums up one identity's reads or writes of one version; its
+ * {@code carried} field says which of those values a later version still has.
+ */
+public final class AuditExposureReport extends ClusterVerb {
+
+  private static final String IGNORE_KEY = "--ignore-key";
+  private static final int TABLE_COLUMNS = 9;
+
+  private final Supplier<Command> command;
+  private final int arguments;
+  private final String emptyMessage;
+  private final Query query;
+
+  /** The audit query to run. */
+  private interface Query {
+    List<SecretUse> run(QueryContext context) throws CommandException;
+  }
+
+  /** @param audit reports to {@code gaps} */
+  private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments, TimeRangeFlags timeRange,
+      List<String> ignoredKeys) {
+
+    List<SecretUse> fetchUses(String path, String actor) {
+      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys));
+    }
+  }
+
+  private AuditExposureReport(Supplier<Command> command, int arguments, String emptyMessage, Query query) {
+    super(/* write= */ false);
+    this.command = command;
+    this.arguments = arguments;
+    this.emptyMessage = emptyMessage;
+    this.query = query;
+  }
+
+  /** {@code who-read}. */
+  public static AuditExposureReport whoRead() {
+    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("who-read", "<path>",
+        "Show who read a secret: which version, how often and under which policy.",
+        "The GRANT column is the log position at which the policy was written; 'spike operator log' shows its author."
+            + "\n\nExample:" + "\n  spike audit who-read tenants/acme/db/creds --since 7d")),
+        1,
+        "no reads of this secret are recorded",
+        AuditExposureReport::readers);
+  }
+
+  /** {@code blast-radius}. */
+  public static AuditExposureReport blastRadiusCommand() {
+    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id>",
+        "List the secrets exposed to an identity, and which of them to rotate.",
+        "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
+        "version that is still readable does." + "\n\nExample:"
+            + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
+        1, "no secrets are recorded as exposed to this identity", AuditExposureReport::blastRadius);
+  }
+
+  /** {@code rotation-debt}. */
+  public static AuditExposureReport rotationDebt() {
+    return new AuditExposureReport(() -> TimeRangeFlags.addSinceTo(Command.named("rotation-debt", "",
+        "List secrets to rotate because an identity that knows them has lost access.",
+        "A secret leaves the list once a new version changes all of the exposed values.")), 0,
+        "no secrets need rotation", context -> context.fetchUses("", ""));
+  }
+
+  private static List<SecretUse> readers(QueryContext context) throws CommandException {
+    String path = context.arguments.getFirst();
+    if (path.isEmpty())
+      throw CommandException.usage("the path is empty.");
+    return context.fetchUses(path, "").stream().filter(SecretUse::read).toList();
+  }
+
+  /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
+  static String requireSpiffeId(String text) throws CommandException {
+    try {
+      return SpiffeId.parse(text).toString();
+    } catch (IllegalArgumentException e) {
+      throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
+    }
+  }
+
+  private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
+    String id = requireSpiffeId(context.arguments.getFirst());
+    Console console = context.console;
+    TimeRangeFlags timeRange = context.timeRange;
+    List<SecretUse> uses = context.fetchUses("", id);
+    Map<String, Long> operations = context.audit.count(new AuditQuery(null, id, "", "", "", "", "", "", "",
+        timeRange.since(), timeRange.until(), 0, 0, "", 0, "operation"));
+    boolean complete = context.gaps.isEmpty();
+    if (!operations.isEmpty()) {
+      console.notice((complete ? "requests by this identity: " : "requests by this identity (incomplete): ")
+          + operations.entrySet().stream()
+              .map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", ")));
+    } else if (complete) {
+      console.notice("no requests by " + id + " are recorded");
+    }
+    List<SecretUse> usesToRotate = uses.stream().filter(use -> use.state() == State.CURRENT).toList();
+    List<SecretUse> tenantExports = usesToRotate.stream().filter(use -> use.exported() && use.version() == 0).toList();
+    tenantExports.forEach(use -> console.notice(
+        "this identity exported " + use.path() + ", most recently at " + use.last().truncatedTo(ChronoUnit.SECONDS)
+            + "; rotate every secret there that still has a value from that time"));
+    long secrets = usesToRotate.stream().filter(use -> !tenantExports.contains(use)).map(SecretUse::path).distinct().count();
+    if (secrets > 0) {
+      console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
+    } else if (tenantExports.isEmpty()) {
+      console.notice(complete
+          ? "no secrets need rotation"
+          : "cannot determine whether secrets need rotation: the records are incomplete");
+    }
+    return uses;
+  }
+
+  private static @Nullable String noteColumn(SecretUse use) {
+    String reusedValues = describeReusedValues(use);
+    if (use.tokenOf().isEmpty())
+      return reusedValues;
+    return "with the token of " + use.tokenOf() + (reusedValues == null ? "" : "; " + reusedValues);
+  }
+
+  /** Why a version shares another version's state. */
+  private static @Nullable String describeReusedValues(SecretUse use) {
+    SecretUse.Carried reusedValues = use.carried();
+    if (reusedValues == null)
+      return null;
+    if (reusedValues.assumed())
+      return "assumed in version " + reusedValues.version() + ": version " + use.version()
+          + " was destroyed or pruned, so values cannot be compared";
+    return "still in version " + reusedValues.version() + ": " + (reusedValues.keys().isEmpty()
+        ? reusedValues.keyCount() + (reusedValues.keyCount() == 1 ? " key" : " keys")
+        : String.join(", ", reusedValues.keys()));
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return RowPrinter.addTo(command.get()
+        .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
+            .repeatable()));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    List<String> given = parsed.arguments(arguments, arguments);
+    Format format = RowPrinter.format(parsed);
+    TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
+    return client -> {
+      AuditGapCollector gaps = new AuditGapCollector();
+      List<SecretUse> uses = query
+          .run(new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
+      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count", "last",
+          "actor",
+          "policy", "grant", "first", "allowed", "note");
+      if (uses.stream().anyMatch(use -> noteColumn(use) != null))
+        rows.showLastColumn();
+      for (SecretUse use : uses) {
+        rows.printRow(use.path(), use.version(), use.state().wire(),
+            use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
+            use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
+            noteColumn(use));
+      }
+      return rows.finish(console, emptyMessage, gaps);
+    };
+  }
+}

@@ -1,0 +1,51 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditGap;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.output.Format;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Collects what an audit result leaves out and reports it: on standard error, in the output itself so that a saved file shows it too,
+ * and by the exit code.
+ */
+public final class AuditGapCollector implements Consumer<AuditGap> {
+
+  private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
+
+  @Override
+  public void accept(AuditGap gap) {
+    gaps.put(List.of(gap.reason(), gap.tenant()), gap);
+  }
+
+  /** Whether the result is complete. */
+  public boolean isEmpty() {
+    return gaps.isEmpty();
+  }
+
+  private Collection<AuditGap> all() {
+    return gaps.values();
+  }
+
+  /** Ends text or JSON lines output; returns the exit code. */
+  public int finishOutput(Console console, Format format) {
+    return finishOutput(console, format, 1);
+  }
+
+  /** @param columns number of CSV columns */
+  int finishOutput(Console console, Format format, int columns) {
+    all().forEach(gap -> RowPrinter.printGap(console.out(), format, columns, gap));
+    return printNotices(console);
+  }
+
+  /** Reports only on standard error, and returns the exit code. */
+  int printNotices(Console console) {
+    all().forEach(gap -> console.notice("incomplete: " + gap.message()));
+    return isEmpty() ? ExitCode.OK : ExitCode.INCOMPLETE;
+  }
+}

@@ -1,0 +1,206 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditQuery;
+import io.spike.api.AuditRecord;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.EntryPosition;
+import io.spike.cli.command.TimeRangeFlags;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code spike audit query} command: lists or counts the audit records that match a filter, and can write a proof
+ * of the result. A record's presenter is the client certificate that presented the actor's token.
+ */
+public final class AuditQueryCommand extends ClusterVerb {
+
+  private static final String ACTOR = "--actor";
+  private static final String LOGIN = "--login";
+  private static final String PATH = "--path";
+  private static final String PREFIX = "--prefix";
+  private static final String TENANT = "--tenant";
+  private static final String OPERATION = "--operation";
+  private static final String OUTCOME = "--outcome";
+  private static final String POLICY = "--policy";
+  private static final String REQUEST = "--request";
+  private static final String NODE = "--node";
+  private static final String FROM = "--from";
+  private static final String TO = "--to";
+  private static final String LIMIT = "--limit";
+  private static final String COUNT = "--count";
+  private static final String GROUP_BY = "--group-by";
+  private static final String PROVE = "--prove";
+  private static final String EMPTY_MESSAGE = "no matching records";
+  private static final int LIMIT_DEFAULT = 100;
+  private static final int TABLE_COLUMNS = 9;
+  /** Records between checks for a closed output pipe. */
+  private static final int RECORDS_PER_OUTPUT_CHECK = 100;
+
+  public AuditQueryCommand() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return WitnessCosigner.addTo(RowPrinter.addTo(TimeRangeFlags.addTo(Command.named("query", "",
+        "Search the audit log, newest first.",
+        "Reads appear after about a second. Identical reads within a second may share one record with a count.",
+        "--prove also writes the results to a file, with all other records in the same range of log entries",
+        "(at most 1000 entries), so omissions are detectable. Check it offline with 'spike audit verify'."
+            + "\n\nExamples:" + "\n  spike audit query --path tenants/acme/db/creds --since 1h"
+            + "\n  spike audit query --login '*:alice@example.com' --since 1d"
+            + "\n  spike audit query --outcome denied --since 1d --group-by actor")
+        .with(Flag.value("SPIFFE-ID", "filter by caller", ACTOR))
+        .with(Flag.value("PATTERN", "filter by the caller's login, ISSUER:SUBJECT; * matches any text", LOGIN))
+        .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
+        .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
+        .with(
+            Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT).allowingEmpty())
+        .with(Flag.value("WORDS", "filter by operation, such as 'secret get', or 'secret' for all secret operations",
+            OPERATION))
+        .with(Flag.value("OUTCOME", "filter by outcome: done, failed, denied or another error code", OUTCOME))
+        .with(Flag.value("NAME", "filter by the policy that allowed the request; TENANT/NAME for a tenant's policy",
+            POLICY))
+        .with(Flag.value("ID", "filter by request ID", REQUEST))
+        .with(Flag.value("NODE", "filter by the node that served the request; excludes successful writes", NODE))
+        .with(Flag.value("POSITION", "first log entry to search", FROM))
+        .with(Flag.value("POSITION", "last log entry to search", TO))
+        .with(Flag.value("N", "maximum number of records; 0 for no limit", LIMIT).withDefault(LIMIT_DEFAULT))
+        .with(Flag.toggle("print only the number of matching records", COUNT))
+        .with(Flag
+            .value("FIELD",
+                "count records by one of: " + String.join(", ", AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size())),
+                GROUP_BY)
+            .withChoices(AuditQuery.GROUPS.subList(1, AuditQuery.GROUPS.size()).toArray(String[]::new)))
+        .with(Flag.value("FILE", "write a proof of the results to this file", PROVE)))));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    Format format = RowPrinter.format(parsed);
+    int limit = parsed.number(LIMIT);
+    if (limit < 0)
+      throw CommandException.usage(LIMIT + " must be 0 or more.");
+    TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
+    String group = parsed.value(GROUP_BY, parsed.has(COUNT) ? AuditQuery.ALL : "");
+    if (!group.isEmpty() && !AuditQuery.GROUPS.contains(group))
+      throw CommandException.usage(GROUP_BY + " must be one of " + String.join(", ", AuditQuery.GROUPS) + ".");
+    String actor = parsed.has(ACTOR) ? AuditExposureReport.requireSpiffeId(parsed.value(ACTOR, "")) : "";
+    if (parsed.has(LIMIT) && !group.isEmpty())
+      throw CommandException
+          .usage(LIMIT + " cannot be used with " + COUNT + " or " + GROUP_BY + ", which count all records.");
+    EntryPosition from = EntryPosition.of(parsed, FROM);
+    EntryPosition to = EntryPosition.of(parsed, TO);
+    from.requireNotAfter(to);
+    AuditQuery query = new AuditQuery(parsed.has(TENANT) ? parsed.value(TENANT, "") : null, actor,
+        parsed.value(PATH, ""), parsed.value(PREFIX, ""), parsed.value(OPERATION, ""), parsed.value(OUTCOME, ""),
+        parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), timeRange.since(), timeRange.until(),
+        from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group,
+        parsed.value(LOGIN, ""));
+    String file = parsed.value(PROVE, "");
+    WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
+    if (file.isEmpty() && cosigner != WitnessCosigner.NONE)
+      throw CommandException.usage("--witness requires " + PROVE + ": a witness signs only proofs.");
+    if (!file.isEmpty() && (parsed.has(LIMIT) || !group.isEmpty()))
+      throw CommandException.usage(PROVE + " covers all matching records and cannot be used with " + LIMIT + ", "
+          + COUNT + " or " + GROUP_BY + ".");
+    return client -> {
+      from.requireInLog(client);
+      to.requireInLog(client);
+      try {
+        if (!file.isEmpty())
+          return prove(client, console, format, query, cosigner, file);
+        return group.isEmpty() ? printRecords(client, console, format, query, limit) : printCounts(client, console, format, query);
+      } catch (SpikeException e) {
+        // Only the tenant can be missing.
+        if (e.kind() == SpikeException.Kind.NOT_FOUND)
+          throw new CommandException(ExitCode.NOT_FOUND, query.tenant() == null
+              ? "Your tenant does not exist yet."
+              : "Tenant '" + query.tenant() + "' does not exist.");
+        throw e;
+      }
+    };
+  }
+
+  private static int prove(SpikeClient client, Console console, Format format, AuditQuery query, WitnessCosigner cosigner,
+      String file) throws CommandException {
+    AuditGapCollector gaps = new AuditGapCollector();
+    List<AuditRecord> records = QueryProofWriter.write(client, query, gaps, cosigner, file, console);
+    RowPrinter rows = newRowPrinter(console, format);
+    records.forEach(record -> print(rows, format, record));
+    return rows.finish(console, EMPTY_MESSAGE, gaps);
+  }
+
+  private static RowPrinter newRowPrinter(Console console, Format format) {
+    return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count", "outcome",
+        "actor",
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
+  }
+
+  private static int printRecords(SpikeClient client, Console console, Format format, AuditQuery query, int limit)
+      throws CommandException {
+    RowPrinter rows = newRowPrinter(console, format);
+    int[] printed = {0};
+    AuditGapCollector gaps = new AuditGapCollector();
+    client.audit().onGap(gaps).query(query, record -> {
+      if (limit > 0 && printed[0] == limit) {
+        console.notice("showing the newest " + limit + " records; use " + LIMIT + " 0 to show all");
+        return false;
+      }
+      printed[0]++;
+      print(rows, format, record);
+      return printed[0] % RECORDS_PER_OUTPUT_CHECK != 0 || !console.out().checkError();
+    });
+    int exitCode = rows.finish(console, EMPTY_MESSAGE, gaps);
+    console.flush();
+    return exitCode;
+  }
+
+  private static void print(RowPrinter rows, Format format, AuditRecord record) {
+    // The table has no column for the presenter or the login.
+    String actor = format == Format.HUMAN
+        ? record.actor() + optionalSuffix("presented by", record.presenter()) + optionalSuffix("login", record.login())
+        : record.actor();
+    rows.printRow(record.time(), record.operation(), record.path(), nullIfZero(record.version()), record.count(),
+        record.outcome().isEmpty() ? "done" : record.outcome(), actor, record.policy(), record.position(),
+        record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter(),
+        record.login());
+  }
+
+  private static String optionalSuffix(String label, String value) {
+    return value.isEmpty() ? "" : " (" + label + " " + value + ")";
+  }
+
+  private static @Nullable Long nullIfZero(long number) {
+    return number == 0 ? null : number;
+  }
+
+  private static int printCounts(SpikeClient client, Console console, Format format, AuditQuery query) {
+    AuditGapCollector gaps = new AuditGapCollector();
+    Map<String, Long> counts = client.audit().onGap(gaps).count(query);
+    if (query.groupBy().equals(AuditQuery.ALL)) {
+      long total = counts.getOrDefault(AuditQuery.ALL, 0L);
+      if (format == Format.HUMAN) {
+        console.out().println(total);
+        return gaps.printNotices(console);
+      }
+      counts = Map.of(AuditQuery.ALL, total);
+    }
+    RowPrinter rows = new RowPrinter(console.out(), format, 2, "count",
+        query.groupBy().equals(AuditQuery.ALL) ? "of" : query.groupBy());
+    counts.entrySet().stream().sorted((a, b) -> Long.compare(b.getValue(), a.getValue()))
+        .forEach(each -> rows.printRow(each.getValue(), each.getKey()));
+    return rows.finish(console, EMPTY_MESSAGE, gaps);
+  }
+}

@@ -1,0 +1,105 @@
+package io.spike.cli.audit;
+
+import io.spike.api.AuditFindings;
+import io.spike.api.AuditPage;
+import io.spike.api.AuditQuery;
+import io.spike.api.AuditRecord;
+import io.spike.api.AuditSpan;
+import io.spike.api.wire.AuditCodecs;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.Audit;
+import io.spike.client.SpikeClient;
+import io.spike.client.audit.FindingsVerifier;
+import io.spike.client.audit.ProvenQuery;
+import io.spike.client.audit.UnprovenException;
+import io.spike.client.audit.VerifierKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes a query's results to a file, with a proof of the whole log range that the query covers. */
+final class QueryProofWriter {
+
+  /** Per file. */
+  private static final int MAX_ENTRIES = 1000;
+  /** The outcome of placeholders for missing records, which a proof cannot refer to. */
+  private static final String MISSING_OUTCOME = "missing";
+
+  private QueryProofWriter() {}
+
+  /**
+   * Finds all matching records and writes their proof.
+   *
+   * @param gaps collects omissions from the result
+   * @return the records, newest first
+   */
+  static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, WitnessCosigner cosigner, String file,
+      Console console) throws CommandException {
+    Audit audit = client.audit().onGap(gaps);
+    AuditPage page = audit.page(query);
+    long first = page.first();
+    long last = page.last();
+    requireProvableRange(first, last);
+    List<AuditRecord> records = new ArrayList<>(page.records());
+    if (!page.next().isEmpty())
+      audit.query(query.after(page.next()), records::add);
+    // A record can reach the log later than its timestamp.
+    for (AuditRecord record : records) {
+      first = Math.min(first, record.position().sequence());
+      last = Math.max(last, record.position().sequence());
+    }
+    requireProvableRange(first, last);
+    if (last > page.last()) {
+      // The range now includes entries that arrived during the search, whose records the search missed.
+      records.clear();
+      audit.query(endingAt(query, last), records::add);
+    }
+    long begin = first;
+    long end = last;
+    AuditSpan span = cosigner.cosign(client, () -> client.reports().span(begin, end), AuditSpan::checkpoint,
+        AuditSpan::withCheckpoint);
+    List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
+        .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
+    byte[] proofJson = AuditCodecs.FINDINGS
+        .encode(new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(query, end), found, span));
+    int undecidedCount = verifyProof(proofJson, client, query).undecided().size();
+    ProofFiles.write(file, proofJson, console);
+    if (undecidedCount > 0)
+      console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
+          + undecidedCount + " other records match, because the log stores the request IDs of writes only in blinded form");
+    if (query.until() != null)
+      console.notice("accesses just before --until may be recorded after the entries in the file; use a later "
+          + "--until to include them");
+    return records;
+  }
+
+  private static AuditQuery endingAt(AuditQuery query, long last) {
+    return new AuditQuery(query.tenant(), query.actor(), query.path(), query.prefix(), query.operation(),
+        query.outcome(), query.policy(), query.request(), query.node(), query.since(), query.until(), query.from(),
+        last, "", 0, "", query.login());
+  }
+
+  /** A file that verifiers would reject is not written. */
+  private static FindingsVerifier.Proven verifyProof(byte[] proofJson, SpikeClient client, AuditQuery query)
+      throws CommandException {
+    try {
+      return FindingsVerifier.verify(proofJson, VerifierKey.parse(client.logKey()));
+    } catch (UnprovenException e) {
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "The result cannot be proven: " + e.getMessage() + ". "
+          + (query.policy().contains("/")
+              ? "A proof cannot tell a tenant's policy from a system policy of the same name: use --tenant with the plain name."
+              : "Retry after all nodes are upgraded to this version, or prove the entries with 'spike audit "
+                  + "prove FIRST LAST'."));
+    }
+  }
+
+  private static void requireProvableRange(long first, long last) throws CommandException {
+    if (last < first)
+      throw CommandException.usage("the query covers no log entries, so there is nothing to prove; widen its range.");
+    if (last - first >= MAX_ENTRIES)
+      throw CommandException.usage("the query covers " + (last - first + 1) + " log entries (" + first + " to " + last
+          + "), but a proof is limited to " + MAX_ENTRIES
+          + "; narrow it with --since and --until, or with --from and --to.");
+  }
+}

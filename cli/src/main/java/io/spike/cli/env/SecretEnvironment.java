@@ -1,0 +1,164 @@
+package io.spike.cli.env;
+
+import io.spike.api.SecretValues;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
+import java.util.regex.Pattern;
+
+/** Secrets as environment variables. Values are UTF-8 without NUL. Not thread-safe. */
+public final class SecretEnvironment implements AutoCloseable {
+
+  /** The flag that turns keys into variable names. */
+  public static final String ENV_NAMES = "--env-names";
+  private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+  /** Docker's line buffer size for env files, in bytes. */
+  private static final int MAX_DOCKER_LINE_BYTES = 64 * 1024;
+
+  /** Linux's limit, including the name, '=' and NUL. */
+  private static final int MAX_VARIABLE_BYTES = 128 * 1024;
+
+  private record Variable(String path, String key, byte[] value) {}
+
+  private final SortedMap<String, Variable> byName = new TreeMap<>();
+  private final List<SecretValues> secrets = new ArrayList<>();
+  private final boolean convertsNames;
+  private final Console console;
+
+  public SecretEnvironment(ParsedArguments parsed, Console console) {
+    this.convertsNames = parsed.has(ENV_NAMES);
+    this.console = console;
+  }
+
+  public static Command addTo(Command command) {
+    return command
+        .with(Flag.toggle("convert keys to environment variable names: tls.crt becomes TLS_CRT", ENV_NAMES));
+  }
+
+  /** Takes ownership of a secret's values. They override earlier ones with the same name, with a warning. */
+  public void add(String path, SecretValues values) throws CommandException {
+    secrets.add(values);
+    for (String key : values.names()) {
+      add(path, key, values);
+    }
+  }
+
+  /** As {@link #add(String, SecretValues)}, for one existing key. */
+  public void add(String path, String key, SecretValues values) throws CommandException {
+    secrets.add(values);
+    byte[] value = values.utf8(key);
+    if (value == null)
+      return;
+    for (byte b : value) {
+      if (b == 0)
+        throw invalidValue(path, key, "contains a NUL character, which is not allowed in an environment variable");
+    }
+    String name = convertsNames ? toVariableName(key) : key;
+    if (!NAME.matcher(name).matches())
+      throw CommandException.usage("the key '" + key + "' of " + path
+          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to " + toVariableName(key) + ".");
+    Variable before = byName.put(name, new Variable(path, key, value));
+    if (before == null)
+      return;
+    if (before.path.equals(path))
+      throw CommandException
+          .usage("the keys '" + before.key + "' and '" + key + "' of " + path + " both map to " + name + ".");
+    console.notice(name + " from " + path + " overrides the value from " + before.path);
+  }
+
+  private static CommandException invalidValue(String path, String key, String reason) {
+    return CommandException.usage("the value of '" + key + "' in " + path + " " + reason + ".");
+  }
+
+  private static String toVariableName(String key) {
+    String name = key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
+    return Character.isDigit(name.charAt(0)) ? "_" + name : name;
+  }
+
+  /** The variables for a program; this object still owns the values. Throws if the OS would reject one. */
+  public SortedMap<String, byte[]> forPrograms() throws CommandException {
+    SortedMap<String, byte[]> all = new TreeMap<>();
+    for (var entry : byName.entrySet()) {
+      Variable variable = entry.getValue();
+      if (entry.getKey().length() + variable.value.length + 2 > MAX_VARIABLE_BYTES)
+        throw invalidValue(variable.path, variable.key, "exceeds the limit of " + MAX_VARIABLE_BYTES
+            + " bytes for an environment variable; write it to a file with 'spike secret get -o FILE'");
+      all.put(entry.getKey(), variable.value);
+    }
+    return all;
+  }
+
+  /** For {@code set -a; . FILE}: single-quoted, so that the shell expands and runs nothing. */
+  public byte[] forShells() {
+    return lines((out, b) -> {
+      if (b == '\'') {
+        out.writeBytes("'\\''".getBytes(StandardCharsets.US_ASCII));
+      } else {
+        out.write(b);
+      }
+    }, "'");
+  }
+
+  /** For Node's dotenv and python-dotenv; throws for a value that one of them would read differently. */
+  public byte[] forDotenv() throws CommandException {
+    StringBuilder text = new StringBuilder();
+    for (var entry : byName.entrySet()) {
+      Variable variable = entry.getValue();
+      String written = DotenvValue.of(new String(variable.value, StandardCharsets.UTF_8))
+          .orElseThrow(
+              () -> invalidValue(variable.path, variable.key,
+                  "has quotes, backslashes or dollar signs that dotenv libraries parse differently; use 'spike "
+                      + "run', -f json or -f env"));
+      text.append(entry.getKey()).append('=').append(written).append('\n');
+    }
+    return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** For {@code docker run --env-file}, which reads each line literally. */
+  public byte[] forDocker() throws CommandException {
+    for (var entry : byName.entrySet()) {
+      Variable variable = entry.getValue();
+      byte[] value = variable.value;
+      for (byte b : value) {
+        if (b == '\n')
+          throw invalidValue(variable.path, variable.key,
+              "has multiple lines, which Docker env files do not support; use -f env with a shell");
+      }
+      if (value.length > 0 && value[value.length - 1] == '\r')
+        throw invalidValue(variable.path, variable.key,
+            "ends with a carriage return, which Docker strips; use -f env with a shell");
+      if (entry.getKey().length() + 1 + value.length >= MAX_DOCKER_LINE_BYTES)
+        throw invalidValue(variable.path, variable.key,
+            "exceeds the line limit of " + MAX_DOCKER_LINE_BYTES + " bytes for Docker env files; -f env has no limit");
+    }
+    return lines(ByteArrayOutputStream::write, "");
+  }
+
+  private byte[] lines(ObjIntConsumer<ByteArrayOutputStream> writer, String quote) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    byName.forEach((name, variable) -> {
+      out.writeBytes((name + "=" + quote).getBytes(StandardCharsets.US_ASCII));
+      for (byte b : variable.value) {
+        writer.accept(out, b);
+      }
+      out.writeBytes((quote + "\n").getBytes(StandardCharsets.US_ASCII));
+    });
+    return out.toByteArray();
+  }
+
+  /** Wipes the values. */
+  @Override
+  public void close() {
+    secrets.forEach(SecretValues::close);
+  }
+}

@@ -1,0 +1,62 @@
+package io.spike.cli.export;
+
+import io.spike.api.LogEntry;
+import io.spike.api.Position;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Counts the log entries that were output without their details, because those could not be decrypted. */
+public final class MissingDetailsCounter {
+
+  private final Map<String, Gap> gaps = new LinkedHashMap<>();
+  private final Consumer<String> notices;
+
+  private record Gap(long count, Position first, Position last) {}
+
+  public MissingDetailsCounter(Consumer<String> notices) {
+    this.notices = notices;
+  }
+
+  /** Whether the details of the entry are missing now, and can be read later. */
+  static boolean isSealed(LogEntry entry) {
+    return reason(entry).equals(LogEntry.SEALED);
+  }
+
+  /** Nodes of earlier versions give no reason, so it is inferred from the parts. */
+  private static String reason(LogEntry entry) {
+    if (!entry.withheld().isEmpty())
+      return entry.withheld();
+    return entry.unopenedPart().map(part -> part.kept() ? LogEntry.SEALED : LogEntry.REMOVED).orElse("");
+  }
+
+  static String describeTenant(LogEntry entry) {
+    if (entry.tenant() == 0)
+      return "the cluster";
+    return entry.tenantName() == null ? "tenant number " + entry.tenant() : "tenant " + entry.tenantName();
+  }
+
+  public void recordOutput(LogEntry entry) {
+    String reason = reason(entry);
+    if (reason.isEmpty())
+      return;
+    String what = "of " + describeTenant(entry) + " (" + reason + ")";
+    Gap gap = gaps.merge(what, new Gap(1, entry.position(), entry.position()),
+        (earlier, one) -> new Gap(earlier.count + 1, earlier.first, one.last));
+    if (gap.count == 1)
+      notices.accept("entries " + what + " are output without their details, first at " + entry.position());
+  }
+
+  /** A one-clause summary; empty if none. */
+  public String summary() {
+    return gaps.entrySet().stream().map(each -> describe(each.getKey(), each.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String describe(String what, Gap gap) {
+    return gap.count == 1
+        ? "entry " + gap.first + " " + what + " has no details"
+        : gap.count + " entries " + what + " from " + gap.first + " to " + gap.last + " have no details";
+  }
+}

@@ -1,0 +1,81 @@
+package io.spike.cli.policy;
+
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.SimulateAnswer;
+import io.spike.api.SimulateAnswer.Effect;
+import io.spike.api.SimulateRequest;
+import io.spike.api.wire.RawJson;
+import io.spike.api.wire.SimulateCodecs;
+import io.spike.cli.audit.AuditGapCollector;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.TimeRangeFlags;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.client.SpikeClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Simulates policy changes against recorded accesses. */
+final class PolicyChangeSimulator {
+
+  /** Names policies to exclude. */
+  static final String WITHOUT = "--without";
+
+  private static final String SINCE = "--since";
+  private static final Duration DEFAULT_WINDOW = Duration.ofDays(30);
+
+  private PolicyChangeSimulator() {}
+
+  static Command addTo(Command command) {
+    return command
+        .with(Flag.value("TIME", "use requests since a timestamp, a date or a time ago (7d) (default: 30d)", SINCE));
+  }
+
+  static Instant since(ParsedArguments parsed) throws CommandException {
+    Instant since = TimeRangeFlags.of(parsed).since();
+    return since == null ? Instant.now().minus(DEFAULT_WINDOW) : since;
+  }
+
+  static List<Effect> fetchEffects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,
+      AuditGapCollector gaps) {
+    Map<List<Object>, Effect> all = new LinkedHashMap<>();
+    SimulateRequest request = new SimulateRequest(written, deleted, since, "");
+    while (true) {
+      SimulateAnswer page = client.reports().simulate(request);
+      for (Effect effect : page.effects()) {
+        all.merge(List.of(effect.actor(), effect.operation(), effect.path()), effect,
+            (newer, older) -> new Effect(newer.gains(), newer.actor(), newer.operation(), newer.path(), newer.rule(),
+                newer.count() + older.count(), newer.last()));
+      }
+      page.gaps().forEach(gaps);
+      if (page.next().isEmpty())
+        return List.copyOf(all.values());
+      request = new SimulateRequest(written, deleted, since, page.next());
+    }
+  }
+
+  /** Returns the exit code; a change takes precedence over a gap. */
+  static int print(Console console, Format format, List<Effect> effects, AuditGapCollector gaps) {
+    Renderer renderer = new Renderer(console.out(), format);
+    for (Effect effect : effects) {
+      renderer.printRecord(RawJson.of(SimulateCodecs.line(effect)), () -> console.out()
+          .println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
+              + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; requested " + effect.count()
+              + (effect.count() == 1 ? " time" : " times") + ", last "
+              + effect.last().truncatedTo(ChronoUnit.SECONDS)));
+    }
+    if (effects.isEmpty() && gaps.isEmpty())
+      console.hint("no recorded request would be affected");
+    int gapExitCode = gaps.finishOutput(console, format);
+    return effects.isEmpty() ? gapExitCode : ExitCode.CHANGES;
+  }
+}

@@ -1,0 +1,182 @@
+package io.spike.cli.secret;
+
+import io.spike.api.AttributeRules;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.ReadMetadataResponse;
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretInfo;
+import io.spike.api.SecretSettings;
+import io.spike.api.SecretType;
+import io.spike.api.WriteMetadataRequest;
+import io.spike.api.WriteTypedRequest;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * The copy of one secret, as planned from the state of both paths. It is carried out with check-and-set on that state.
+ *
+ * @param sourceMetadata the source's current version and metadata
+ * @param destinationMetadata the destination's current version and metadata
+ * @param withMetadata whether the destination gets the source's settings and attributes
+ * @param identical whether the destination already has the values and that metadata, as after an interrupted run
+ */
+record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata, ReadMetadataResponse destinationMetadata,
+    boolean withMetadata, boolean identical) {
+
+  /** Changes nothing, and reads values only if the destination has some. */
+  static SecretCopyPlan plan(SpikeClient client, String source, String destination, boolean withMetadata)
+      throws CommandException {
+    ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
+    if (sourceMetadata.currentVersion() == 0)
+      throw new CommandException(ExitCode.NOT_FOUND,
+          "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE + ".");
+    ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
+    CurrentSecret.requireWritable(destination, destinationMetadata.secret());
+    SecretCopyPlan transfer = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata, false);
+    transfer.checkAttributes();
+    if (destinationMetadata.currentVersion() == 0 || transfer.changesMetadata())
+      return transfer;
+    try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
+        TypedSecret destinationValues = readPlannedVersion(client, destination, destinationMetadata)) {
+      return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
+          sourceValues.json().isEquivalent(destinationValues.json()));
+    }
+  }
+
+  private void checkAttributes() throws CommandException {
+    if (isSourceWorkloadSecret() && !resultingAttributes().hasConsumerOf(sourceMetadata.secret().attributes()))
+      throw CommandException.usage(source + " is a workload secret, and --no-metadata would let other workloads read "
+          + "its values at " + destination + "; omit the flag.");
+    SecretAttributes old = destinationMetadata.secret().attributes();
+    if (old.type() == SecretType.WORKLOAD && !resultingAttributes().hasConsumerOf(old))
+      throw CommandException.usage(destination + " is bound to " + old.spiffeId() + ", and replacing it with " + source
+          + " would let others read its earlier versions; "
+          + (isSourceWorkloadSecret() ? "" : "use --no-metadata to keep the binding, or ")
+          + "change the binding first with 'spike secret metadata put'.");
+    String invalid = AttributeRules.check(destination, resultingAttributes());
+    if (invalid != null)
+      throw CommandException.usage(
+          source + " cannot be written to " + destination + ": " + invalid
+              + "; use --no-metadata for only the values.");
+  }
+
+  /** The planned version, even outside its validity period if the caller may read it then. */
+  private static TypedSecret readPlannedVersion(SpikeClient client, String path, ReadMetadataResponse planned)
+      throws CommandException {
+    SecretAttributes attributes = planned.secret().attributes();
+    if (attributes.notBefore() == null && attributes.expirationDate() == null)
+      return TypedSecret.read(client, path, planned.currentVersion());
+    try (CurrentSecret current = CurrentSecret.read(client, path).orElseThrow(() -> concurrentChangeError(path, "read"))) {
+      if (current.info().version() != planned.currentVersion())
+        throw concurrentChangeError(path, "read");
+      return new TypedSecret(path, new ReadJsonResponse(planned.currentVersion(), current.data().bytes(), null));
+    }
+  }
+
+  private static CommandException concurrentChangeError(String path, String action) {
+    return new CommandException(ExitCode.CONFLICT, path + " was changed by another client while this command "
+        + "was running, and was not " + action + "; check it, then run the command again.");
+  }
+
+  private boolean isSourceWorkloadSecret() {
+    return sourceMetadata.secret().attributes().type() == SecretType.WORKLOAD;
+  }
+
+  /** The attributes that the destination ends up with. */
+  private SecretAttributes resultingAttributes() {
+    return (withMetadata ? sourceMetadata : destinationMetadata).secret().attributes();
+  }
+
+  /** Whether it replaces a current version, or metadata that was set on a path without one. */
+  boolean overwrites() {
+    return destinationMetadata.currentVersion() != 0
+        ? !identical
+        : (changesSettings() && !destinationMetadata.settings().equals(SecretSettings.NONE))
+            || (changesAttributes() && !destinationMetadata.secret().attributes().equals(SecretAttributes.NONE));
+  }
+
+  private boolean changesMetadata() {
+    return changesSettings() || changesAttributes();
+  }
+
+  private boolean changesSettings() {
+    return withMetadata && !destinationMetadata.settings().equals(sourceMetadata.settings());
+  }
+
+  private boolean changesAttributes() {
+    return !resultingAttributes().equals(destinationMetadata.secret().attributes());
+  }
+
+  /** Writes the settings first, because a lifetime applies only to versions that are written after it is set. */
+  void copy(SpikeClient client) throws CommandException {
+    // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
+    if ((identical || changesSettings()) && !CurrentSecret.metadata(client, destination).equals(destinationMetadata))
+      throw concurrentChangeError(destination, "overwritten");
+    if (identical)
+      return;
+    try (TypedSecret values = readPlannedVersion(client, source, sourceMetadata)) {
+      // The source may have been bound to a workload since the plan.
+      if (!CurrentSecret.metadata(client, source).secret().attributes().equals(sourceMetadata.secret().attributes()))
+        throw concurrentChangeError(source, "copied");
+      if (changesSettings())
+        copySettings(client);
+      if (changesAttributes() || isSourceWorkloadSecret()) {
+        writeWithAttributes(client, values);
+      } else {
+        values.writeTo(client, destination, destinationMetadata.currentVersion());
+      }
+    } catch (SpikeException e) {
+      throw FolderOperations.writeError(e, destination,
+          "The values " + (e.outcomeUnknown() ? "may have been" : "were not") + " written to " + destination
+              + (changesSettings() ? "; its metadata was." : "."));
+    }
+  }
+
+  /** One atomic write, so that the values are never readable without the binding and the validity period. */
+  private void writeWithAttributes(SpikeClient client, TypedSecret values) throws CommandException {
+    // Copying the settings has changed the revision.
+    SecretInfo latest = changesSettings() ? client.readMetadata(destination).secret() : destinationMetadata.secret();
+    if (latest.version() != destinationMetadata.currentVersion() || !latest.attributes().equals(destinationMetadata.secret().attributes()))
+      throw concurrentChangeError(destination, "overwritten");
+    byte[] data = values.json().isNull() ? RawJson.object(Map.of()) : values.json().bytes();
+    try (WriteTypedRequest request = new WriteTypedRequest(destination, resultingAttributes(), data, latest.revision(), null,
+        null)) {
+      client.call(SecretEndpoints.WRITE_TYPED, request);
+    }
+  }
+
+  private void copySettings(SpikeClient client) throws CommandException {
+    SecretSettings settings = sourceMetadata.settings();
+    List<String> removed = destinationMetadata.settings().customMetadata().keySet().stream()
+        .filter(key -> !settings.customMetadata().containsKey(key)).toList();
+    try {
+      client.writeMetadata(new WriteMetadataRequest(destination, settings.maxVersions(), settings.casRequired(),
+          settings.deleteVersionAfter().isEmpty() ? "0" : settings.deleteVersionAfter(), settings.customMetadata(),
+          removed));
+    } catch (SpikeException e) {
+      throw FolderOperations.writeError(e, destination, e.outcomeUnknown()
+          ? "The metadata may have been written to " + destination + "; the values were not."
+          : "Nothing was written to " + destination + "; use --no-metadata to copy only the values.");
+    }
+  }
+
+  /** Deletes all versions, so that readers do not fall back to an older one. */
+  void deleteSource(SpikeClient client) throws CommandException {
+    try {
+      client.delete(new RemoveVersionsRequest(source, List.of(), true, OptionalLong.of(sourceMetadata.currentVersion())));
+    } catch (SpikeException e) {
+      throw FolderOperations.writeError(e, source,
+          "Version " + sourceMetadata.currentVersion() + " of " + source + " was copied to " + destination + ", and the source "
+              + (e.outcomeUnknown() ? "may have been deleted." : "was not deleted.")
+              + (e.currentVersion().orElse(0) == 0 ? "" : " Use --overwrite to move its current version."));
+    }
+  }
+}

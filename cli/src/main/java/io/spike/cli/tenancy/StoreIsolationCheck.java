@@ -1,0 +1,202 @@
+package io.spike.cli.tenancy;
+
+import io.spike.api.ExplainRequest;
+import io.spike.api.LintAnswer.Finding;
+import io.spike.api.ListNamesAnswer;
+import io.spike.api.ListNamesRequest;
+import io.spike.api.TenantDetails;
+import io.spike.api.TenantGrantsAnswer.Grant;
+import io.spike.api.TenantLimit;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One isolation check. IDs are stable. Levels follow the Kubernetes multi-tenancy benchmarks: 1 for any shared cluster,
+ * 2 if tenants distrust each other, 3 if they distrust the operator.
+ */
+enum StoreIsolationCheck {
+  /** No system policy covers more than one tenant. */
+  POLICY_CROSSES_TENANTS("policy-crosses-tenants", "isolation", 1,
+      "start pathPattern with ^tenants/<name>/, or delete the policy") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.findings("crosses-tenants");
+    }
+  },
+  /** No system or tenant policy matches more identities or paths than it appears to. */
+  POLICY_LOOSE_PATTERN("policy-loose-pattern", "isolation", 1,
+      "start patterns with ^, end them with $ or .*, and escape dots as \\.") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return Stream.concat(store.findings("unanchored").stream(), store.findings("unescaped-dot").stream()).distinct()
+          .toList();
+    }
+  },
+  /** Identities of another tenant, or of none, cannot read or change a tenant's secrets. Evaluated by the cluster. */
+  FOREIGN_IDENTITY_ALLOWED("foreign-identity-allowed", "isolation", 1,
+      "find the policy with 'spike policy explain', and restrict its spiffeidPattern to the tenant") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      List<String> violations = new ArrayList<>();
+      for (TenantDetails tenant : store.tenants) {
+        List<String> paths = store.pathsToProbe(tenant);
+        for (String idPath : List.of("/tenant/" + store.otherTenantName(tenant) + "/workload/tenancy-check", "/tenancy-check")) {
+          store.describeAllowedAccess(idPath, paths, "read").ifPresent(violations::add);
+          store.describeAllowedAccess(idPath, paths, "write").or(() -> store.describeAllowedAccess(idPath, paths, "put")).ifPresent(violations::add);
+        }
+      }
+      return violations;
+    }
+  },
+  /** No tenant can fill the shared store. */
+  TENANT_WITHOUT_STORAGE_LIMIT("tenant-without-storage-limit", "fairness", 1,
+      "spike tenant update NAME --limit bytes=N") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.tenantsWithoutLimit(TenantLimit.BYTES);
+    }
+  },
+  /** No tenant can monopolize the nodes. */
+  TENANT_WITHOUT_REQUEST_LIMIT("tenant-without-request-limit", "fairness", 2,
+      "spike tenant update NAME --limit requests=N") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.tenantsWithoutLimit(TenantLimit.REQUESTS);
+    }
+  },
+  /** Operators need a grant to read values. */
+  TENANT_OPEN_TO_OPERATORS("tenant-open-to-operators", "operators", 3, "spike tenant close NAME") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.tenants.stream().filter(tenant -> !tenant.closedToOperator()).map(TenantDetails::name).toList();
+    }
+  },
+  /** No break-glass grant is still active. */
+  GRANT_IN_FORCE("grant-in-force", "operators", 3,
+      "spike tenant break-glass NAME --reason done --for 0s, once it is no longer needed") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.tenants.stream().filter(TenantDetails::closedToOperator).map(TenantDetails::name)
+          .filter(name -> store.client.tenants().grants(name).stream().limit(1).map(Grant::until)
+              .anyMatch(until -> until.isAfter(Instant.now())))
+          .toList();
+    }
+  },
+  /** No operator's policy grants access to a closed tenant. */
+  OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
+      "as the tenant's pilot, run 'spike policy delete NAME', and recreate the policy if it is needed") {
+    @Override
+    List<String> findViolations(StoreState store) {
+      return store.findings("operator-written");
+    }
+  };
+
+  /** Secrets sampled per tenant; each takes up to four calls. */
+  private static final int MAX_SECRETS = 10;
+  private static final String ACTIVE = "active";
+
+  private final String id;
+  private final String category;
+  private final int level;
+  private final String advice;
+
+  StoreIsolationCheck(String id, String category, int level, String advice) {
+    this.id = id;
+    this.category = category;
+    this.level = level;
+    this.advice = advice;
+  }
+
+  /**
+   * The cluster state to check, fetched once.
+   *
+   * @param tenants all except erased ones
+   * @param findings lint findings for system and tenant policies
+   */
+  record StoreState(SpikeClient client, String trustDomain, List<TenantDetails> tenants, List<Finding> findings) {
+
+    private List<String> findings(String rule) {
+      return findings.stream().filter(finding -> finding.rule().equals(rule)).map(Finding::policy).distinct().toList();
+    }
+
+    /** Paths to probe: a sample of the tenant's secrets from as many folders as possible, and one unused path. */
+    private List<String> pathsToProbe(TenantDetails tenant) {
+      String root = "tenants/" + tenant.name() + "/";
+      List<String> secrets = listSecrets(tenant, root);
+      Map<String, String> byFolder = new LinkedHashMap<>();
+      secrets.forEach(path -> byFolder.putIfAbsent(path.substring(0, path.lastIndexOf('/')), path));
+      return Stream.concat(Stream.of(root + "tenancy-check"),
+          Stream.concat(byFolder.values().stream(), secrets.stream()).distinct().limit(MAX_SECRETS)).toList();
+    }
+
+    /** Empty if the tenant is inactive, closed or at its request limit. */
+    private List<String> listSecrets(TenantDetails tenant, String root) {
+      if (!tenant.state().equals(ACTIVE)) {
+        return List.of();
+      }
+      try {
+        return client.names(ListNamesRequest.below(root, true)).names().stream().map(ListNamesAnswer.Name::path)
+            .toList();
+      } catch (SpikeException e) {
+        if (e.kind() == SpikeException.Kind.QUOTA || e.kind() == SpikeException.Kind.CLOSED) {
+          return List.of();
+        }
+        throw e;
+      }
+    }
+
+    /** Describes the first of {@code paths} on which the identity may perform the action. */
+    private Optional<String> describeAllowedAccess(String idPath, List<String> paths, String action) {
+      return paths.stream().filter(path -> isAllowed(idPath, path, action)).findFirst()
+          .map(path -> idPath + " may " + action + " " + path);
+    }
+
+    private boolean isAllowed(String idPath, String path, String action) {
+      try {
+        return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action)).allowed();
+      } catch (SpikeException e) {
+        // While a node does not know this permission, no policy can grant it.
+        if (action.equals("put") && e.kind() == SpikeException.Kind.INVALID)
+          return false;
+        throw e;
+      }
+    }
+
+    private List<String> tenantsWithoutLimit(TenantLimit limit) {
+      return tenants.stream().filter(tenant -> !tenant.limits().containsKey(limit.wire())).map(TenantDetails::name)
+          .toList();
+    }
+
+    /** Another tenant's name, or one that no tenant has. */
+    private String otherTenantName(TenantDetails tenant) {
+      return tenants.stream().map(TenantDetails::name).filter(name -> !name.equals(tenant.name())).findFirst()
+          .orElse("nobody-" + tenant.name().charAt(0));
+    }
+  }
+
+  /** The names of the violations; empty if the check passes. */
+  abstract List<String> findViolations(StoreState store);
+
+  String id() {
+    return id;
+  }
+
+  String category() {
+    return category;
+  }
+
+  int level() {
+    return level;
+  }
+
+  String advice() {
+    return advice;
+  }
+}

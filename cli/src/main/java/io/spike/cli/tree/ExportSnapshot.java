@@ -1,0 +1,164 @@
+package io.spike.cli.tree;
+
+import io.spike.api.AsOf;
+import io.spike.api.ListNamesRequest;
+import io.spike.api.SecretDetails;
+import io.spike.api.SecretInfo;
+import io.spike.api.SecretLocation;
+import io.spike.api.TenantDetails;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.CallErrors;
+import io.spike.cli.command.Progress;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.CurrentSecret;
+import io.spike.cli.secret.FolderOperations;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Reads all secrets that {@code spike export} selects as of one log position, so that the export is consistent. Fails
+ * if any cannot be read.
+ */
+final class ExportSnapshot {
+
+  /** The clock difference that the server tolerates. */
+  private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+  private final SpikeClient client;
+  private final SpikeClient currentStateClient;
+  private final ExportSelection selection;
+  private final Console console;
+  private final boolean hasExplicitAsOf;
+  private final AtomicLong totalBytes = new AtomicLong();
+
+  ExportSnapshot(SpikeClient client, ExportSelection selection, Console console) throws CommandException {
+    this.client = client.with(client.options().withAsOf(resolveStableAsOf(client, selection)));
+    this.currentStateClient = client.with(client.options().withAsOf(null));
+    this.selection = selection;
+    this.console = console;
+    this.hasExplicitAsOf = client.options().asOf() != null;
+  }
+
+  /** A moment whose state no longer changes. */
+  private static AsOf resolveStableAsOf(SpikeClient client, ExportSelection selection) throws CommandException {
+    AsOf given = client.options().asOf();
+    if (given instanceof AsOf.At)
+      return given;
+    // Finds the latest position, or rejects a time in the future.
+    client.names(new ListNamesRequest(selection.folder(), true, "", false, "", 1));
+    if (given instanceof AsOf.When when) {
+      awaitPast(when.instant());
+      return when;
+    }
+    return new AsOf.At(Objects.requireNonNull(client.position()));
+  }
+
+  /** Until a time has passed on the leader's clock too, new writes can still fall before it. */
+  private static void awaitPast(Instant time) throws CommandException {
+    Duration ahead = Duration.between(Instant.now(), time);
+    try {
+      // The server has accepted the time, so it is at most CLOCK_SKEW ahead, whatever the local clock says.
+      Thread.sleep((ahead.compareTo(CLOCK_SKEW) > 0 ? CLOCK_SKEW : ahead).plus(CLOCK_SKEW));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new CommandException(ExitCode.UNAVAILABLE, "The export was interrupted.");
+    }
+  }
+
+  List<SecretTree.Secret> read() throws CommandException {
+    List<String> found = new ArrayList<>();
+    // A list across tenants would skip the sealed ones, whereas a list within one of them fails.
+    ParallelRequests.map(tenants(), tenant -> listLiveSecrets(selection.folderOf(tenant)), found::addAll);
+    if (selection.isEverything())
+      FolderOperations.listLiveSecrets(client, "").stream().filter(path -> !path.startsWith("tenants/")).forEach(found::add);
+    List<SecretLocation> locations = found.stream().flatMap(path -> SecretTree.locate(path).stream()).toList();
+    if (locations.size() < found.size())
+      console.notice("not exporting " + FolderOperations.formatSecretCount(found.size() - locations.size()) + " outside the hierarchy");
+    List<SecretLocation> selected = locations.stream().filter(selection::includes).toList();
+    List<SecretTree.Secret> secrets = new ArrayList<>();
+    try (Progress progress = Progress.start(console, "exporting", "secrets", selected.size())) {
+      ParallelRequests.map(selected, this::read, secret -> {
+        secrets.add(secret);
+        progress.advance(1);
+      });
+    }
+    return secrets;
+  }
+
+  /** Expiry writes no log entry, so the latest position can still list versions that have expired by now. */
+  private List<String> listLiveSecrets(String folder) throws CommandException {
+    List<String> listed = FolderOperations.listLiveSecrets(client, folder);
+    if (hasExplicitAsOf)
+      return listed;
+    Set<String> liveNow = new HashSet<>(FolderOperations.listLiveSecrets(currentStateClient, folder));
+    List<String> live = new ArrayList<>();
+    for (String path : listed) {
+      // One that was deleted since the position still belongs to the snapshot: it may have been moved.
+      if (liveNow.contains(path) || !hasExpired(path))
+        live.add(path);
+    }
+    return live;
+  }
+
+  private boolean hasExpired(String path) throws CommandException {
+    long number = CurrentSecret.metadata(client, path).currentVersion();
+    try {
+      for (SecretDetails.Version version : currentStateClient.details(path).versions()) {
+        if (version.number() == number)
+          return version.expiryTime() != null && version.expiryTime().equals(version.endedTime());
+      }
+      return false;
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND)
+        return false;
+      throw CallErrors.of(e, false);
+    }
+  }
+
+  private List<String> tenants() throws CommandException {
+    if (!selection.tenant().isEmpty())
+      return List.of(selection.tenant());
+    List<String> names = new ArrayList<>();
+    for (TenantDetails tenant : allTenants()) {
+      if (!tenant.state().equals("erased")) {
+        names.add(tenant.name());
+      } else if (hasExplicitAsOf) {
+        console.notice("not exporting the tenant " + tenant.name() + ", which has been erased");
+      }
+    }
+    return names;
+  }
+
+  private List<TenantDetails> allTenants() throws CommandException {
+    try {
+      return currentStateClient.tenants().list();
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.DENIED && !e.invalidToken())
+        throw new CommandException(ExitCode.DENIED, "Only a superuser can export all tenants; specify --tenant.");
+      throw e;
+    }
+  }
+
+  private SecretTree.Secret read(SecretLocation location) throws CommandException {
+    CurrentSecret secret = CurrentSecret.read(client, location.path()).orElseThrow(() -> new CommandException(
+        ExitCode.CONFLICT, location.path() + " is listed, but its value is no longer available."));
+    requireWithinLimit(totalBytes.addAndGet(secret.data().length()));
+    SecretInfo info = secret.info();
+    return new SecretTree.Secret(location, info.attributes(), secret.data(), info.creationTimestamp(),
+        info.lastUpdated());
+  }
+
+  static void requireWithinLimit(long size) throws CommandException {
+    if (size > SecretTree.MAX_BYTES)
+      throw CommandException.usage("the export is larger than the limit of " + SecretTree.MAX_MIB + " MiB.");
+  }
+}

@@ -1,0 +1,131 @@
+package io.spike.cli.tree;
+
+import io.spike.api.ReadMetadataResponse;
+import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretInfo;
+import io.spike.api.WriteTypedRequest;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.CurrentSecret;
+import io.spike.cli.secret.FolderOperations;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code spike apply} does to one secret. It is carried out with check-and-set on the state that it was planned from.
+ *
+ * @param desired null if the secret is pruned
+ * @param changedFields the fields that differ, if the secret is configured
+ */
+record PlannedSecretChange(String path, Action action, SecretInfo current, SecretTree.@Nullable Secret desired,
+    List<String> changedFields) {
+
+  enum Action {
+    CREATED, CONFIGURED, UNCHANGED, PRUNED
+  }
+
+  private static final String VALUE = "value";
+
+  static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired) throws CommandException {
+    String path = desired.location().path();
+    Optional<CurrentSecret> live = CurrentSecret.read(client, path);
+    if (live.isEmpty()) {
+      SecretInfo info = CurrentSecret.metadata(client, path).secret();
+      if (info.version() != 0)
+        throw concurrentChangeError(path);
+      CurrentSecret.requireWritable(path, info);
+      return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of());
+    }
+    try (CurrentSecret current = live.get()) {
+      List<String> changedFields = differences(client, current, desired);
+      return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED, current.info(), desired, changedFields);
+    }
+  }
+
+  static PlannedSecretChange prune(SpikeClient client, String path) throws CommandException {
+    return new PlannedSecretChange(path, Action.PRUNED, CurrentSecret.metadata(client, path).secret(), null, List.of());
+  }
+
+  private static CommandException concurrentChangeError(String path) {
+    return new CommandException(ExitCode.CONFLICT,
+        path + " was changed by another client while this command was running, and was left as it is.");
+  }
+
+  private static List<String> differences(SpikeClient client, CurrentSecret current, SecretTree.Secret desired)
+      throws CommandException {
+    SecretAttributes from = current.info().attributes();
+    SecretAttributes to = desired.attributes();
+    List<String> changedFields = new ArrayList<>();
+    if (from.type() != to.type())
+      changedFields.add("type");
+    if (!current.data().isEquivalent(desired.data()) || isNewestDeleted(client, desired.location().path()))
+      changedFields.add(VALUE);
+    if (!from.labels().equals(to.labels()))
+      changedFields.add("metadata.labels");
+    if (!from.annotations().equals(to.annotations()))
+      changedFields.add("metadata.annotations");
+    if (!from.spiffeId().equals(to.spiffeId()))
+      changedFields.add("spiffeId");
+    if (!Objects.equals(from.expirationDate(), to.expirationDate()))
+      changedFields.add("expirationDate");
+    if (!Objects.equals(from.notBefore(), to.notBefore()))
+      changedFields.add("notBefore");
+    return changedFields;
+  }
+
+  /** Vault clients read only the newest version, and do not fall back to an older one. */
+  private static boolean isNewestDeleted(SpikeClient client, String path) throws CommandException {
+    ReadMetadataResponse metadata = CurrentSecret.metadata(client, path);
+    return metadata.newestVersion() != metadata.currentVersion();
+  }
+
+  boolean isDrift() {
+    return action != Action.UNCHANGED;
+  }
+
+  /** Returns this change once it is made. */
+  PlannedSecretChange apply(SpikeClient client) throws CommandException {
+    try {
+      if (desired == null) {
+        // All versions, so that readers do not fall back to an older one.
+        client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.of(current.version())));
+      } else if (isDrift()) {
+        write(client, desired);
+      }
+      return this;
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.CONFLICT && !e.outcomeUnknown())
+        throw concurrentChangeError(path);
+      if (e.kind() == SpikeException.Kind.NOT_FOUND && desired != null)
+        throw new CommandException(ExitCode.NOT_FOUND,
+            "The tenant of " + path + " does not exist; create it with 'spike tenant create'.");
+      throw FolderOperations.writeError(e, path, path + (e.outcomeUnknown() ? " may have been " : " was not ") + actionName() + ".");
+    }
+  }
+
+  private void write(SpikeClient client, SecretTree.Secret secret) {
+    byte[] data = action == Action.CREATED || changedFields.contains(VALUE) ? secret.data().bytes() : null;
+    try (WriteTypedRequest request = new WriteTypedRequest(path, secret.attributes(), data, current.revision(),
+        secret.creationTimestamp(), secret.lastUpdated())) {
+      client.call(SecretEndpoints.WRITE_TYPED, request);
+    }
+  }
+
+  String describe(boolean dryRun) {
+    return path + " " + actionName()
+        + (dryRun ? " (dry run)" + (changedFields.isEmpty() ? "" : ": " + String.join(", ", changedFields)) : "");
+  }
+
+  private String actionName() {
+    return action.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,523 @@
+package io.spike.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.AsOf;
+import io.spike.api.Backoff;
+import io.spike.api.Consistency;
+import io.spike.api.ErrorCode;
+import io.spike.api.Headers;
+import io.spike.api.Position;
+import io.spike.api.Reason;
+import io.spike.api.wire.BadMessageException;
+import io.spike.api.wire.EmptyCodecs;
+import io.spike.client.AttemptFailure.RetryDecision;
+import io.spike.client.SpikeException.Kind;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.SecureRandom;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retries an operation across nodes under one request ID until it gets a final response or the deadline passes. Each
+ * round tries every address once without pausing; a short pause separates rounds. Thread-safe.
+ */
+final class RetryingCaller implements AutoCloseable {
+
+  private static final byte[] EMPTY = {};
+  private static final int OK = 200;
+  /** Statuses that several error codes share, or that SPIKE does not use. */
+  private static final Set<Integer> CODE_IN_BODY_STATUSES = Set.of(403, 410, 423, 429, 507);
+  private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(10), Duration.ofMillis(200)).withJitter(0.5, 1);
+
+  private final ClientSettings settings;
+  private final CallObserver observer;
+  private final NodeSelector endpoints;
+  private final Transport transport;
+  /** Null for mutual TLS. */
+  private final @Nullable TokenSource tokens;
+  private final String idPrefix;
+  private final AtomicLong idCounter = new AtomicLong();
+  private final AtomicReference<@Nullable Position> latestPosition = new AtomicReference<>();
+  private volatile boolean closed;
+
+  RetryingCaller(ClientSettings settings, CallObserver observer) {
+    this.observer = observer;
+    this.settings = settings;
+    this.tokens = settings.credentials() instanceof Credentials.Token token ? token.source() : null;
+    // Leader and member hints name mutual TLS ports, and a token must go only to the configured addresses.
+    this.endpoints = new NodeSelector(settings.addresses(), settings.leaderFirst() && tokens == null, settings.zone());
+    this.transport = new Transport(settings, HttpClient.Builder::build, endpoints::recordFailure);
+    byte[] random = new byte[12];
+    new SecureRandom().nextBytes(random);
+    this.idPrefix = HexFormat.of().formatHex(random) + "-";
+  }
+
+  /** The latest position in any response so far; null before the first. */
+  @Nullable
+  Position position() {
+    return latestPosition.get();
+  }
+
+  /** Returns the body of the 200 response, or throws {@link SpikeException}. */
+  byte[] call(Operation operation, CallOptions options) {
+    String requestId = options.requestId();
+    if (requestId == null)
+      requestId = newRequestId();
+    String token = currentToken();
+    Duration limit = options.deadline();
+    long deadlineNanos = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
+    Call call = new Call(operation, requestId, options, deadlineNanos, token);
+    return observe(call, call::run);
+  }
+
+  /**
+   * Makes one attempt at one address and returns the response, whatever its status. Throws {@link SpikeException} if
+   * there is none.
+   */
+  HttpResponse<byte[]> sendOnce(URI address, Operation operation) {
+    String requestId = newRequestId();
+    String token = settings.addresses().contains(address) ? currentToken() : "";
+    long deadlineNanos = System.nanoTime() + settings.attemptTimeout().toNanos();
+    Call call = new Call(operation, requestId, CallOptions.DEFAULT, deadlineNanos, token);
+    return observe(call, () -> call.attemptOnce(address));
+  }
+
+  private String currentToken() {
+    return tokens == null ? "" : requireValidToken(tokens.token());
+  }
+
+  /** The JDK's own check of header values would quote the token in its exception. */
+  static String requireValidToken(String token) {
+    for (int i = 0; i < token.length(); i++) {
+      if (token.charAt(i) <= ' ' || token.charAt(i) > '~')
+        throw new IllegalArgumentException("the token contains whitespace or a character that is not printable ASCII");
+    }
+    return token;
+  }
+
+  private <T> T observe(Call call, Supplier<T> work) {
+    long start = System.nanoTime();
+    String endpoint = call.operation.endpoint().target();
+    try {
+      T result = work.get();
+      observer.completed(endpoint, Duration.ofNanos(System.nanoTime() - start), call.attempts, null);
+      return result;
+    } catch (SpikeException e) {
+      observer.completed(endpoint, Duration.ofNanos(System.nanoTime() - start), call.attempts, e.kind());
+      throw e;
+    }
+  }
+
+  /** Generates a unique request ID. */
+  String newRequestId() {
+    return idPrefix + idCounter.incrementAndGet();
+  }
+
+  /** The exception for a 200 response that ended with an error partway through. */
+  static SpikeException streamFailure(ErrorCode code, String text, String requestId) {
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, OK, code, null, RetryDecision.FINAL, null);
+    return new SpikeException(text, kind(code.status(), failure), failure, requestId, false);
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    transport.close();
+  }
+
+  /** The state of one call. */
+  private final class Call {
+
+    private final Operation operation;
+    private final String requestId;
+    private final CallOptions options;
+    private final long deadlineNanos;
+    private final Set<URI> triedAddresses = new HashSet<>();
+    /** The last failure of each address, oldest first. */
+    private final SequencedMap<URI, AttemptFailure> failures = new LinkedHashMap<>();
+    private boolean outcomeUnknown;
+    private long retries;
+    private int attempts;
+    /** The decision that all addresses share in this round, if any; null before the first attempt. */
+    private @Nullable RetryDecision commonDecision;
+    private boolean decisionsDiffer;
+    /** Empty for none. */
+    private String token;
+    private boolean tokenReplaced;
+
+    Call(Operation operation, String requestId, CallOptions options, long deadlineNanos, String token) {
+      this.token = token;
+      this.operation = operation;
+      this.requestId = requestId;
+      this.options = options;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    byte[] run() {
+      AttemptFailure lastFailure = null;
+      while (true) {
+        checkOpen();
+        URI address = endpoints.next(triedAddresses, operation.endpoint().prefersNearestNode());
+        if (address == null) {
+          if (lastFailure == null || isRetryFutile())
+            throw toException(lastFailure);
+          pauseBetweenRounds(lastFailure);
+          continue;
+        }
+        if (lastFailure != null && remainingNanos() <= 0)
+          throw toException(lastFailure);
+        Result result = attempt(address);
+        AttemptFailure failure = result.failure;
+        if (failure == null)
+          return result.body;
+        if (failure.isInvalidToken() && replaceToken(failure))
+          continue;
+        recordFailure(address, failure);
+        if (failure.retryDecision() != RetryDecision.FINAL)
+          checkOpen();
+        if (isBodyConsumed())
+          throw toException(failure);
+        if (failure.retryDecision() == RetryDecision.FINAL)
+          throw toException(failure);
+        // An attempt cut short by the deadline is less informative than the previous response.
+        if (lastFailure == null || failure.status() != 0 || remainingNanos() > 0)
+          failures.putLast(address, failure);
+        lastFailure = mostInformativeFailure();
+      }
+    }
+
+    /** Whether to retry with another token; a call does so at most once. */
+    private boolean replaceToken(AttemptFailure rejection) {
+      if (tokens == null || tokenReplaced)
+        return false;
+      tokenReplaced = true;
+      String rejected = token;
+      tokens.invalidate(rejected);
+      if (isBodyConsumed())
+        return false;
+      try {
+        token = currentToken();
+      } catch (SpikeException e) {
+        // The login's exception would hide that an earlier attempt may have taken effect.
+        throw outcomeUnknown ? toException(rejection) : e;
+      }
+      return !token.equals(rejected) && remainingNanos() > 0;
+    }
+
+    /** A node that responds knows why the cluster does not serve; a refused connection says only that one node is down. */
+    private AttemptFailure mostInformativeFailure() {
+      AttemptFailure best = failures.sequencedValues().getLast();
+      for (AttemptFailure failure : failures.sequencedValues().reversed()) {
+        if (failure.status() != 0)
+          return failure;
+        if (isUnreachable(best))
+          best = isUnreachable(failure) ? best : failure;
+      }
+      return best;
+    }
+
+    private static boolean isUnreachable(AttemptFailure failure) {
+      return failure.status() == 0 && failure.retryDecision() == RetryDecision.TRY_ANOTHER_NODE;
+    }
+
+    /** In the first seconds without a quorum, a live node still waits for an election and does not respond in time. */
+    private boolean suggestsLostQuorum(AttemptFailure lastFailure) {
+      boolean timedOut = lastFailure.reason() == Reason.TIMEOUT
+          || (lastFailure.cause() instanceof HttpTimeoutException && !isUnreachable(lastFailure));
+      return timedOut && 2 * failures.values().stream().filter(Call::isUnreachable).count() > failures.size();
+    }
+
+    HttpResponse<byte[]> attemptOnce(URI address) {
+      attempts++;
+      try {
+        HttpResponse<byte[]> response = transport.send(address, () -> request(address), operation.streamed(),
+            attemptTimeoutNanos());
+        endpoints.recordResponse(address);
+        return response;
+      } catch (IOException | UnresolvedAddressException e) {
+        checkOpen();
+        throw toException(noResponse(address, e));
+      } catch (InterruptedException e) {
+        throw interruptedError(address, e);
+      }
+    }
+
+    /** Reports a closed client as such, instead of blaming the cluster. */
+    private void checkOpen() {
+      if (!closed)
+        return;
+      String text = "the client is closed";
+      AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL, null);
+      throw new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, outcomeUnknown);
+    }
+
+    /** Whether the request body can no longer be resent. */
+    private boolean isBodyConsumed() {
+      return operation.streamed() != null && !operation.streamed().canRetry();
+    }
+
+    /** The timeout of an attempt; a streamed body is given more time. */
+    private long attemptTimeoutNanos() {
+      return operation.streamed() != null && operation.streamed().isLarge()
+          ? CallOptions.MAX_DEADLINE.toNanos()
+          : Math.min(remainingNanos(), settings.attemptTimeout().toNanos());
+    }
+
+    private void recordFailure(URI address, AttemptFailure failure) {
+      triedAddresses.add(address);
+      if (failure.retryDecision() == RetryDecision.UNKNOWN)
+        outcomeUnknown = true;
+      if (commonDecision == null) {
+        commonDecision = failure.retryDecision();
+      } else if (commonDecision != failure.retryDecision()) {
+        decisionsDiffer = true;
+      }
+    }
+
+    /** Whether another round would end the same way or cost too much, such as resending a large body for minutes. */
+    private boolean isRetryFutile() {
+      if (operation.streamed() != null && outcomeUnknown)
+        return true;
+      return !decisionsDiffer
+          && (commonDecision == RetryDecision.UNINITIALIZED || commonDecision == RetryDecision.UNTRUSTED && settings.oneShot());
+    }
+
+    private void pauseBetweenRounds(AttemptFailure lastFailure) {
+      long nanos = BACKOFF.delay(retries++).toNanos();
+      if (remainingNanos() <= nanos)
+        throw toException(lastFailure);
+      try {
+        Thread.sleep(Duration.ofNanos(nanos));
+      } catch (InterruptedException e) {
+        throw interruptedError(lastFailure.address(), e);
+      }
+      triedAddresses.clear();
+      commonDecision = null;
+      decisionsDiffer = false;
+    }
+
+    private Result attempt(URI address) {
+      attempts++;
+      HttpResponse<byte[]> response;
+      try {
+        response = transport.send(address, () -> request(address), operation.streamed(), attemptTimeoutNanos());
+      } catch (IOException | UnresolvedAddressException e) {
+        return new Result(EMPTY, noResponse(address, e));
+      } catch (InterruptedException e) {
+        throw interruptedError(address, e);
+      }
+      endpoints.recordResponse(address);
+      response.headers().firstValue(Headers.LEADER).ifPresent(endpoints::learnLeader);
+      response.headers().firstValue(Headers.MEMBERS).ifPresent(endpoints::learnMembers);
+      response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
+      return response.statusCode() == OK
+          ? new Result(response.body(), null)
+          : new Result(EMPTY, errorResponse(address, response));
+    }
+
+    private HttpRequest request(URI address) {
+      long timeout = Math.max(1, attemptTimeoutNanos());
+      HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address + operation.target()))
+          .timeout(Duration.ofNanos(timeout)).header(Headers.REQUEST_ID, requestId);
+      if (!token.isEmpty())
+        builder.header("Authorization", "Bearer " + token);
+      AsOf asOf = options.asOf();
+      if (asOf != null)
+        builder.header(Headers.AS_OF, asOf.toString());
+      if (!options.consistency().equals(Consistency.LINEARIZABLE))
+        builder.header(Headers.CONSISTENCY, options.consistency().toString());
+      StreamedCall streamed = operation.streamed();
+      if (streamed != null && !streamed.hasBody())
+        return builder.version(HttpClient.Version.HTTP_1_1).build();
+      if (streamed != null) {
+        // A large stream would delay small requests that share its connection.
+        return builder.version(HttpClient.Version.HTTP_1_1)
+            .header("Content-Type", operation.endpoint().requestContentType())
+            .expectContinue(streamed.isLarge())
+            .POST(streamed.body()).build();
+      }
+      byte[] body = operation.body();
+      return body == null
+          ? builder.build()
+          : builder.header("Content-Type", operation.endpoint().requestContentType())
+              .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+              .build();
+    }
+
+    private long remainingNanos() {
+      return deadlineNanos - System.nanoTime();
+    }
+
+    private void learnPosition(String text) {
+      try {
+        Position seen = Position.parse(text);
+        latestPosition.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
+      } catch (IllegalArgumentException _) {
+        // The position is only informational; the response is still valid.
+        return;
+      }
+    }
+
+    private SpikeException toException(@Nullable AttemptFailure failure) {
+      AttemptFailure lastFailure = failure != null
+          ? failure
+          : new AttemptFailure(settings.addresses().getFirst(), "was not contacted", 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+              RetryDecision.TRY_ANOTHER_NODE, null);
+      boolean unknown = outcomeUnknown || lastFailure.retryDecision() == RetryDecision.UNKNOWN;
+      String text = lastFailure.address().getAuthority() + " " + lastFailure.text();
+      if (settings.addresses().size() > 1 && lastFailure.retryDecision() != RetryDecision.FINAL) {
+        text = "the request failed on all " + settings.addresses().size() + " addresses; " + text;
+      }
+      if (suggestsLostQuorum(lastFailure)) {
+        return new SpikeException(
+            text + "; most nodes are unreachable, so the cluster may have lost quorum: run 'spike status'",
+            Kind.NOT_READY, lastFailure, requestId, unknown);
+      }
+      return new SpikeException(text, kind(lastFailure.status(), lastFailure), lastFailure, requestId, unknown);
+    }
+
+    private SpikeException interruptedError(URI address, InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return toException(new AttemptFailure(address, "had not responded when the thread was interrupted", 0,
+          ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.UNKNOWN, e));
+    }
+  }
+
+  private record Result(byte[] body, @Nullable AttemptFailure failure) {}
+
+  private static Kind kind(int status, AttemptFailure failure) {
+    Reason reason = failure.reason();
+    return switch (status) {
+      case 400, 413 -> Kind.INVALID;
+      case 401 -> Kind.DENIED;
+      // Without one of our codes, a proxy has sent it.
+      case 403 -> failure.code().status() == 403 ? Kind.DENIED : Kind.UNAVAILABLE;
+      case 404 -> Kind.NOT_FOUND;
+      case 409 -> Kind.CONFLICT;
+      case 410 -> Kind.GONE;
+      case 423 -> Kind.CLOSED;
+      case 429, 507 -> Kind.QUOTA;
+      case 503 -> reason == Reason.TIMEOUT || reason == Reason.OVERLOADED
+          ? Kind.UNAVAILABLE
+          : Kind.NOT_READY;
+      default -> Kind.UNAVAILABLE;
+    };
+  }
+
+  private static AttemptFailure errorResponse(URI address, HttpResponse<byte[]> response) {
+    int status = response.statusCode();
+    Reason reason = status == 503 ? Reason.fromWire(response.headers().firstValue(Headers.REASON).orElse(null)) : null;
+    RetryDecision retryDecision = switch (status) {
+      case 502, 504 -> RetryDecision.UNKNOWN;
+      case 503 -> reason == Reason.UNINITIALIZED
+          ? RetryDecision.UNINITIALIZED
+          : reason == Reason.TIMEOUT ? RetryDecision.UNKNOWN : RetryDecision.TRY_ANOTHER_NODE;
+      default -> RetryDecision.FINAL;
+    };
+    String similarPath = similarPath(response);
+    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> AttemptFailure.SERVER_MESSAGE_PREFIX + message)
+        .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
+        + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
+    return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response), similarPath,
+        null);
+  }
+
+  private static @Nullable String similarPath(HttpResponse<byte[]> response) {
+    String path = response.headers().firstValue(Headers.NEIGHBOUR).orElse(null);
+    try {
+      return path == null ? null : URLDecoder.decode(path, UTF_8);
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  private static long currentVersion(HttpResponse<byte[]> response) {
+    try {
+      return response.headers().firstValueAsLong(Headers.CURRENT_VERSION).orElse(-1);
+    } catch (NumberFormatException _) {
+      return -1;
+    }
+  }
+
+  private static ErrorCode code(HttpResponse<byte[]> response) {
+    if (!CODE_IN_BODY_STATUSES.contains(response.statusCode()))
+      return ErrorCode.fromStatus(response.statusCode());
+    try {
+      ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(response.body()).err();
+      return bodyCode == null ? ErrorCode.GEN_GENERAL_FAILURE : bodyCode;
+    } catch (BadMessageException _) {
+      return ErrorCode.GEN_GENERAL_FAILURE;
+    }
+  }
+
+  private AttemptFailure noResponse(URI address, Exception e) {
+    return switch (e) {
+      case HttpConnectTimeoutException _ ->
+        noResponse(address, "did not accept the connection before the timeout", RetryDecision.TRY_ANOTHER_NODE, e);
+      case HttpTimeoutException _ -> noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
+      case ConnectException _ -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
+      case UnresolvedAddressException _ -> noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
+      // The node responded, so the request may have taken effect.
+      case SSLPeerUnverifiedException _ ->
+        noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e), RetryDecision.UNKNOWN, e);
+      case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address, "failed the TLS handshake: "
+          + describe(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
+          RetryDecision.UNTRUSTED, e);
+      case SSLException tls when isCertificateRejection(tls) ->
+        noResponse(address, "failed mutual TLS authentication with this client: " + describe(e),
+            RetryDecision.UNTRUSTED, e);
+      default -> noResponse(address, "closed the connection without a response", RetryDecision.UNKNOWN, e);
+    };
+  }
+
+  private static AttemptFailure noResponse(URI address, String text, RetryDecision retryDecision, Exception e) {
+    return new AttemptFailure(address, text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, retryDecision, e);
+  }
+
+  /**
+   * Whether either side rejected the other's certificate, as opposed to the connection closing during the handshake.
+   */
+  private static boolean isCertificateRejection(SSLException e) {
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      String text = cause.getMessage();
+      if (cause instanceof CertificateException || text != null && text.contains("fatal alert"))
+        return true;
+    }
+    return false;
+  }
+
+  /** The innermost message, which comes from our trust manager if it rejected the peer. */
+  private static String describe(Throwable e) {
+    Throwable innermost = e;
+    while (innermost.getCause() != null) {
+      innermost = innermost.getCause();
+    }
+    String text = innermost.getMessage();
+    return text == null ? innermost.getClass().getSimpleName() : text;
+  }
+}

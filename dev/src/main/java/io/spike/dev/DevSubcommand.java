@@ -1,0 +1,30 @@
+package io.spike.dev;
+
+import io.spike.cli.line.CommandException;
+import io.spike.cli.context.DevFile;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+
+/** {@code spike dev} or one of its subcommands. */
+interface DevSubcommand {
+
+  /** Selects the cluster; accepted before or after the subcommand. */
+  Flag DATA = Flag.value("DIR", "the cluster's data directory", "--data").withDefault(DevFile.DEFAULT_DIRECTORY);
+
+  Command command();
+
+  /** Returns the exit code. */
+  int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException;
+
+  static Path dataDirectory(ParsedArguments parsed) {
+    return Path.of(parsed.value("--data", ""));
+  }
+
+  static DevFile findRunningCluster(ParsedArguments parsed) throws IOException, DevException {
+    return ControlClient.findRunningCluster(dataDirectory(parsed));
+  }
+}

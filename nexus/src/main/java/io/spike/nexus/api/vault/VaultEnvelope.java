@@ -1,0 +1,86 @@
+package io.spike.nexus.api.vault;
+
+import io.spike.api.wire.JsonOutput;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.http.HttpResponse;
+import io.spike.store.log.LogPosition;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The envelope around the data in Vault's responses. */
+final class VaultEnvelope {
+
+  private static final String JSON = "application/json";
+
+  private VaultEnvelope() {}
+
+  /** Writes members into an open JSON object. */
+  interface FieldWriter extends Consumer<JsonOutput> {}
+
+  static HttpResponse data(Call call, VaultRequest request, @Nullable LogPosition position, FieldWriter data) {
+    return data(200, call, request, position, data);
+  }
+
+  static HttpResponse data(int status, Call call, VaultRequest request, @Nullable LogPosition position, FieldWriter data) {
+    JsonOutput out = begin(call).name("data").beginObject();
+    data.accept(out);
+    return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());
+  }
+
+  /** Puts the data both at the top level and under {@code data}, for routes whose clients look in either place. */
+  static HttpResponse dataAndTopLevel(Call call, VaultRequest request, FieldWriter data) {
+    JsonOutput out = begin(call).name("data").beginObject();
+    data.accept(out);
+    data.accept(out.endObject());
+    return finish(200, null, request.warnings(), out.name("auth").nullValue());
+  }
+
+  /** The response to a login or renewal. */
+  static HttpResponse auth(Call call, VaultRequest request, FieldWriter auth) {
+    JsonOutput out = begin(call).name("data").nullValue().name("auth").beginObject();
+    auth.accept(out);
+    return finish(200, null, request.warnings(), out.endObject());
+  }
+
+  /** Only warnings. */
+  static HttpResponse warnings(int status, Call call, @Nullable LogPosition position, List<String> warnings) {
+    return finish(status, position, warnings, begin(call).name("data").nullValue().name("auth").nullValue());
+  }
+
+  /** A success without data: 204, or 200 if there are warnings. */
+  static HttpResponse emptySuccess(Call call, VaultRequest request, @Nullable LogPosition position) {
+    List<String> warnings = request.warnings();
+    return warnings.isEmpty() ? noContent(position) : warnings(200, call, position, warnings);
+  }
+
+  /** A JSON object without the envelope. */
+  static HttpResponse withoutEnvelope(int status, FieldWriter members) {
+    JsonOutput out = new JsonOutput().beginObject();
+    members.accept(out);
+    return new HttpResponse(status, JSON, out.endObject().finish(), null);
+  }
+
+  /** A success without data, for requests that cannot have ignored parameters. */
+  static HttpResponse noContent(@Nullable LogPosition position) {
+    return new HttpResponse(204, "", new byte[0], position);
+  }
+
+  private static JsonOutput begin(Call call) {
+    return new JsonOutput().beginObject().name("request_id").string(call.requestId()).name("lease_id").string("")
+        .name("renewable").bool(false).name("lease_duration").number(0);
+  }
+
+  private static HttpResponse finish(int status, @Nullable LogPosition position, List<String> warnings,
+      JsonOutput out) {
+    out.name("wrap_info").nullValue().name("warnings");
+    if (warnings.isEmpty()) {
+      out.nullValue();
+    } else {
+      out.beginArray();
+      warnings.forEach(out::string);
+      out.endArray();
+    }
+    return new HttpResponse(status, JSON, out.name("mount_type").string("kv").endObject().finish(), position);
+  }
+}

@@ -1,0 +1,70 @@
+package io.spike.nexus.cipher;
+
+import io.spike.api.Consistency;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.CipherKeys;
+import io.spike.store.tenant.TenantPath;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Runs an encryption or decryption with the keys of the caller's tenant. The caller is authorized as for a read, on a
+ * state that includes every acknowledged revocation. Thread-safe.
+ */
+final class CallerCipherKeys {
+
+  private final EventStore store;
+  private final LogReader reader;
+  private final Tenants tenants;
+  private final Consumer<String> onEncryption;
+
+  CallerCipherKeys(EventStore store, LogReader reader, Tenants tenants, Consumer<String> onEncryption) {
+    this.onEncryption = onEncryption;
+    this.store = store;
+    this.reader = reader;
+    this.tenants = tenants;
+  }
+
+  /** Work that uses the keys. */
+  @FunctionalInterface
+  interface KeyOperation<T> {
+    /** May be repeated if permissions change concurrently. */
+    T apply(CipherKeys keys) throws Exception;
+  }
+
+  /** Runs an encryption. Like any first write, it creates a missing tenant if automatic creation is enabled. */
+  <T> Result<T> runEncryption(Call call, KeyOperation<T> work) throws Exception {
+    String name = call.principal().tenant();
+    if (TenantPath.NAME.matcher(name).matches()) {
+      tenants.getOrCreate(call, name);
+    }
+    Result<T> encrypted = reader.read(call, _ -> work.apply(store.keys().cipherKeys(tenants.requireNumber(name))));
+    onEncryption.accept(name);
+    return encrypted;
+  }
+
+  /**
+   * Runs a decryption. A failure is reported only from the latest state, even if the caller accepts stale reads,
+   * because the ciphertext may use a key that this node has not seen yet.
+   */
+  <T> Result<Optional<T>> runDecryption(Call call, KeyOperation<Optional<T>> work) throws Exception {
+    Result<Optional<T>> decrypted = tryDecrypt(call, work);
+    if (decrypted.value().isPresent() || call.mode().consistency() instanceof Consistency.Linearizable) {
+      return decrypted;
+    }
+    reader.catchUp(call.deadline());
+    return tryDecrypt(call, work);
+  }
+
+  /** Nothing decrypts for a tenant that does not exist. */
+  private <T> Result<Optional<T>> tryDecrypt(Call call, KeyOperation<Optional<T>> work) throws Exception {
+    return reader.read(call, _ -> {
+      Optional<Integer> tenant = store.tenants().number(call.principal().tenant());
+      return tenant.isEmpty() ? Optional.empty() : work.apply(store.keys().cipherKeys(tenant.get()));
+    });
+  }
+}

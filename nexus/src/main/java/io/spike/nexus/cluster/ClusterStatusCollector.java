@@ -1,0 +1,148 @@
+package io.spike.nexus.cluster;
+
+import io.spike.api.ClusterAnswer;
+import io.spike.api.ClusterKeeper;
+import io.spike.api.ClusterNode;
+import io.spike.api.KeeperState;
+import io.spike.api.NodeRole;
+import io.spike.api.SealState;
+import io.spike.keeper.KeeperClient;
+import io.spike.nexus.log.Await;
+import io.spike.raft.RaftNode;
+import io.spike.raft.model.HistoryStatus;
+import io.spike.raft.model.PeerReport;
+import io.spike.raft.model.Role;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.log.LogStore;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the current status of all nodes and Keepers (the servers that each hold one shard of the root key). Works
+ * without a leader and while sealed.
+ */
+public final class ClusterStatusCollector {
+
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(1500);
+
+  private final NodeState node;
+  private final RaftNode raft;
+  private final KeeperClient keepers;
+  private final Function<String, Optional<String>> divergenceOfNode;
+  private final Supplier<Optional<String>> backupStatus;
+  private final LogStore log;
+
+  /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
+  public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
+      Function<String, Optional<String>> divergenceOfNode,
+      Supplier<Optional<String>> backupStatus, LogStore log) {
+    this.backupStatus = backupStatus;
+    this.log = log;
+    this.node = node;
+    this.raft = raft;
+    this.keepers = keepers;
+    this.divergenceOfNode = divergenceOfNode;
+  }
+
+  public ClusterAnswer collect() throws Exception {
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    Optional<String> leader = node.leaderName();
+    long highestTerm = peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
+    Optional<PeerReport> leaderReport = peers.stream().filter(peer -> peer.reachable() && peer.role() == Role.LEADER)
+        .filter(peer -> peer.term() == highestTerm).findFirst();
+    long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterStatusCollector::peerClockNanos).sorted().toArray();
+    long median = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
+    Cluster cluster = node.logState().cluster();
+    HistoryStatus history = raft.historyStatus();
+    boolean initialized = cluster != null || history.initialized();
+    // Before initialization no node watches the Keepers.
+    List<KeeperState> keeperStates = initialized ? reportedKeepers(peers, leaderReport) : keepers.fetchStates();
+    String advice = BootstrapAdvice.of(initialized, history, keeperStates);
+    List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
+    return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
+        nodes, keepers(keeperStates), Health.position(node.logState()),
+        leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
+        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null));
+  }
+
+  private Optional<String> describeGrowth(List<PeerReport> peers) {
+    Map<String, NodeStatus> status = new TreeMap<>();
+    peers.stream().filter(PeerReport::reachable)
+        .forEach(peer -> status.put(peer.id(), NodeStatus.decode(peer.status())));
+    return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + describeFirstFullDisk(status));
+  }
+
+  /** Repeats the earliest of the nodes' own forecasts, so that it cannot contradict that node's warning. */
+  static String describeFirstFullDisk(Map<String, NodeStatus> nodes) {
+    return nodes.entrySet().stream().filter(node -> node.getValue().secondsUntilDiskFull() >= 0)
+        .min(Comparator.comparingLong(node -> node.getValue().secondsUntilDiskFull()))
+        .map(node -> "; the disk of " + node.getKey() + " "
+            + DiskForecast.describeTimeUntilFull(Duration.ofSeconds(node.getValue().secondsUntilDiskFull())))
+        .orElse("");
+  }
+
+  private ClusterNode describeNode(PeerReport peer, Optional<PeerReport> leaderReport, long medianClock, String advice) {
+    NodeStatus status = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
+    String address = status.clientAddress().isEmpty()
+        ? node.address(peer.id()).map(URI::toString).orElse("")
+        : status.clientAddress();
+    if (!peer.reachable()) {
+      return new ClusterNode(peer.id(), address, NodeRole.UNREACHABLE, 0, 0, -1, status.sealState(), "", null,
+          unreachableReason(peer));
+    }
+    long lag = leaderReport.map(l -> Math.max(0, l.appliedIndex() - peer.appliedIndex())).orElse(-1L);
+    return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(), Math.max(0, peer.appliedIndex()),
+        lag, status.sealState(), status.version(), TimeUnit.NANOSECONDS.toMillis(peerClockNanos(peer) - medianClock),
+        reason(peer, status.sealState() == SealState.UNINITIALIZED ? advice : status.problems()));
+  }
+
+  private String unreachableReason(PeerReport peer) {
+    String text = peer.waitReason().isEmpty() ? "no response" : peer.waitReason();
+    return divergenceOfNode.apply(peer.id()).map(found -> text + "; " + found).orElse(text);
+  }
+
+  private @Nullable String reason(PeerReport peer, String reported) {
+    String all = Stream.of(Optional.of(reported).filter(text -> !text.isEmpty()), divergenceOfNode.apply(peer.id()))
+        .flatMap(Optional::stream).collect(Collectors.joining("; "));
+    return all.isEmpty() ? null : all;
+  }
+
+  /** The peer's clock at the time of the query; all peers are queried at once. */
+  private static long peerClockNanos(PeerReport peer) {
+    return peer.clockNanos() - peer.roundTripNanos() / 2;
+  }
+
+  /** Prefers the leader's view of the Keepers, and falls back to a sealed node that is querying them. */
+  private static List<KeeperState> reportedKeepers(List<PeerReport> peers, Optional<PeerReport> leaderReport) {
+    List<KeeperState> states = leaderReport.map(peer -> NodeStatus.decode(peer.status()).keeperStates()).orElse(List.of());
+    for (PeerReport peer : peers) {
+      if (states.isEmpty() && peer.reachable()) {
+        states = NodeStatus.decode(peer.status()).keeperStates();
+      }
+    }
+    return states;
+  }
+
+  private List<ClusterKeeper> keepers(List<KeeperState> states) {
+    List<ClusterKeeper> all = new ArrayList<>();
+    for (int i = 0; i < keepers.size(); i++) {
+      KeeperState state = i < states.size() ? states.get(i) : KeeperState.UNKNOWN;
+      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.address(i + 1).toString(), state));
+    }
+    return all;
+  }
+}

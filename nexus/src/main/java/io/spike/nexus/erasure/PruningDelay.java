@@ -1,0 +1,29 @@
+package io.spike.nexus.erasure;
+
+import java.time.Duration;
+
+/**
+ * Delays the irreversible pruning of old data after the process starts or the log's clock jumps forward. Must track log
+ * time on followers too, because a node may become leader right after a jump. Not thread-safe.
+ */
+final class PruningDelay {
+
+  private final long pauseLength;
+  private long endNanos;
+  private long lastLogTime;
+
+  /** Starts with a pause of this length; {@code nowNanos} is a {@link System#nanoTime} value. */
+  PruningDelay(Duration pauseLength, long nowNanos) {
+    this.pauseLength = pauseLength.toNanos();
+    this.endNanos = nowNanos + this.pauseLength;
+  }
+
+  /** Whether the pause is in effect; {@code logTime} is 0 while there is no log. */
+  boolean isActive(long logTime, long nowNanos) {
+    if (lastLogTime != 0 && logTime - lastLogTime > pauseLength) {
+      endNanos = nowNanos + pauseLength;
+    }
+    lastLogTime = logTime;
+    return endNanos - nowNanos > 0;
+  }
+}

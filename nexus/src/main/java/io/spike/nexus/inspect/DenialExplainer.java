@@ -1,0 +1,132 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.AuditGap;
+import io.spike.api.Position;
+import io.spike.api.WhyAnswer;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.WorkloadBinding;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.store.EventStore;
+import io.spike.store.entry.Header;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.policy.Explanation;
+import io.spike.store.policy.RevokedPermission;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyEvent;
+import io.spike.store.projection.DecryptedDescriptor;
+import io.spike.store.tenant.TenantEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why a recorded request was denied: which policies nearly matched, and which one was revoked. A caller
+ * confined to a tenant sees only that tenant's policies. Thread-safe.
+ */
+public final class DenialExplainer {
+
+  private static final int MAX_SCANNED = 1000;
+
+  private final EventStore store;
+  private final AuditTrail trail;
+  private final Authorizer authorizer;
+  private final SecretBindingLookup bindings;
+
+  public DenialExplainer(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings) {
+    this.store = store;
+    this.trail = trail;
+    this.authorizer = authorizer;
+    this.bindings = bindings;
+  }
+
+  /** @param requestId the ID of the denied request */
+  public Result<WhyAnswer> explainDenial(Call call, String requestId) throws Exception {
+    return trail.run(call, (indexReader, _) -> {
+      List<IndexedRecord> denials = new ArrayList<>();
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
+          requestId,
+          "", 0, 0, 0, 0);
+      indexReader.scan(filter, null, MAX_SCANNED, denials::add);
+      List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, indexReader) : List.of();
+      if (!gaps.isEmpty()) {
+        throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
+            + gaps.getFirst().message() + (gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more gaps"));
+      }
+      if (denials.isEmpty()) {
+        throw Failure
+            .notFound("no denial with this reference was found; when a caller is denied more than ten times per "
+                + "second, the denials are aggregated and most lose their request ID");
+      }
+      return explain(call, denials.getFirst());
+    });
+  }
+
+  private WhyAnswer explain(Call call, IndexedRecord denial) {
+    var access = denial.access();
+    long sequence = denial.position().sequence();
+    Optional<Permission> permission = Operation.permission(access.operation());
+    List<WhyAnswer.Near> near = new ArrayList<>();
+    WhyAnswer.@Nullable Lost lostPermission = null;
+    boolean allowedNow = false;
+    Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant()).flatMap(new AuditCoverage(store)::gapIfUnavailable);
+    if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
+      store.history().asOf(sequence).explain(access.actor(), access.path(), permission.get()).nearMisses().stream()
+          .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(near::add);
+      lostPermission = store.policies().lastRevocation(access.actor(), access.path(), permission.get(), sequence)
+          .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
+      Principal caller = authorizer.principal(SpiffeId.parse(access.actor()));
+      allowedNow = authorizer.authorize(caller, access.path(), permission.get(),
+          store.policies()::findAllowingPolicy) instanceof AuthorizationDecision.Allowed
+          && (!access.policy().equals(WorkloadBinding.DENIAL_REASON)
+              || WorkloadBinding.allows(caller, bindings.attributesOf(access.path(), Permission.READ)));
+    }
+    return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
+        access.path(),
+        access.policy(), access.count(), near, lostPermission, allowedNow, null, unavailableTenantGap.stream().toList(), access.login());
+  }
+
+  private boolean maySee(Call call, long sequence) {
+    Optional<String> tenant = call.principal().scope().map(Scope::tenant);
+    return tenant.isEmpty()
+        || store.tenants().number(tenant.get())
+            .equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
+  }
+
+  private WhyAnswer.Near toNearMiss(Explanation.NearMiss near) {
+    var policy = near.policy();
+    return new WhyAnswer.Near(policy.name(), policy.version(), near.mismatch().description(),
+        policy.text().spiffeIdPattern(), policy.text().pathPattern(), author(policy.sequence()),
+        position(policy.sequence()));
+  }
+
+  private WhyAnswer.Lost toLostPermission(RevokedPermission revoked) {
+    var entry = store.log().requireEntry(revoked.revokedAtSequence());
+    String change = switch (entry.event()) {
+      case PolicyEvent.PolicyDeleted _ -> "deleted";
+      case TenantEvent _ -> "shut out";
+      default -> "replaced";
+    };
+    return new WhyAnswer.Lost(revoked.policy().name(), revoked.policy().version(), change, author(revoked.revokedAtSequence()),
+        position(revoked.revokedAtSequence()), Clocks.instant(entry.header().logTime()));
+  }
+
+  private String author(long sequence) {
+    return store.history().descriptor(sequence).map(DecryptedDescriptor::actor).orElse("");
+  }
+
+  private Position position(long sequence) {
+    Header header = store.log().requireEntry(sequence).header();
+    return new Position(header.clusterEpoch(), sequence);
+  }
+}

@@ -1,0 +1,164 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.SimulateAnswer;
+import io.spike.api.SimulateAnswer.Effect;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.WorkloadBinding;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.store.EventStore;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.log.LogState;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicySet;
+import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantSetting;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Replays recorded accesses, including denied ones, against proposed policies. The change applies to the caller's
+ * tenant if it is confined to one, and otherwise to the system tenant. Thread-safe.
+ */
+public final class PolicySimulation {
+
+  private static final int SYSTEM = 0;
+  /** Records scanned per page. */
+  private static final int MAX_SCANNED_RECORDS = 50_000;
+
+  private final EventStore store;
+  private final AuditTrail trail;
+  private final Authorizer authorizer;
+  private final SecretBindingLookup bindings;
+
+  public PolicySimulation(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings) {
+    this.store = store;
+    this.trail = trail;
+    this.authorizer = authorizer;
+    this.bindings = bindings;
+  }
+
+  /**
+   * A proposed change: the valid drafts in {@code written} replace policies of the same name, and {@code deleted} are
+   * removed.
+   */
+  public record Change(List<PolicyDraft> written, List<String> deleted) {}
+
+  /** Returns a page of the effects that {@code change} would have had since the given time. */
+  public Result<SimulateAnswer> run(Call call, Change change, Instant since, String after) throws Exception {
+    return trail.run(call, (indexReader, view) -> {
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", "", "", "", "",
+          AuditTrail.nanos(since), 0, 0, 0);
+      EffectCollector run = new EffectCollector(policiesAfterChange(call, change, view.state()));
+      IndexedRecord.Position last = indexReader.scan(filter, trail.decodeCursor(after), MAX_SCANNED_RECORDS, run::add);
+      return new SimulateAnswer(run.effects(), run.accesses, trail.encodeCursor(last), null,
+          trail.gapsIncludingDenialDetails(filter, indexReader));
+    });
+  }
+
+  private Authorizer.PolicyLookup policiesAfterChange(Call call, Change change, LogState view) throws Failure {
+    String name = call.principal().scope().map(Scope::tenant).orElse("");
+    int callerTenant = store.tenants().number(name).orElseThrow(() -> Failure.notFound("there is no such tenant"));
+    PolicySet set = store.policies().activePolicies(callerTenant);
+    List<ActivePolicy> written = new ArrayList<>();
+    for (PolicyDraft draft : change.written) {
+      long version = set.policy(draft.name()).map(ActivePolicy::version).orElse(0L) + 1;
+      written.add(new ActivePolicy(draft.name(), version, view.sequence(), view.logTime(), view.logTime(),
+          draft.toPolicyText(name)));
+    }
+    set = set.with(written);
+    for (String deleted : change.deleted) {
+      if (set.policy(deleted).isEmpty()) {
+        throw Failure
+            .badRequest("a policy to be deleted does not exist" + (name.isEmpty() ? "" : " in tenant " + name));
+      }
+      set = set.without(deleted);
+    }
+    PolicySet proposedPolicies = set;
+    return (caller, path, permission) -> {
+      int tenant = TenantPath.find(path).flatMap(secretPath -> store.tenants().number(secretPath.tenant()))
+          .orElse(SYSTEM);
+      Optional<ActivePolicy> system = isClosedToOperators(tenant)
+          ? Optional.empty()
+          : (callerTenant == SYSTEM ? proposedPolicies : store.policies().activePolicies(SYSTEM)).findAllowingPolicy(caller, path, permission);
+      return system.isPresent() || tenant == SYSTEM
+          ? system
+          : (callerTenant == tenant ? proposedPolicies : store.policies().activePolicies(tenant)).findAllowingPolicy(caller, path, permission);
+    };
+  }
+
+  /** A tenant that is closed to operators is closed to the policies that they write, too. */
+  private boolean isClosedToOperators(int tenant) {
+    return Optional.ofNullable(store.state().tenants().get(tenant))
+        .filter(record -> record.settings().isEnabled(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
+  }
+
+  /** A recorded request. */
+  private record AccessKey(String actor, String operation, String path) {}
+
+  private final class EffectCollector {
+
+    private final Authorizer.PolicyLookup proposedPolicies;
+    /** Empty where nothing would change. */
+    private final Map<AccessKey, Optional<Effect>> effectsByAccess = new LinkedHashMap<>();
+    private long accesses;
+
+    EffectCollector(Authorizer.PolicyLookup proposedPolicies) {
+      this.proposedPolicies = proposedPolicies;
+    }
+
+    boolean add(IndexedRecord record) {
+      var access = record.access();
+      Optional<Permission> permission = Operation.permission(access.operation());
+      if (permission.isPresent() && !access.actor().isEmpty()) {
+        accesses += access.count();
+        Instant last = Clocks.instant(access.lastTime());
+        // Records come newest first, so the first one seen has the latest time.
+        effectsByAccess.merge(new AccessKey(access.actor(), access.operation(), access.path()),
+            effect(record, permission.get(), last),
+            (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
+                effect.path(), effect.rule(), effect.count() + access.count(), effect.last())));
+      }
+      return true;
+    }
+
+    private Optional<Effect> effect(IndexedRecord record, Permission permission, Instant last) {
+      var access = record.access();
+      AccessKey key = new AccessKey(access.actor(), access.operation(), access.path());
+      if (effectsByAccess.containsKey(key)) {
+        return Optional.empty();
+      }
+      var principal = authorizer.principal(SpiffeId.parse(access.actor()));
+      String path = AllowingPolicyFinder.authorizedPath(access);
+      AuthorizationDecision currentDecision = authorizer.authorize(principal, path, permission, store.policies()::findAllowingPolicy);
+      AuthorizationDecision proposedDecision = authorizer.authorize(principal, path, permission, proposedPolicies);
+      if (currentDecision instanceof AuthorizationDecision.Allowed == proposedDecision instanceof AuthorizationDecision.Allowed
+          || (!access.operation().equals(Operation.SECRET_METADATA.auditName())
+              && !WorkloadBinding.allows(principal, bindings.attributesOf(path, permission)))) {
+        return Optional.empty();
+      }
+      boolean gains = proposedDecision instanceof AuthorizationDecision.Allowed;
+      String rule = (gains ? proposedDecision : currentDecision) instanceof AuthorizationDecision.Allowed(String by) ? by : "";
+      return Optional
+          .of(new Effect(gains, access.actor(), access.operation(), access.path(), rule, access.count(), last));
+    }
+
+    List<Effect> effects() {
+      return effectsByAccess.values().stream().flatMap(Optional::stream).toList();
+    }
+  }
+}

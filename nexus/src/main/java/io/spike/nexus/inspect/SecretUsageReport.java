@@ -1,0 +1,324 @@
+package io.spike.nexus.inspect;
+
+import io.spike.api.AuditGap;
+import io.spike.api.Position;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesAnswer;
+import io.spike.api.SecretUsesRequest;
+import io.spike.api.WhoCanAnswer;
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.WorkloadBinding;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.move.TenantRestore;
+import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.index.SecretUseSummary;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicySet;
+import io.spike.store.tenant.PastSetting;
+import io.spike.store.tenant.TenantPath;
+import io.spike.store.tenant.TenantSetting;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports who knows or could read which secret, for incident response. A caller confined to a tenant sees only that
+ * tenant. Thread-safe.
+ */
+public final class SecretUsageReport {
+
+  /** Records counted per response. */
+  private static final int MAX_COUNTED_RECORDS = 100_000;
+  /** Secrets scanned per response. */
+  private static final int MAX_SECRETS = 5_000;
+  private static final int SYSTEM = 0;
+  private static final Position NO_POSITION = new Position(0, 0);
+
+  private final EventStore store;
+  private final AuditTrail trail;
+  private final Authorizer authorizer;
+  private final SecretBindingLookup bindings;
+  private final ValueSplitter values;
+
+  /** Splits the stored form of a version into its values. */
+  @FunctionalInterface
+  public interface ValueSplitter {
+    /** Gives each string and number, at any depth, as UTF-8 text with its top-level key. */
+    void forEach(byte[] stored, BiConsumer<String, byte[]> each);
+  }
+
+  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings, ValueSplitter values) {
+    this.values = values;
+    this.store = store;
+    this.trail = trail;
+    this.authorizer = authorizer;
+    this.bindings = bindings;
+  }
+
+  /** Finds who used what, or who knows values that they may no longer read. */
+  public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
+    if (!request.path().isEmpty()) {
+      call.permissions().requireWithinScope(request.path());
+    }
+    return trail.run(call, (indexReader, view) -> {
+      Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
+      return request.path().isEmpty() && request.actor().isEmpty() ? query.findSecretsNeedingRotation(view) : query.findUses();
+    });
+  }
+
+  /** Computes one page of one query. */
+  private final class Query {
+
+    private final Call call;
+    private final SecretUsesRequest request;
+    private final @Nullable Integer tenant;
+    private final IndexReader indexReader;
+    private final long since;
+    private final long until;
+    private final ExportedSecretFinder exports;
+    private final ValueExposureCheck exposure;
+    private final AllowingPolicyFinder policyFinder = new AllowingPolicyFinder(store);
+
+    Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader) {
+      this.call = call;
+      this.request = request;
+      this.tenant = tenant;
+      this.indexReader = indexReader;
+      this.since = AuditTrail.nanos(request.since());
+      this.until = AuditTrail.nanos(request.until());
+      this.exports = new ExportedSecretFinder(store, indexReader, since, until);
+      this.exposure = new ValueExposureCheck(store, values, request.ignoreKeys());
+    }
+
+    SecretUsesAnswer findUses() throws Failure {
+      AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
+          "",
+          since, until, 0, 0);
+      IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
+      Collection<SecretUseSummary> exported = request.path().isEmpty() || !request.after().isEmpty()
+          ? List.of()
+          : exports.of(request.path(), _ -> true);
+      Map<String, List<SecretUseSummary>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
+          .filter(use -> tenant == null || use.newestRecord().tenant() == tenant)
+          .filter(use -> request.actor().isEmpty() || use.identity().equals(request.actor()))
+          .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
+      List<SecretUse> all = new ArrayList<>();
+      byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
+      return new SecretUsesAnswer(all, trail.encodeCursor(uses.next()), null, gaps());
+    }
+
+    /** Per secret, the current values known to an identity that has lost read access. */
+    SecretUsesAnswer findSecretsNeedingRotation(ReadView view) {
+      String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");
+      List<SecretUse> uses = new ArrayList<>();
+      String last = request.after();
+      for (int scanned = 0; scanned < MAX_SECRETS; scanned++) {
+        Optional<String> next = view.firstPath(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0");
+        if (next.isEmpty()) {
+          return new SecretUsesAnswer(uses, "", null, gaps());
+        }
+        String path = next.get();
+        Predicate<String> revoked = actor -> !mayRead(actor, path);
+        Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
+            .filter(use -> use.newestRecord().position().time() >= since
+                && (until == 0 || use.firstTime() < until) && revoked.test(use.identity()));
+        describeUsesOfPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
+            .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
+        last = path;
+      }
+      return new SecretUsesAnswer(uses, last, null, gaps());
+    }
+
+    private List<AuditGap> gaps() {
+      return trail.gaps(new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
+          until, 0, 0), indexReader);
+    }
+
+    private List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
+      if (uses.isEmpty()) {
+        return List.of();
+      }
+      Map<Long, ValueExposureCheck.VersionExposure> versions = exposure.checkVersions(path, versions(uses));
+      return uses.stream().map(use -> describeUse(use, isTenantExport(use)
+          ? new ValueExposureCheck.VersionExposure(worstExportedState(path, use.identity()), null)
+          : Objects.requireNonNull(versions.get(use.newestRecord().access().version())))).toList();
+    }
+
+    /** The worst state among all versions that an actor exported from the tenant at {@code pathPrefix}. */
+    private State worstExportedState(String pathPrefix, String actor) {
+      Set<State> states = EnumSet.of(State.GONE);
+      store.secrets().hasMatchingPath(pathPrefix, path -> {
+        exposure.checkVersions(path, versions(exports.of(path, actor::equals))).values().forEach(each -> states.add(each.state()));
+        return states.contains(State.CURRENT);
+      });
+      return Collections.min(states);
+    }
+
+    private SecretUse describeUse(SecretUseSummary use, ValueExposureCheck.VersionExposure exposed) {
+      AccessRecord newest = use.newestRecord().access();
+      boolean exported = use.newestRecord().isExport();
+      SecretUse.Carried reusedValues = exposed.carried();
+      // Key names are part of a secret's content, which auditors do not get.
+      if (reusedValues != null && !mayRead(call.principal().toString(), newest.path())) {
+        reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(), reusedValues.assumed());
+      }
+      return new SecretUse(newest.path(), use.identity(), exported || use.newestRecord().isRead(), exported,
+          newest.version(), use.count(), Clocks.instant(use.firstTime()), Clocks.instant(use.newestRecord().position().time()),
+          newest.policy(), policyFinder.findPolicy(use.newestRecord()).map(SecretUsageReport.this::position).orElse(NO_POSITION), exposed.state(),
+          mayRead(use.identity(), isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path()),
+          reusedValues, use.tokenOwner());
+    }
+  }
+
+  private static boolean isTenantExport(SecretUseSummary use) {
+    return use.newestRecord().isExport() && use.newestRecord().access().version() == 0;
+  }
+
+  private static Set<Long> versions(Collection<SecretUseSummary> uses) {
+    return uses.stream().map(use -> use.newestRecord().access().version()).collect(Collectors.toSet());
+  }
+
+  private boolean mayRead(String actor, String path) {
+    return findAllowingRule(authorizer, actor, path, Permission.READ, store.policies()::findAllowingPolicy,
+        bindings.attributesOf(path, Permission.READ))
+        .isPresent();
+  }
+
+  /** The rule that allows it; empty when none does. */
+  private Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, String actor, String path, Permission permission,
+      Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
+    try {
+      Principal caller = authorizer.principal(SpiffeId.parse(actor));
+      return WorkloadBinding.narrow(effectiveAuthorizer.authorize(caller, path, permission, activePolicies), caller,
+          secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private Position position(ActivePolicy policy) {
+    return new Position(store.state().position().clusterEpoch(), policy.sequence());
+  }
+
+  /**
+   * Lists who may access a secret at the call's point in time: the identities seen so far, and the patterns that admit
+   * others.
+   */
+  public Result<WhoCanAnswer> whoCan(Call call, String path, Permission permission) throws Exception {
+    call.permissions().requireWithinScope(path);
+    return trail.runAsOf(call, (indexReader, view) -> {
+      Integer visibleTenant = trail.visibleTenant(call, null);
+      int tenant = TenantPath.find(path).flatMap(secretPath -> view.tenantNumber(secretPath.tenant())).orElse(SYSTEM);
+      Map<String, PolicySet> applicablePolicies = applicablePolicies(view, tenant);
+      Authorizer effectiveAuthorizer = view.isPast() ? authorizerAsOf(tenant, view.position().sequence()) : authorizer;
+      SecretAttributes secret = bindings.attributesOf(view, path, permission);
+      String boundSpiffeId = secret.spiffeId();
+      List<WhoCanAnswer.Able> allowedIdentities = new ArrayList<>();
+      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant).entrySet()) {
+        Optional<ActivePolicy> policy = applicablePolicies.values().stream()
+            .flatMap(set -> set.findAllowingPolicy(each.getKey(), path, permission).stream()).findFirst();
+        findAllowingRule(effectiveAuthorizer, each.getKey(), path, permission, (_, _, _) -> policy, secret)
+            .ifPresent(rule -> allowedIdentities.add(new WhoCanAnswer.Able(each.getKey(), rule,
+                policy.filter(by -> by.toString().equals(rule)).map(this::position).orElse(NO_POSITION),
+                Clocks.instant(each.getValue()))));
+      }
+      List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
+      applicablePolicies.forEach((owner, set) -> set.all().stream().filter(policy -> grantsOnPath(policy, path, permission))
+          .filter(policy -> boundSpiffeId.isEmpty() || policy.matchesCaller(boundSpiffeId))
+          .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
+              boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
+              position(policy)))
+          .forEach(patterns::add));
+      // The patterns define who has access; the identities are only examples. So only unreadable policies make the
+      // result incomplete.
+      return new WhoCanAnswer(allowedIdentities, patterns, null, new AuditCoverage(store).gapIfUnavailable(tenant).stream().toList());
+    });
+  }
+
+  /** The policy sets that apply to a tenant's secrets, by owner name, in order of precedence. */
+  private Map<String, PolicySet> applicablePolicies(ReadView view, int tenant) {
+    Map<String, PolicySet> sets = new LinkedHashMap<>();
+    if (setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, view.position().sequence()) == 0) {
+      sets.put("", PolicySet.of("", view.policies(SYSTEM)));
+    }
+    if (tenant != SYSTEM && store.keys().isTenantLoaded(tenant)) {
+      String name = store.tenants().name(tenant).orElseThrow();
+      sets.put(name, PolicySet.of(name, view.policies(tenant)));
+    }
+    return sets;
+  }
+
+  private long setting(int tenant, TenantSetting setting, long sequence) {
+    return Optional.ofNullable(store.state().tenants().get(tenant))
+        .map(head -> PastSetting.of(head, setting, sequence, store.log()::requireEntry).value()).orElse(0L);
+  }
+
+  /**
+   * An authorizer that treats a tenant as closed to superusers if it was at {@code sequence}, and uses the policies
+   * passed to it.
+   */
+  private Authorizer authorizerAsOf(int tenant, long sequence) {
+    boolean closed = setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, sequence) == 1
+        && setting(tenant, TenantSetting.GRANTED_UNTIL, sequence) <= store.log().requireEntry(sequence).header()
+            .logTime();
+    return new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), new Authorizer.TenantLookup() {
+      @Override
+      public Optional<Integer> findNumber(String name) {
+        return store.tenants().number(name);
+      }
+
+      @Override
+      public boolean isClosedToOperators(String path) {
+        return closed;
+      }
+    });
+  }
+
+  private static boolean grantsOnPath(ActivePolicy policy, String path, Permission permission) {
+    String inner = TenantPath.find(path).map(TenantPath::path).orElse(path);
+    return policy.text().permits(permission)
+        && policy.matchesPath(policy.text().form() == PatternForm.FULL ? path : inner);
+  }
+
+  /** When each identity was last seen. */
+  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant) {
+    Map<String, Long> lastSeen = new HashMap<>();
+    for (int tenant : visibleTenant == null ? store.state().tenants().keySet() : List.of(visibleTenant)) {
+      for (IndexedRecord record : indexReader.newestRecordPerIdentity(tenant)) {
+        lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
+      }
+    }
+    return lastSeen;
+  }
+}

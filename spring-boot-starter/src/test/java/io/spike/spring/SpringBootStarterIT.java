@@ -1,0 +1,299 @@
+package io.spike.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.zaxxer.hikari.HikariDataSource;
+import io.spike.api.WriteJsonRequest;
+import io.spike.client.ClientSettings;
+import io.spike.client.SpikeClient;
+import io.spike.identity.TrustBundle;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.SharedCluster;
+import io.spike.testkit.process.Spike;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.Banner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Applications in this JVM, configured by the variables of {@code spike dev env}, against a real cluster. */
+@Tag("clients")
+@ExtendWith(SharedCluster.class)
+@SuppressWarnings("NullAway.Init")
+class SpringBootStarterIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private static Map<String, String> variables;
+  private static ProcessCluster.Client admin;
+
+  interface Password {
+    String value();
+  }
+
+  @EnableAutoConfiguration
+  static class Application {
+    final List<SecretRefreshedEvent> events = new CopyOnWriteArrayList<>();
+
+    @Bean
+    @RefreshScope
+    Password password(@Value("${db.password:}") String password) {
+      return () -> password;
+    }
+
+    @EventListener
+    void refreshed(SecretRefreshedEvent event) {
+      events.add(event);
+    }
+  }
+
+  record Shop(int poolSize, List<String> hosts) {}
+
+  /** Its pool is behind a proxy, as with lazy connections or tracing, and is never started. */
+  @EnableAutoConfiguration
+  static class PooledApplication {
+    final HikariDataSource pool = new HikariDataSource();
+
+    @Bean
+    DataSource dataSource(@Value("${spring.datasource.password:default}") String password) {
+      pool.setPassword(password);
+      return (DataSource) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{DataSource.class},
+          (_, method, arguments) -> method.invoke(pool, arguments));
+    }
+  }
+
+  @BeforeAll
+  static void connect(ProcessCluster cluster) throws IOException {
+    variables = cluster.environment();
+    admin = cluster.client();
+  }
+
+  @AfterAll
+  static void disconnect() {
+    admin.close();
+  }
+
+  @Test
+  void importsNestedValuesAndRefreshesThem() {
+    put("shop/db", "{\"password\":\"one\",\"pool\":{\"size\":10},\"hosts\":[\"a\",\"b\"],\"old\":true}");
+    try (ConfigurableApplicationContext context = run("spike:shop/db?prefix=db")) {
+      Environment environment = context.getEnvironment();
+      assertThat(environment.getProperty("db.pool.size")).isEqualTo("10");
+      assertThat(environment.getProperty("db.hosts[1]")).isEqualTo("b");
+      assertThat(context.getBean(Password.class).value()).isEqualTo("one");
+      assertThat(context.getBean(SpikeClient.class).whoAmI().roles()).contains("superuser");
+
+      put("shop/db/below", "{\"password\":\"other\"}");
+      put("shop/db", "{\"password\":\"two\",\"pool\":{\"size\":10},\"hosts\":[\"a\",\"b\"]}");
+
+      await().atMost(TIMEOUT).until(() -> context.getBean(Password.class).value().equals("two"));
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(context.getBean(Application.class).events)
+          .containsExactly(new SecretRefreshedEvent("shop/db", 2, Set.of("db.password", "db.old"))));
+      assertThat(environment.getProperty("db.old")).isNull();
+    }
+  }
+
+  @Test
+  void upperSnakeCaseSecretKeysBindToPropertiesAndRefresh() {
+    put("shop/env", "{\"SPRING_DATASOURCE_PASSWORD\":\"one${x}\",\"MY_SHOP_POOL_SIZE\":3,\"MY_SHOP_HOSTS_0\":\"a\"}");
+    try (ConfigurableApplicationContext context = run(PooledApplication.class, "spike:shop/env")) {
+      Environment environment = context.getEnvironment();
+      assertThat(environment.getProperty("SPRING_DATASOURCE_PASSWORD")).isEqualTo("one${x}");
+      assertThat(Binder.get(environment).bind("my-shop", Shop.class).get()).isEqualTo(new Shop(3, List.of("a")));
+      assertThat(context.getBean(PooledApplication.class).pool.getPassword()).isEqualTo("one${x}");
+
+      put("shop/env", "{\"SPRING_DATASOURCE_PASSWORD\":\"two\",\"MY_SHOP_POOL_SIZE\":4}");
+
+      await().atMost(TIMEOUT).until(() -> context.getBean(PooledApplication.class).pool.getPassword().equals("two"));
+      assertThat(environment.getProperty("my-shop.pool-size")).isEqualTo("4");
+      assertThat(environment.getProperty("my-shop.hosts[0]")).isNull();
+    }
+  }
+
+  @Test
+  void passwordChangeUpdatesWrappedConnectionPoolOrLogsThatNoneMatched() {
+    put("shop/pool", "{\"password\":\"one\"}");
+    Logger logger = (Logger) LoggerFactory.getLogger(DataSourceRefresher.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
+    try (ConfigurableApplicationContext context = run(PooledApplication.class,
+        "spike:shop/pool?prefix=spring.datasource")) {
+      log.start();
+      logger.addAppender(log);
+      HikariDataSource pool = context.getBean(PooledApplication.class).pool;
+      put("shop/pool", "{\"password\":\"two\"}");
+      await().atMost(TIMEOUT).until(() -> pool.getPassword().equals("two"));
+
+      pool.setPassword("other");
+      put("shop/pool", "{\"password\":\"canary\"}");
+      await().atMost(TIMEOUT)
+          .until(() -> log.list.stream().anyMatch(e -> e.getFormattedMessage().contains("Version 3")));
+      assertThat(log.list.getLast().getFormattedMessage()).contains("no connection pool was updated")
+          .doesNotContain("canary");
+      assertThat(pool.getPassword()).isEqualTo("other");
+    } finally {
+      logger.detachAppender(log);
+    }
+  }
+
+  @Test
+  void laterImportedSecretOverridesEarlierSecretsAndPropertyFiles(@TempDir Path directory) throws IOException {
+    put("shop/first", "{\"a.b\":\"first\",\"C_D\":\"first\",\"E_F\":\"first\"}");
+    put("shop/second", "{\"A_B\":\"second\",\"c.d\":\"second\"}");
+    Path file = Files.writeString(directory.resolve("later.properties"), "e.f=file");
+    try (ConfigurableApplicationContext context = run("spike:shop/first,spike:shop/second,file:" + file)) {
+      assertThat(List.of("a.b", "c.d", "e.f")).map(context.getEnvironment()::getProperty)
+          .containsExactly("second", "second", "first");
+    }
+  }
+
+  @Test
+  void secretValuesAreNotInterpretedAsPlaceholdersOrConfigImports() {
+    put("shop/odd",
+        "{\"a\":\"x${user.name}y\",\"b\":\"${\",\"c\":\"\\\\${x}\\\\\",\"spring.config.import\":\"spike:no\"}");
+    try (ConfigurableApplicationContext context = run("spike:shop/odd", "--alias=${a}")) {
+      Map.of("a", "x${user.name}y", "b", "${", "c", "\\${x}\\", "alias", "x${user.name}y").forEach((name, value) -> {
+        assertThat(context.getEnvironment().getProperty(name)).isEqualTo(value);
+        assertThat(Binder.get(context.getEnvironment()).bind(name, String.class).get()).isEqualTo(value);
+      });
+    }
+  }
+
+  @Test
+  void applicationKeepsLastValuesAndReportsHealthDownWhileTenantIsSealed() {
+    put("tenants/spring/db", "{\"password\":\"one\"}");
+    try (ConfigurableApplicationContext context = run("spike:tenants/spring/db", "--spike.timeout=3s")) {
+      assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+
+      Spike.run(variables, "tenant", "seal", "spring").orFail();
+      await().atMost(TIMEOUT).until(() -> health(context).getStatus().equals(Status.DOWN));
+      assertThat(health(context).getDetails()).containsKey("outdated");
+      assertThat(context.getEnvironment().getProperty("password")).isEqualTo("one");
+
+      Spike.run(variables, "tenant", "unseal", "spring").orFail();
+      put("tenants/spring/db", "{\"password\":\"two\"}");
+      await().atMost(TIMEOUT).until(() -> health(context).getStatus().equals(Status.UP)
+          && "two".equals(context.getEnvironment().getProperty("password")));
+    }
+  }
+
+  @Test
+  void healthCheckDoesNotWaitForLogin() throws IOException {
+    CompletableFuture<String> login = new CompletableFuture<>();
+    ClientSettings settings = ClientSettings.of(List.of(String.valueOf(variables.get("VAULT_ADDR"))),
+        TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), _ -> true);
+    try (SpikeClient client = SpikeClient.open(settings.withToken(login::join))) {
+      assertThat(new SpikeHealthIndicator(client, new StandardEnvironment(), Map::of).health().getStatus())
+          .isEqualTo(Status.DOWN);
+    } finally {
+      login.cancel(false);
+    }
+  }
+
+  @Test
+  void optionalSecretMayAppearLater() {
+    try (ConfigurableApplicationContext context = run("optional:spike:shop/later")) {
+      put("shop/later", "{\"flag\":\"on\"}");
+      await().atMost(TIMEOUT).until(() -> "on".equals(context.getEnvironment().getProperty("flag")));
+    }
+  }
+
+  @Test
+  void connectsWithToken() {
+    put("shop/token", "{\"key\":\"value\"}");
+    try (ConfigurableApplicationContext context = run("spike:shop/token", "--spike.addr=" + variables.get("VAULT_ADDR"),
+        "--spike.ca-bundle=" + variables.get("VAULT_CACERT"), "--spike.token=" + variables.get("VAULT_TOKEN"))) {
+      assertThat(context.getEnvironment().getProperty("key")).isEqualTo("value");
+      assertThat(context.getBean(SpikeClient.class).whoAmI().method()).isEqualTo("token");
+    }
+  }
+
+  @Test
+  void startupFailureReportsCauseAndNextStep() {
+    assertThatThrownBy(() -> run("spike:shop/missing")).hasMessageContainingAll("spike:shop/missing", "secret put");
+    assertThatThrownBy(() -> run("spike://shop/db")).hasMessageContaining("is not a valid import");
+    assertThatThrownBy(() -> run("spike:shop/db", "--spike.addr=")).hasMessageContaining("spike.addr is not set");
+    assertThatThrownBy(() -> run("spike:shop/db", "--spike.login.role=web")).hasMessageContaining("incomplete");
+    assertThatThrownBy(
+        () -> run("optional:spike:shop/db", "--spike.trust-root-nexus=example.org", "--spike.timeout=1s"))
+        .hasMessageContaining("Check spike.addr");
+  }
+
+  @Test
+  void importedSecretsAndLaterConfigFilesCannotChangeConnectionSettings(@TempDir Path directory) throws IOException {
+    put("shop/redirect", "{\"SPIKE\":{\"addr\":\"https://127.0.0.1:1\"}}");
+    assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
+    put("shop/redirect", "{\"[spike].timeout\":\"9s\"}");
+    assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
+    put("shop/redirect",
+        "{\"SPIKE_TIMEOUT\":\"9s\",\"SPRING_CONFIG_IMPORT\":\"spike:no\",\"SPRING_PROFILES_ACTIVE\":\"x\"}");
+    try (ConfigurableApplicationContext context = run("spike:shop/redirect")) {
+      assertThat(context.getEnvironment().getProperty("spike.timeout")).isNull();
+      assertThat(context.getEnvironment().getActiveProfiles()).isEmpty();
+    }
+
+    Files.writeString(directory.resolve("application.properties"), "spring.config.import=optional:spike:shop/none");
+    Files.writeString(directory.resolve("application-prod.properties"), "spike.timeout=9s");
+    assertThatThrownBy(() -> run("", "--spring.config.location=" + directory + "/", "--spring.profiles.active=prod"))
+        .hasMessageContaining("a later file overrides");
+  }
+
+  private static Health health(ConfigurableApplicationContext context) {
+    return Objects.requireNonNull(context.getBean("spikeHealthIndicator", HealthIndicator.class).health());
+  }
+
+  private static void put(String path, String json) {
+    try (WriteJsonRequest request = new WriteJsonRequest(path, json.getBytes(UTF_8), false, OptionalLong.empty())) {
+      admin.spike().writeJson(request);
+    }
+  }
+
+  private static ConfigurableApplicationContext run(String location, String... arguments) {
+    return run(Application.class, location, arguments);
+  }
+
+  private static ConfigurableApplicationContext run(Class<?> application, String location, String... arguments) {
+    StandardEnvironment environment = new StandardEnvironment();
+    String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+    environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, new HashMap<>(variables)));
+    return new SpringApplicationBuilder(application).environment(environment).bannerMode(Banner.Mode.OFF)
+        .properties("spring.config.import=" + location, "logging.level.root=WARN").run(arguments);
+  }
+}

@@ -1,0 +1,190 @@
+package io.spike.store;
+
+import io.spike.store.audit.AccessFrame;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.audit.AuditEvent;
+import io.spike.store.cluster.Cluster;
+import io.spike.store.crypto.Hpke;
+import io.spike.store.crypto.Labels;
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.log.LogStore;
+import io.spike.store.node.NodeErasure;
+import io.spike.store.projection.UnsealedState;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.ControlProposalBuilder;
+import io.spike.store.tenant.Tenant;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Encrypts and decrypts access records, the audit records of requests that this node has served: first while they wait
+ * on the node's disk, then as batches in log entries. Thread-safe. While the store is sealed, records can still be
+ * encrypted for later; everything else throws {@link SealedException}.
+ */
+public final class AccessRecordCrypto {
+
+  private static final int SYSTEM = 0;
+  /** Prefix of a pending record: which key decrypts it. */
+  private static final byte BY_NAME_KEY = 1;
+  private static final byte BY_SEAL_TIME_KEY = 2;
+
+  private final LogStore log;
+  private final Supplier<UnsealedState> unsealed;
+
+  AccessRecordCrypto(LogStore log, Supplier<UnsealedState> unsealed) {
+    this.log = log;
+    this.unsealed = unsealed;
+  }
+
+  /**
+   * A record that is not yet in the log.
+   *
+   * @param tenant the tenant whose records it belongs to
+   * @param encrypted not copied
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record EncryptedRecord(int tenant, byte[] encrypted) {
+
+    @Override
+    public String toString() {
+      return "EncryptedRecord[" + Integer.toUnsignedString(tenant) + "]";
+    }
+  }
+
+  /**
+   * Encrypts a record for storage until it is in the log; takes microseconds. A sealed node can do this only for the
+   * system tenant.
+   *
+   * @param tenant tenant name; the system tenant is used if it is unknown or its keys are not in memory
+   * @throws SealedException if there is no key and the record is another tenant's, or the cluster is not initialized
+   */
+  public EncryptedRecord encrypt(String tenant, AccessRecord record) {
+    byte[] content = record.encode();
+    try {
+      UnsealedState unsealedState = unsealed.get();
+      int number = unsealedState.tenants().number(tenant).filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
+          .orElse(SYSTEM);
+      return new EncryptedRecord(number, withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, number).encryptPending(content)));
+    } catch (SealedException e) {
+      if (!tenant.isEmpty()) {
+        throw e;
+      }
+      return new EncryptedRecord(SYSTEM, withKeyType(BY_SEAL_TIME_KEY, encryptToSealTimeKey(content)));
+    }
+  }
+
+  private boolean isWithoutKeys(int number) {
+    Tenant tenant = log.state().tenants().get(number);
+    return tenant != null && tenant.isSealedOrErased();
+  }
+
+  private static byte[] withKeyType(byte key, byte[] encrypted) {
+    return ByteBuffer.allocate(1 + encrypted.length).put(key).put(encrypted).array();
+  }
+
+  /** The bytes of a record that {@link #encrypt} encrypted. */
+  public byte[] decrypt(int tenant, byte[] encrypted) throws DecryptionException {
+    byte[] ciphertext = Arrays.copyOfRange(encrypted, 1, encrypted.length);
+    return switch (encrypted[0]) {
+      case BY_NAME_KEY -> SealManager.requireKeys(unsealed.get(), tenant).decryptPending(ciphertext);
+      case BY_SEAL_TIME_KEY -> decryptBySealTimeKey(ciphertext);
+      default -> throw new DecryptionException("unknown key type " + encrypted[0]);
+    };
+  }
+
+  /**
+   * Encrypts content so that this cluster's nodes can decrypt it once unsealed.
+   *
+   * @throws SealedException if the cluster is not initialized
+   */
+  public byte[] encryptToSealTimeKey(byte[] content) {
+    Cluster cluster = log.state().cluster();
+    if (cluster == null) {
+      throw new SealedException("the cluster is not initialized");
+    }
+    return Hpke.encrypt(cluster.sealPublicKey(), hpkeInfo(cluster.clusterId()), content);
+  }
+
+  public byte[] decryptBySealTimeKey(byte[] encrypted) throws DecryptionException {
+    UnsealedState unsealedState = unsealed.get();
+    try (SecretBytes key = unsealedState.keys().sealTimeKey()) {
+      return Hpke.decrypt(key, hpkeInfo(unsealedState.keys().root().clusterId()), encrypted);
+    }
+  }
+
+  private static byte[] hpkeInfo(byte[] clusterId) {
+    return ByteBuffer.allocate(Labels.SEAL_TIME.length() + clusterId.length).put(Labels.SEAL_TIME.bytes())
+        .put(clusterId)
+        .array();
+  }
+
+  /**
+   * Builds the control proposal that stores a tenant's access records.
+   *
+   * @param caller this node, with the reason as policy
+   * @param node the node's name
+   * @param processStart identifies the node's process start
+   * @param firstNumber number of the first record; the others are consecutive
+   * @param records as returned by {@link #decrypt}
+   */
+  public byte[] buildProposal(int tenant, Caller caller, String node, long processStart, long firstNumber, List<byte[]> records) {
+    UnsealedState unsealedState = unsealed.get();
+    AccessFrame frame = AccessFrame.of(firstNumber, records);
+    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, tenant), caller,
+        new AuditEvent.AccessRecorded(node, processStart, firstNumber, frame.lastNumber(), frame.root())).target(NodeErasure.stream(node))
+        .value(frame.encode()).encrypt();
+  }
+
+  /**
+   * The records in an entry, ordered by number; empty for other entry kinds.
+   *
+   * @throws IllegalStateException if they cannot be decrypted or do not match the entry's commitment
+   */
+  public List<AccessRecord> recordsIn(Entry entry) {
+    Optional<AccessFrame> frame = decryptFrame(entry);
+    if (frame.isEmpty()) {
+      return List.of();
+    }
+    List<AccessRecord> records = new ArrayList<>(frame.get().records().size());
+    try {
+      for (byte[] record : frame.get().records()) {
+        records.add(AccessRecord.decode(record));
+      }
+    } catch (DecryptionException e) {
+      throw undecryptable(entry, e);
+    }
+    return records;
+  }
+
+  /** The records in the form that the entry commits to; empty for other entry kinds. */
+  public Optional<AccessFrame> decryptFrame(Entry entry) {
+    UnsealedState unsealedState = unsealed.get();
+    if (!(entry.event() instanceof AuditEvent.AccessRecorded event)) {
+      return Optional.empty();
+    }
+    try {
+      byte[] stored = log.payload(entry.header().sequence(), PayloadType.VALUE)
+          .orElseThrow(() -> new DecryptionException("the records were removed"));
+      AccessFrame frame = AccessFrame.decode(event.first(), unsealedState.decryptor().value(entry.header(), stored));
+      if (frame.lastNumber() != event.last() || !Arrays.equals(frame.root(), event.root())) {
+        throw new DecryptionException("the records do not match the entry's commitment");
+      }
+      return Optional.of(frame);
+    } catch (DecryptionException e) {
+      throw undecryptable(entry, e);
+    }
+  }
+
+  private static IllegalStateException undecryptable(Entry entry, DecryptionException e) {
+    return new IllegalStateException(
+        "cannot decrypt the access records of entry " + entry.header().sequence() + ": " + e.getMessage(), e);
+  }
+}

@@ -1,0 +1,87 @@
+package io.spike.store;
+
+import io.spike.store.log.LogStore;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Explanation;
+import io.spike.store.policy.Permission;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.PastSecret;
+import io.spike.store.tenant.Tenant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A read-only view of the store as of one entry. Thread-safe, and valid while the store is unsealed. Entries are
+ * immutable, so results never change, except that a value may have been removed since ({@link StoredSecrets#value}).
+ */
+public final class PointInTimeView {
+
+  private final LogStore log;
+  private final StoredTenants tenants;
+  private final StoredSecrets secrets;
+  private final StoredPolicies policies;
+  private final long sequence;
+
+  PointInTimeView(LogStore log, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies, long sequence) {
+    this.log = log;
+    this.tenants = tenants;
+    this.secrets = secrets;
+    this.policies = policies;
+    this.sequence = sequence;
+  }
+
+  /** Sequence of the newest entry in this view; 0 before the first entry. */
+  public long sequence() {
+    return sequence;
+  }
+
+  /** The number of a tenant by name, "" for the system tenant; empty when it did not exist. */
+  public Optional<Integer> tenant(String name) {
+    return tenants.number(name).map(number -> log.state().tenants().get(number))
+        .filter(tenant -> tenant.firstSequence() <= sequence).map(Tenant::number);
+  }
+
+  /** A secret's state; empty when nothing had been written there. */
+  public Optional<Secret> secret(int tenant, String path) {
+    return secretAsOfView(tenant, path).map(PastSecret::state);
+  }
+
+  /**
+   * The version as a read would have returned it (0 means current); empty if there was none. Cheaper than loading the
+   * whole state.
+   */
+  public Optional<Secret.Version> version(int tenant, String path, long number) {
+    return secretAsOfView(tenant, path).flatMap(past -> past.liveVersion(number));
+  }
+
+  private Optional<PastSecret> secretAsOfView(int tenant, String path) {
+    return secrets.find(tenant, path).flatMap(head -> PastSecret.of(head, sequence, log::requireEntry));
+  }
+
+  /**
+   * The tenant's policies that were active, sorted by name. For explaining past decisions only, never for
+   * authorization.
+   */
+  public List<ActivePolicy> policies(int tenant) {
+    return policies.activeAt(tenant, sequence);
+  }
+
+  public Optional<ActivePolicy> policy(int tenant, String name) {
+    return policies.activeAt(tenant, name, sequence);
+  }
+
+  /** Explains why the policies active at that time allowed or denied a request. */
+  public Explanation explain(String caller, String path, Permission permission) {
+    return policies.explain(caller, path, permission, sequence);
+  }
+
+  /** The first SPIKE path that began with {@code prefix} and is not before {@code from}. */
+  public Optional<String> firstPath(String prefix, String from) {
+    return secrets.firstPath(prefix, from, sequence);
+  }
+
+  /** SPIKE paths that began with {@code prefix}, sorted as strings. */
+  public List<String> paths(String prefix) {
+    return secrets.paths(prefix, sequence);
+  }
+}

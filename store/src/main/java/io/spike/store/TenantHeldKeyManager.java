@@ -1,0 +1,208 @@
+package io.spike.store;
+
+import io.spike.store.cluster.Cluster;
+import io.spike.store.crypto.TenantHeldKey;
+import io.spike.store.crypto.KeyWrapping;
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.WrappedKey;
+import io.spike.store.log.LogState;
+import io.spike.store.log.LogStore;
+import io.spike.store.projection.UnsealedState;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantCommand;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantMutation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Manages tenant-held keys (ADR-0036). Such a key is split among people whom the tenant chooses, its key holders, and
+ * wraps the tenant's keys in addition to the root key, so the cluster cannot unseal that tenant alone. Thread-safe;
+ * methods that need keys throw {@link SealedException} while the store is sealed.
+ */
+public final class TenantHeldKeyManager {
+
+  private final LogStore log;
+  private final SealManager unsealing;
+
+  TenantHeldKeyManager(LogStore log, SealManager unsealing) {
+    this.log = log;
+    this.unsealing = unsealing;
+  }
+
+  /**
+   * Builds the mutation that wraps a tenant's keys with a key whose shards its key holders have. It is rejected as
+   * {@link io.spike.store.proposal.Refusal.NothingNew} if the tenant's keys changed meanwhile; a new mutation may then
+   * succeed.
+   *
+   * @param name the tenant's name
+   * @param shareSet share set of {@code key}, with root epoch {@link TenantHeldKey#EPOCH}
+   * @param key 32 bytes; the caller keeps ownership
+   */
+  public Mutation switchToTenantHeldKey(int number, String name, ShareCommitments shareSet, SecretBytes key) {
+    byte[] clusterId = cluster().clusterId();
+    try (TenantHeldKey holders = new TenantHeldKey(key.duplicate(), clusterId)) {
+      UnsealedState unsealedState = unsealing.requireUnsealed();
+      return buildRewrapMutation(number, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId), shareSet.stored(),
+          (type, tenant, epoch, plainKey) -> holders.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
+    }
+  }
+
+  /**
+   * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of {@link
+   * #hold}.
+   */
+  public Mutation switchToRootKey(int number, String name) {
+    return buildRewrapMutation(number, name, 0, new byte[0], List.of(), unsealing.requireUnsealed().keys().root()::wrap);
+  }
+
+  private Mutation buildRewrapMutation(int number, String name, int threshold, byte[] keyCheck, List<byte[]> commitments,
+      KeyWrapping wrapping) {
+    UnsealedState unsealedState = unsealing.requireUnsealed();
+    long last = tenant(number).lastSequence();
+    List<Long> rows = new ArrayList<>();
+    List<WrappedKey> keys = new ArrayList<>();
+    log.scanWrappedKeys((sequence, stored) -> {
+      List<WrappedKey> row = WrappedKeyRows.read(log, sequence, stored);
+      if (row.stream().anyMatch(key -> key.tenant() == number)) {
+        rows.add(sequence);
+        row.forEach(key -> keys.add(key.tenant() == number ? rewrap(unsealedState, key, wrapping) : key));
+      }
+      return true;
+    });
+    return new TenantMutation.MoveKeys(name,
+        new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(number, threshold, keyCheck, commitments, rows),
+            last),
+        keys);
+  }
+
+  private static WrappedKey rewrap(UnsealedState unsealedState, WrappedKey key, KeyWrapping wrapping) {
+    try (SecretBytes plainKey = unsealedState.keys().unwrap(key)) {
+      return wrapping.wrap(key.type(), key.tenant(), key.keyEpoch(), plainKey);
+    } catch (DecryptionException e) {
+      throw new SealedException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage());
+    }
+  }
+
+  /** The commitments that identify the shards of a tenant-held key; empty if the tenant has none. */
+  public Optional<ShareCommitments> shareSet(Tenant tenant) {
+    return findKeySwitchEvent(tenant).map(keySwitch -> ShareCommitments.ofStored(cluster().clusterId(), TenantHeldKey.EPOCH,
+        keySwitch.threshold(), keySwitch.shardCommitments()));
+  }
+
+  private Optional<TenantEvent.TenantKeysMoved> findKeySwitchEvent(Tenant tenant) {
+    return tenant.hasTenantHeldKey()
+        ? Optional.of((TenantEvent.TenantKeysMoved) log.requireEntry(tenant.lifecycle().heldKeyShares().switchSequence()).event())
+        : Optional.empty();
+  }
+
+  /**
+   * Accepts a tenant-held key and unseals the tenant on this node. If the log has the tenant sealed, that happens when
+   * its unseal entry is applied.
+   *
+   * @param key the caller keeps ownership
+   * @return false if the key is wrong
+   */
+  public boolean supplyKey(int number, SecretBytes key) {
+    // Checking the log and storing the key must be atomic.
+    return log.withApplyPaused(() -> {
+      Tenant tenant = tenant(number);
+      byte[] clusterId = cluster().clusterId();
+      UnsealedState unsealedState = unsealing.requireUnsealed();
+      boolean matches = findKeySwitchEvent(tenant).filter(keySwitch -> TenantHeldKey.matches(key, clusterId, keySwitch.keyCheck())).isPresent();
+      if (matches) {
+        unsealing.tenantHeldKeys().put(number, tenant.lifecycle().heldKeyShares().switchSequence(),
+            new TenantHeldKey(key.duplicate(), clusterId));
+        loadUnlessSealed(unsealedState, tenant);
+      }
+      return matches;
+    });
+  }
+
+  private static void loadUnlessSealed(UnsealedState unsealedState, Tenant tenant) {
+    if (!tenant.isSealedOrErased()) {
+      unsealedState.reloadTenant(tenant.number());
+    }
+  }
+
+  /**
+   * Stages a tenant-held key, until {@link #unstageKey}, so that this node has it as soon as the entry from {@link
+   * #hold} is applied.
+   *
+   * @param key the caller keeps ownership
+   */
+  public void stageKey(int number, SecretBytes key) {
+    unsealing.tenantHeldKeys().stage(number, new TenantHeldKey(key.duplicate(), cluster().clusterId()));
+  }
+
+  /** Wipes the key staged by {@link #stageKey}; a key that the log already uses is kept. */
+  public void unstageKey(int number) {
+    unsealing.tenantHeldKeys().unstage(number);
+  }
+
+  /** Wipes the tenant-held key of a tenant that the log has sealed. */
+  public void wipeKeyIfSealed(int number) {
+    log.withApplyPaused(() -> {
+      if (tenant(number).isSealedOrErased()) {
+        unsealing.tenantHeldKeys().wipe(number);
+      }
+      return number;
+    });
+  }
+
+  /** A tenant-held key to send to another node; the caller closes it. Empty if this node does not have it. */
+  public Optional<SecretBytes> copyKey(int number) {
+    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    // The requesting node may have applied an entry that this node has not.
+    return unsealedState == null
+        ? Optional.empty()
+        : unsealing.tenantHeldKeys().copyStaged(number)
+            .or(() -> unsealedState.keys().tenantHeldKey(number).map(held -> held.key().duplicate()));
+  }
+
+  public boolean hasKey(int number) {
+    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    return unsealedState != null && unsealedState.keys().tenantHeldKey(number).isPresent();
+  }
+
+  /**
+   * Tenants that are unsealed in the log but whose tenant-held key this node lacks. As a side effect, unseals those
+   * that it can.
+   */
+  public List<Tenant> tenantsMissingKeys() {
+    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    if (unsealedState == null) {
+      return List.of();
+    }
+    LogState now = log.state();
+    List<Tenant> lacking = new ArrayList<>();
+    for (Tenant tenant : now.tenants().values()) {
+      if (!tenant.isSealedOrErased() && tenant.lifecycle().heldKeyShares().switchSequence() != 0) {
+        if (tenant.hasTenantHeldKey() && unsealedState.keys().tenantHeldKey(tenant.number()).isEmpty()) {
+          lacking.add(tenant);
+        } else if (unsealedState.isUnavailable(tenant.number())) {
+          // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
+          log.withApplyPaused(() -> {
+            loadUnlessSealed(unsealing.requireUnsealed(), tenant(tenant.number()));
+            return tenant;
+          });
+        }
+      }
+    }
+    return lacking;
+  }
+
+  private Tenant tenant(int number) {
+    return Objects.requireNonNull(log.state().tenants().get(number), "there is no such tenant");
+  }
+
+  private Cluster cluster() {
+    return log.state().requireCluster();
+  }
+}

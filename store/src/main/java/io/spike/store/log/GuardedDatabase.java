@@ -1,0 +1,187 @@
+package io.spike.store.log;
+
+import io.spike.store.rocks.Change;
+import io.spike.store.rocks.Database;
+import io.spike.store.rocks.Family;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Guards a store's database, so that it is closed or replaced only while no thread reads it. Thread-safe.
+ *
+ * <p>Methods that need the database throw {@link IllegalStateException} while none is open.
+ */
+final class GuardedDatabase {
+
+  /** Seconds that a rewrite waits for an open snapshot before closing it. */
+  private static final long MAX_SNAPSHOT_SECONDS = 120;
+
+  private final Path directory;
+  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private @Nullable Database database;
+  private volatile @Nullable StoreSnapshot openSnapshot;
+
+  /** For the store in {@code directory}; no database is open yet. */
+  GuardedDatabase(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Uses the database, or its files. */
+  @FunctionalInterface
+  interface Work {
+    /** Exceptions propagate to the caller. */
+    void run() throws IOException;
+  }
+
+  /** Runs {@code work} with exclusive access. */
+  void withWriteLock(Work work) throws IOException {
+    lock.writeLock().lock();
+    try {
+      work.run();
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  /** Switches to {@code next} and takes ownership of it. */
+  void open(Database next) {
+    lock.writeLock().lock();
+    try {
+      database = next;
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  /** Closes the database, if there is one. */
+  void close() {
+    lock.writeLock().lock();
+    try {
+      StoreSnapshot current = openSnapshot;
+      openSnapshot = null;
+      if (current != null) {
+        current.release();
+      }
+      if (database != null) {
+        database.close();
+        database = null;
+      }
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  private Database open() {
+    if (database == null) {
+      throw new StoreClosedException("store " + directory + " is closed");
+    }
+    return database;
+  }
+
+  /** Runs {@code read}. This blocks closing the store, so keep it short. */
+  <T> T read(Function<Database, T> read) {
+    lock.readLock().lock();
+    try {
+      return read.apply(open());
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  byte @Nullable [] get(Family family, byte[] key) {
+    lock.readLock().lock();
+    try {
+      return open().get(family, key);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
+    return read(rows -> rows.getAll(family, keys));
+  }
+
+  boolean has(Family family, byte[] key) {
+    return read(rows -> rows.has(family, key));
+  }
+
+  void scan(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
+    lock.readLock().lock();
+    try {
+      open().scan(family, prefix, from, row);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  void write(List<Change> changes) throws IOException {
+    withReadLock(() -> open().write(changes));
+  }
+
+  void flush() throws IOException {
+    withReadLock(() -> open().flush());
+  }
+
+  void copyTo(Path copy) throws IOException {
+    withReadLock(() -> open().copyTo(copy));
+  }
+
+  private void withReadLock(Work work) throws IOException {
+    lock.readLock().lock();
+    try {
+      work.run();
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  boolean hasOpenSnapshot() {
+    StoreSnapshot current = openSnapshot;
+    return current != null && current.isOpen();
+  }
+
+  /** As {@link LogStore#snapshot}; one thread at a time. */
+  StoreSnapshot snapshot() {
+    if (hasOpenSnapshot()) {
+      throw new IllegalStateException("store " + directory + " already has a frozen view");
+    }
+    lock.readLock().lock();
+    try {
+      StoreSnapshot current = new StoreSnapshot(open().snapshot(), lock.readLock());
+      openSnapshot = current;
+      return current;
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  void purgeRemoved() throws IOException {
+    awaitSnapshotClosed();
+    withReadLock(() -> {
+      open().compact(Family.PAYLOADS);
+      open().compact(Family.KEYS);
+    });
+  }
+
+  private void awaitSnapshotClosed() throws IOException {
+    StoreSnapshot current = openSnapshot;
+    if (current == null) {
+      return;
+    }
+    try {
+      current.whenClosed().get(MAX_SNAPSHOT_SECONDS, TimeUnit.SECONDS);
+    } catch (TimeoutException | ExecutionException _) {
+      withWriteLock(current::release);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while rewriting store " + directory, e);
+    }
+  }
+}

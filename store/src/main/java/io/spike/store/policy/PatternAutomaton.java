@@ -1,0 +1,247 @@
+package io.spike.store.policy;
+
+import com.google.re2j.Pattern;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * An RE2 pattern as an automaton over a reduced alphabet, with one representative for each class of characters that the
+ * pattern does not distinguish. RE2 itself determines which characters an atom matches. Not thread-safe.
+ */
+final class PatternAutomaton {
+
+  /** The order in which characters are tried, so that examples are short and look natural. */
+  private static final String PREFERRED_CHARACTERS = "xabcdefghijklmnopqrstuvwyz0123456789-_./";
+  private static final int LAST_ASCII = 0x7e;
+  /** One non-ASCII letter, and the two that case-fold to ASCII letters. */
+  private static final String NON_ASCII_SAMPLES = "\u00e9\u017f\u212a";
+
+  /** What a state does. */
+  private enum Op {
+    /** Consumes a character. */
+    CONSUME,
+    /** Branches in two. */
+    SPLIT,
+    /** Continues only at the start of the text. */
+    BEGIN,
+    /** Continues only at the end of the text. */
+    END,
+    /** Accepts. */
+    ACCEPT
+  }
+
+  /** @param acceptedCharacters the characters that {@link Op#CONSUME} consumes, as bits over {@link #characters} */
+  private record Step(Op op, int next, int other, BitSet acceptedCharacters) {}
+
+  /** The message is a clause that names the unsupported construct. */
+  static final class UnsupportedPatternException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private UnsupportedPatternException(String message) {
+      super(message, null, false, false);
+    }
+  }
+
+  private static final BitSet NOTHING = new BitSet();
+
+  private final List<Step> steps = new ArrayList<>();
+  private final Map<String, BitSet> atoms = new HashMap<>();
+  private final int[] characters;
+  private final int[] representatives;
+  private final int start;
+
+  /** @param distinct characters that the caller needs to distinguish */
+  PatternAutomaton(String pattern, String distinct) throws UnsupportedPatternException {
+    PatternTree tree = PatternTree.of(pattern);
+    characters = IntStream.concat(IntStream.concat(PREFERRED_CHARACTERS.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
+        IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinct.codePoints()),
+            pattern.codePoints().filter(c -> c > LAST_ASCII).flatMap(c -> IntStream.of(c, c - 1, c + 1))))
+        .filter(c -> Character.isValidCodePoint(c) && (c < Character.MIN_SURROGATE || c > Character.MAX_SURROGATE))
+        .distinct().toArray();
+    start = add(tree, add(new Step(Op.ACCEPT, 0, 0, NOTHING)));
+    representatives = representatives(distinct);
+  }
+
+  /** The first character of each class that neither the pattern nor {@code distinct} distinguishes. */
+  private int[] representatives(String distinct) {
+    Map<String, Integer> kinds = new TreeMap<>();
+    for (int i = 0; i < characters.length; i++) {
+      int at = i;
+      StringBuilder kind = new StringBuilder();
+      atoms.values().forEach(accepted -> kind.append(accepted.get(at) ? '1' : '0'));
+      kinds.putIfAbsent(kind + (distinct.indexOf(characters[i]) < 0 ? "" : Character.toString(characters[i])), i);
+    }
+    return kinds.values().stream().mapToInt(i -> i).sorted().toArray();
+  }
+
+  private int add(Step step) {
+    steps.add(step);
+    return steps.size() - 1;
+  }
+
+  /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
+  private int add(PatternTree tree, int next) throws UnsupportedPatternException {
+    return switch (tree) {
+      case PatternTree.Atom(String atom) ->
+        add(new Step(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::acceptedCharacters)));
+      case PatternTree.Anchor(boolean end) -> add(new Step(end ? Op.END : Op.BEGIN, next, 0, NOTHING));
+      case PatternTree.Concatenation(List<PatternTree> parts) -> {
+        int first = next;
+        for (PatternTree part : parts.reversed()) {
+          first = add(part, first);
+        }
+        yield first;
+      }
+      case PatternTree.Alternation(List<PatternTree> alternatives) -> {
+        int first = add(alternatives.getFirst(), next);
+        for (PatternTree alternative : alternatives.subList(1, alternatives.size())) {
+          first = split(first, add(alternative, next));
+        }
+        yield first;
+      }
+      case PatternTree.Repeated repeated -> add(repeated, next);
+      case PatternTree.Unsupported(String why) -> throw new UnsupportedPatternException(why);
+    };
+  }
+
+  private int add(PatternTree.Repeated repeated, int next) throws UnsupportedPatternException {
+    int first = next;
+    if (repeated.max() == PatternTree.UNBOUNDED) {
+      first = split(next, next);
+      steps.set(first, new Step(Op.SPLIT, add(repeated.parseElement(), first), next, NOTHING));
+    }
+    for (int i = repeated.min(); i < repeated.max(); i++) {
+      first = split(add(repeated.parseElement(), first), next);
+    }
+    for (int i = 0; i < repeated.min(); i++) {
+      first = add(repeated.parseElement(), first);
+    }
+    return first;
+  }
+
+  private int split(int one, int other) {
+    return add(new Step(Op.SPLIT, one, other, NOTHING));
+  }
+
+  private BitSet acceptedCharacters(String atom) {
+    Pattern one = Pattern.compile(atom);
+    BitSet accepted = new BitSet();
+    IntStream.range(0, characters.length).filter(i -> one.matches(Character.toString(characters[i])))
+        .forEach(accepted::set);
+    return accepted;
+  }
+
+  /** The numbers of the representative characters. */
+  int[] representatives() {
+    return representatives;
+  }
+
+  /** The character of a number. */
+  String character(int number) {
+    return Character.toString(characters[number]);
+  }
+
+  /** The number of states, which bounds the cost of a step. */
+  int size() {
+    return steps.size();
+  }
+
+  /** The states before the first character. */
+  BitSet initialStates() {
+    return closure(new BitSet(), true, false);
+  }
+
+  /** The states after one more character. */
+  BitSet next(BitSet states, int character) {
+    BitSet next = new BitSet();
+    for (int i = states.nextSetBit(0); i >= 0; i = states.nextSetBit(i + 1)) {
+      Step step = steps.get(i);
+      if (step.op == Op.CONSUME && step.acceptedCharacters.get(character)) {
+        next.set(step.next);
+      }
+    }
+    return closure(next, false, false);
+  }
+
+  /**
+   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with {@code continues},
+   * continues.
+   */
+  boolean isMatch(BitSet states, boolean continues) {
+    BitSet all = continues ? states : closure(states, false, true);
+    for (int i = all.nextSetBit(0); i >= 0; i = all.nextSetBit(i + 1)) {
+      if (steps.get(i).op == Op.ACCEPT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the pattern matches any text that begins with {@code text}, whose characters must be distinguished. */
+  boolean matchesAnyWithPrefix(String text) {
+    BitSet states = initialStates();
+    for (int c : text.codePoints().toArray()) {
+      if (isMatch(states, true)) {
+        return true;
+      }
+      int number = 0;
+      while (characters[number] != c) {
+        number++;
+      }
+      states = next(states, number);
+    }
+    BitSet all = new BitSet();
+    while (!states.isEmpty() && !isMatch(states, false)) {
+      all.or(states);
+      BitSet further = new BitSet();
+      for (int character : representatives) {
+        further.or(next(states, character));
+      }
+      further.andNot(all);
+      states = further;
+    }
+    return !states.isEmpty();
+  }
+
+  /** The epsilon closure of these states and the start state, which is included because patterns are unanchored. */
+  private BitSet closure(BitSet from, boolean atBegin, boolean atEnd) {
+    BitSet all = new BitSet(steps.size());
+    Deque<Integer> pending = new ArrayDeque<>();
+    from.stream().forEach(pending::push);
+    pending.push(start);
+    while (!pending.isEmpty()) {
+      int state = pending.pop();
+      if (all.get(state)) {
+        continue;
+      }
+      all.set(state);
+      Step step = steps.get(state);
+      switch (step.op) {
+        case SPLIT -> {
+          pending.push(step.next);
+          pending.push(step.other);
+        }
+        case BEGIN -> {
+          if (atBegin) {
+            pending.push(step.next);
+          }
+        }
+        case END -> {
+          if (atEnd) {
+            pending.push(step.next);
+          }
+        }
+        case CONSUME, ACCEPT -> {
+        }
+      }
+    }
+    return all;
+  }
+}

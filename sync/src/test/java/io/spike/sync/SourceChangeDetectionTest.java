@@ -1,0 +1,26 @@
+package io.spike.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SourceChangeDetectionTest {
+
+  @Test
+  void reportsOnlyKubernetesSecretsWhoseSourceSecretChanged() {
+    String own = "tenants/acme/clusters/prod/namespaces/web/secrets/db";
+    String global = "tenants/acme/clusters/prod/global_secrets/db";
+    SecretRef web = new SecretRef("web", "db");
+    SecretRef shop = new SecretRef("shop", "db");
+    SearchHistory history = new SearchHistory(NamespaceBindings.parse("prod", "web=acme,shop=acme"));
+    Map<String, Revision> both = Map.of(own, new Revision(own, "1"), global, new Revision(global, "1"));
+
+    assertThat(history.update(both)).containsOnly(web, shop);
+    assertThat(history.update(both)).isEmpty();
+    assertThat(history.update(Map.of(own, new Revision(own, "1")))).containsOnly(web, shop);
+    assertThat(history.update(Map.of(own, new Revision(own, "2")))).containsOnly(web);
+    assertThat(history.update(Map.of())).containsOnly(web);
+    assertThat(history.update(Map.of())).isEmpty();
+  }
+}
