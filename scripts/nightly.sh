@@ -85,7 +85,7 @@ step lost-disks scripts/chaos.sh --scenario lost-disks --runs 20 --rate 20 --out
 step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
-step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringReplacementIT -Dspike.reads.rounds=20
+step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringNodeReplacementIT -Dspike.reads.rounds=20
 step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
 step bench-commands tests bench AuditCommandIT,MicroCommandIT,ReplayCommandIT
 step write ./spike bench write --own --rounds 3

@@ -28,7 +28,8 @@ public final class AttributeRules {
 
   /** The attributes of the secret at {@code path}. */
   public static @Nullable String check(String path, SecretAttributes attributes) {
-    return firstError(checkWorkloadBinding(attributes), checkLabels(attributes.labels()), checkAnnotations(attributes.annotations()),
+    return firstError(checkWorkloadBinding(attributes), checkLabels(attributes.labels()),
+        checkAnnotations(attributes.annotations()),
         checkValidityPeriod(attributes), attributes.type() == SecretType.KUBERNETES ? checkKubernetesPath(path) : null);
   }
 

@@ -58,7 +58,8 @@ public final class Headers {
    */
   public static String printable(String text) {
     int printableLength = 0;
-    while (printableLength < text.length() && printableLength < MAX_TEXT_LENGTH && isPrintable(text.charAt(printableLength))) {
+    while (printableLength < text.length() && printableLength < MAX_TEXT_LENGTH
+        && isPrintable(text.charAt(printableLength))) {
       printableLength++;
     }
     if (printableLength == text.length()) {

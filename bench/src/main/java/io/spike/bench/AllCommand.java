@@ -110,7 +110,9 @@ final class AllCommand extends BenchSubcommand {
       if (!known.contains(name))
         throw CommandException.usage("--only " + name + " is not one of " + String.join(", ", known) + ".");
     }
-    return selectedStepNames.isEmpty() ? all : all.stream().filter(step -> selectedStepNames.contains(step.name())).toList();
+    return selectedStepNames.isEmpty()
+        ? all
+        : all.stream().filter(step -> selectedStepNames.contains(step.name())).toList();
   }
 
   /** Whether the step succeeded; later steps run either way. */
@@ -134,7 +136,8 @@ final class AllCommand extends BenchSubcommand {
   private SharedClusterSession sharedCluster() throws BenchException, InterruptedException {
     SharedClusterSession current = shared;
     if (current == null) {
-      current = new SharedClusterSession(TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_WARM_UP_PERIODS));
+      current = new SharedClusterSession(TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()),
+          new Session(MAX_WARM_UP_PERIODS));
       shared = current;
     }
     return current;
@@ -187,9 +190,11 @@ final class AllCommand extends BenchSubcommand {
 
     String describeProgressAt(Step step) {
       int at = steps.indexOf(step);
-      double actualToExpectedRatio = (elapsedSeconds() + SMOOTHING_SECONDS) / (expectedSeconds(steps.subList(0, at)) + SMOOTHING_SECONDS);
+      double actualToExpectedRatio = (elapsedSeconds() + SMOOTHING_SECONDS)
+          / (expectedSeconds(steps.subList(0, at)) + SMOOTHING_SECONDS);
       return "step %d of %d, after %s; about %d min remaining".formatted(at + 1, steps.size(), this,
-          Math.max(1, Math.round(expectedSeconds(steps.subList(at, steps.size())) * actualToExpectedRatio / SECONDS_PER_MINUTE)));
+          Math.max(1, Math
+              .round(expectedSeconds(steps.subList(at, steps.size())) * actualToExpectedRatio / SECONDS_PER_MINUTE)));
     }
 
     private long elapsedSeconds() {

@@ -36,7 +36,8 @@ final class AlternatingRunner {
   }
 
   /** Warms up all cases of a subject, then measures each. */
-  private static Map<SystemUnderTest.Case, Round> measure(SystemUnderTest subject, int inFlight, Duration warmUp, Duration measured,
+  private static Map<SystemUnderTest.Case, Round> measure(SystemUnderTest subject, int inFlight, Duration warmUp,
+      Duration measured,
       double perSecond) throws BenchException, InterruptedException {
     Map<SystemUnderTest.Case, Round> warmUps = new LinkedHashMap<>();
     Map<SystemUnderTest.Case, Round> results = new LinkedHashMap<>();
@@ -47,13 +48,15 @@ final class AlternatingRunner {
       for (Map.Entry<SystemUnderTest.Case, Round> warmedUpCase : warmUps.entrySet()) {
         ResourceUsage.Meter meter = new ResourceUsage.Meter(subject.servers().get(), subject.directory());
         Round round = runLoad(handle, warmedUpCase.getKey(), inFlight, measured, perSecond);
-        results.put(warmedUpCase.getKey(), meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmedUpCase.getValue()));
+        results.put(warmedUpCase.getKey(),
+            meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmedUpCase.getValue()));
       }
     }
     return results;
   }
 
-  private static Round runLoad(SystemUnderTest.Handle handle, SystemUnderTest.Case load, int inFlight, Duration time, double perSecond)
+  private static Round runLoad(SystemUnderTest.Handle handle, SystemUnderTest.Case load, int inFlight, Duration time,
+      double perSecond)
       throws InterruptedException {
     handle.beforeLoad();
     int clients = load.clients().applyAsInt(inFlight);

@@ -38,10 +38,13 @@ final class BaselineCommand extends BenchSubcommand {
     List<Series> baselines = new ArrayList<>(List.of(ScenarioCommand.measureDisk(directory, seconds)));
     for (RatisBaselineMode kind : RatisBaselineMode.values()) {
       SystemUnderTest subject = RatisBaseline.of(kind, directory, valueBytes);
-      Round warmUpRound = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.DEFAULT_MAX_PERIODS, this::printProgress);
+      Round warmUpRound = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.DEFAULT_MAX_PERIODS,
+          this::printProgress);
       baselines
-          .add(AlternatingRunner.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
-              0, this::printProgress).getFirst().withErrorsOf(warmUpRound));
+          .add(AlternatingRunner
+              .run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
+                  0, this::printProgress)
+              .getFirst().withErrorsOf(warmUpRound));
     }
     Report report = new Report("baseline", "none", valueBytes, 0, List.of(), baselines);
     out().print(report.table());

@@ -48,7 +48,8 @@ public final class Bench {
   public static void main(String[] args) {
     // Silence Ratis' Netty, which logs through java.util.logging.
     LogManager.getLogManager().reset();
-    System.exit(run(allCommands(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
+    System
+        .exit(run(allCommands(), List.of(args), new PrintWriter(System.out, true), new PrintWriter(System.err, true)));
   }
 
   /** New single-use instances of all commands. */

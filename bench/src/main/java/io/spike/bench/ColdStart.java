@@ -57,7 +57,8 @@ final class ColdStart {
 
   /** Parses the script's output, skipping lines that are not timings. */
   static Report parseReport(String cluster, List<String> lines) throws BenchException {
-    Map<String, List<Round>> rounds = new TreeMap<>(Map.of(SECRET_GET_KEY, new ArrayList<>(), EMPTY_MAIN_KEY, new ArrayList<>()));
+    Map<String, List<Round>> rounds = new TreeMap<>(
+        Map.of(SECRET_GET_KEY, new ArrayList<>(), EMPTY_MAIN_KEY, new ArrayList<>()));
     for (String line : lines) {
       String[] words = line.split(" ");
       List<Round> roundsOfProgram = rounds.get(words[0]);
@@ -67,15 +68,18 @@ final class ColdStart {
     if (rounds.values().stream().anyMatch(List::isEmpty))
       throw new BenchException("no cold start was measured");
     return new Report("cold start", cluster, 0, 0,
-        List.of(new Series(SECRET_GET_KEY, "spike secret get, cold", Objects.requireNonNull(rounds.get(SECRET_GET_KEY)))),
-        List.of(new Series(EMPTY_MAIN_KEY, "an empty main on the same JDK", Objects.requireNonNull(rounds.get(EMPTY_MAIN_KEY)))));
+        List.of(
+            new Series(SECRET_GET_KEY, "spike secret get, cold", Objects.requireNonNull(rounds.get(SECRET_GET_KEY)))),
+        List.of(new Series(EMPTY_MAIN_KEY, "an empty main on the same JDK",
+            Objects.requireNonNull(rounds.get(EMPTY_MAIN_KEY)))));
   }
 
   /** The median start times and their ratio, each with its range. */
   static String summary(Report report) {
     Measurement get = Measurement.of(report.series().getFirst(), round -> round.latencyMillis(50));
     Measurement empty = Measurement.of(report.baselines().getFirst(), round -> round.latencyMillis(50));
-    return "spike secret get, cold: " + get.formatWithRange() + " ms; empty main: " + empty.formatWithRange() + " ms; ratio: "
+    return "spike secret get, cold: " + get.formatWithRange() + " ms; empty main: " + empty.formatWithRange()
+        + " ms; ratio: "
         + get.dividedBy(empty).formatWithRange();
   }
 }

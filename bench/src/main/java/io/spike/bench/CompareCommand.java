@@ -82,7 +82,8 @@ final class CompareCommand extends BenchSubcommand {
     List<String> common = first.medians.keySet().stream().filter(afterMedians::containsKey).toList();
     if (common.isEmpty())
       throw new BenchException(before + " and " + after + " have no measurements in common");
-    int width = common.stream().mapToInt(key -> Objects.requireNonNull(afterMedians.get(key)).textField(NAME_FIELD).length()).max()
+    int width = common.stream()
+        .mapToInt(key -> Objects.requireNonNull(afterMedians.get(key)).textField(NAME_FIELD).length()).max()
         .orElse(0);
     String name = "%-" + Math.max(width, MIN_WIDTH) + "s";
     StringBuilder out = new StringBuilder(String.format(Locale.ROOT, name + ROW, "", "in flight", "ops/s", "after",
@@ -98,9 +99,12 @@ final class CompareCommand extends BenchSubcommand {
   }
 
   private static String row(MeasuredRound old, MeasuredRound updated) {
-    return String.format(Locale.ROOT, ROW, formatNumber(old.numericField("inFlight"), 0), formatNumber(old.numericField("rate"), 0),
-        formatNumber(updated.numericField("rate"), 0), formatNumber(updated.numericField("rate") / old.numericField("rate"), 2),
-        formatPair(old.numericField("p50"), updated.numericField("p50"), 2), formatPair(old.numericField("p99"), updated.numericField("p99"), 2),
+    return String.format(Locale.ROOT, ROW, formatNumber(old.numericField("inFlight"), 0),
+        formatNumber(old.numericField("rate"), 0),
+        formatNumber(updated.numericField("rate"), 0),
+        formatNumber(updated.numericField("rate") / old.numericField("rate"), 2),
+        formatPair(old.numericField("p50"), updated.numericField("p50"), 2),
+        formatPair(old.numericField("p99"), updated.numericField("p99"), 2),
         formatPair(old.serverCpuMillisPerOperation(), updated.serverCpuMillisPerOperation(), 3));
   }
 
@@ -116,7 +120,8 @@ final class CompareCommand extends BenchSubcommand {
   private static Map<String, MeasuredRound> medians(List<MeasuredRound> found) {
     Map<String, List<MeasuredRound>> all = new TreeMap<>();
     for (MeasuredRound measured : found) {
-      all.computeIfAbsent(String.format(Locale.ROOT, "%s %09.0f", measured.textField(NAME_FIELD), measured.numericField("inFlight")),
+      all.computeIfAbsent(
+          String.format(Locale.ROOT, "%s %09.0f", measured.textField(NAME_FIELD), measured.numericField("inFlight")),
           _ -> new ArrayList<>()).add(measured);
     }
     Map<String, MeasuredRound> medians = new TreeMap<>();

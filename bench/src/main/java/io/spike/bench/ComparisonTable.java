@@ -25,9 +25,11 @@ final class ComparisonTable {
         section("p99 latency, ms", "%.1f", round -> round.latencyMillis(99), false),
         section("Server CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.servers().toMillis()),
             false),
-        section("Client CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.clientCpuTime().toMillis()),
+        section("Client CPU per request, ms", "%.2f",
+            round -> perRequest(round, used -> used.clientCpuTime().toMillis()),
             false),
-        section("Disk writes per request, kB", "%.1f", round -> perRequest(round, used -> used.diskBytesWritten() / 1e3),
+        section("Disk writes per request, kB", "%.1f",
+            round -> perRequest(round, used -> used.diskBytesWritten() / 1e3),
             false));
   }
 
@@ -62,7 +64,8 @@ final class ComparisonTable {
 
   private static String cell(Optional<Measurement> figure, String numberFormat) {
     return CELL.formatted(figure.map(result -> String.format(Locale.ROOT,
-        result.rounds().size() > 1 ? numberFormat + " (" + numberFormat + "-" + numberFormat + ")" : numberFormat, result.value(), result.lowest(),
+        result.rounds().size() > 1 ? numberFormat + " (" + numberFormat + "-" + numberFormat + ")" : numberFormat,
+        result.value(), result.lowest(),
         result.highest())).orElse("-"));
   }
 }

@@ -33,7 +33,8 @@ record DevProcesses(DevFile dev) {
 
   List<Node> nodes() throws BenchException {
     // Keepers have no data, and the parent process is not part of the cluster.
-    return request("ps").stream().skip(1).filter(row -> row.size() == COLUMNS && !row.getLast().equals(NO_DATA_DIRECTORY))
+    return request("ps").stream().skip(1)
+        .filter(row -> row.size() == COLUMNS && !row.getLast().equals(NO_DATA_DIRECTORY))
         .map(row -> new Node(row.getFirst(), row.get(1), Long.parseLong(row.get(2)))).toList();
   }
 

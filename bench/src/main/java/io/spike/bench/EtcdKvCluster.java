@@ -77,7 +77,8 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
   }
 
   private SystemUnderTest subject(String description, LoadGenerator.Operation operation) {
-    return new SystemUnderTest(NAME, "etcd, " + description + ", TLS", operation, etcd::processes, directory).withWarmUpKey(WARM_UP_KEY);
+    return new SystemUnderTest(NAME, "etcd, " + description + ", TLS", operation, etcd::processes, directory)
+        .withWarmUpKey(WARM_UP_KEY);
   }
 
   private byte[] randomValue() {

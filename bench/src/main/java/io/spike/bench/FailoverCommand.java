@@ -47,7 +47,8 @@ final class FailoverCommand extends ReportingCommand {
     Report measured;
     try (Cluster cluster = findOrStartCluster()) {
       measured = new Report(title(), cluster.description(), BackgroundWriters.VALUE_BYTES, 0,
-          List.of(Series.of(reportKey(), title(), new LeaderLoss(failoverCount, gracefulStop, this::printProgress).measure(cluster))),
+          List.of(Series.of(reportKey(), title(),
+              new LeaderLoss(failoverCount, gracefulStop, this::printProgress).measure(cluster))),
           List.of());
     }
     Round round = measured.series().getFirst().median();
@@ -55,7 +56,8 @@ final class FailoverCommand extends ReportingCommand {
     out.printf(Locale.ROOT,
         "%s, %d of %d times measured under load from %d clients; write stall in ms: median %.0f, p90 "
             + "%.0f, max %.0f; errors: %d%n",
-        title(), round.completedCount(), failoverCount, LeaderLoss.WRITERS, round.latencyMillis(50), round.latencyMillis(90), round.latencyMillis(100),
+        title(), round.completedCount(), failoverCount, LeaderLoss.WRITERS, round.latencyMillis(50),
+        round.latencyMillis(90), round.latencyMillis(100),
         round.failedCount());
     printErrors(measured);
     return finish(measured);

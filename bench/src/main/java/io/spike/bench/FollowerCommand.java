@@ -61,10 +61,12 @@ final class FollowerCommand extends ReportingCommand {
   }
 
   private static SharedConnections connect(Cluster cluster, Target target) throws BenchException {
-    return new SharedConnections(cluster.settings(), () -> NodeClients.nodeAddresses(cluster.settings(), target).subList(0, 1), 1);
+    return new SharedConnections(cluster.settings(),
+        () -> NodeClients.nodeAddresses(cluster.settings(), target).subList(0, 1), 1);
   }
 
-  private Report measure(Cluster cluster, SecretAccess leader, SecretAccess follower) throws BenchException, InterruptedException {
+  private Report measure(Cluster cluster, SecretAccess leader, SecretAccess follower)
+      throws BenchException, InterruptedException {
     BenchmarkSecrets secrets = new BenchmarkSecrets(VALUE_BYTES);
     Workload.preload(secretCount, secrets::acknowledgedCount, () -> secrets.write(leader), this::printProgress);
     secrets.freezeReadSet(secretCount);
@@ -73,10 +75,14 @@ final class FollowerCommand extends ReportingCommand {
       secrets.read(follower);
     }, cluster::processes, this::printProgress);
     List<Series> leaderAndFollower = AlternatingRunner.run(
-        List.of(new SystemUnderTest("leader", "leader", () -> secrets.read(leader), cluster::processes, cluster.directory()),
-            new SystemUnderTest("follower", "follower", () -> secrets.read(follower), cluster::processes, cluster.directory())),
+        List.of(
+            new SystemUnderTest("leader", "leader", () -> secrets.read(leader), cluster::processes,
+                cluster.directory()),
+            new SystemUnderTest("follower", "follower", () -> secrets.read(follower), cluster::processes,
+                cluster.directory())),
         1, Duration.ZERO, Duration.ofSeconds(seconds), rounds, 0, this::printProgress);
-    return new Report("sequential reads on a follower", cluster.description(), VALUE_BYTES, 0, List.of(leaderAndFollower.getLast()),
+    return new Report("sequential reads on a follower", cluster.description(), VALUE_BYTES, 0,
+        List.of(leaderAndFollower.getLast()),
         List.of(leaderAndFollower.getFirst()));
   }
 

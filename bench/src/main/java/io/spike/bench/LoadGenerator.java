@@ -58,7 +58,8 @@ final class LoadGenerator {
    * @param callers maximum operations in flight; waiting for a free client counts as latency
    * @param perSecond total rate of all clients
    */
-  static Round runAtFixedRate(int callers, double perSecond, Duration warmUp, Duration measuredDuration, Operation operation)
+  static Round runAtFixedRate(int callers, double perSecond, Duration warmUp, Duration measuredDuration,
+      Operation operation)
       throws InterruptedException {
     double interval = NANOS_PER_SECOND / perSecond;
     AtomicLong count = new AtomicLong();
@@ -73,14 +74,16 @@ final class LoadGenerator {
         () -> isFinished.getAsBoolean() ? Long.MAX_VALUE : System.nanoTime());
   }
 
-  private static Round run(int callers, long measureFromNanos, Duration measuredDuration, Operation operation, LongSupplier nextStartNanos)
+  private static Round run(int callers, long measureFromNanos, Duration measuredDuration, Operation operation,
+      LongSupplier nextStartNanos)
       throws InterruptedException {
     // Shared: hundreds of per-client histograms would cause GC pauses that distort the timings.
     Histogram latencies = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
     List<Future<Worker>> workers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < callers; i++) {
-        workers.add(threads.submit(() -> new Worker(operation, nextStartNanos, latencies).run(measureFromNanos, measureFromNanos + measuredDuration.toNanos())));
+        workers.add(threads.submit(() -> new Worker(operation, nextStartNanos, latencies).run(measureFromNanos,
+            measureFromNanos + measuredDuration.toNanos())));
       }
     }
     return merge(callers, measureFromNanos, latencies, workers);
@@ -125,7 +128,8 @@ final class LoadGenerator {
     Worker run(long measureFromNanos, long measureUntilNanos) {
       lastEnd = measureFromNanos;
       int failures = 0;
-      for (long start; (start = nextStartNanos.getAsLong()) < measureUntilNanos && failures < MAX_CONSECUTIVE_FAILURES;) {
+      for (long start; (start = nextStartNanos.getAsLong()) < measureUntilNanos
+          && failures < MAX_CONSECUTIVE_FAILURES;) {
         for (long nanosUntilStart; (nanosUntilStart = start - System.nanoTime()) > 0;) {
           LockSupport.parkNanos(nanosUntilStart);
         }

@@ -23,7 +23,8 @@ final class NoOpHttpBaseline implements AutoCloseable {
   private final BenchmarkSecrets secrets;
   private final int valueBytes;
 
-  private NoOpHttpBaseline(Path directory, NoOpServerProcess server, int valueBytes, int connections) throws BenchException {
+  private NoOpHttpBaseline(Path directory, NoOpServerProcess server, int valueBytes, int connections)
+      throws BenchException {
     this.directory = directory;
     this.server = server;
     this.connections = new SharedConnections(server.settings(), server.settings()::addresses, connections);
@@ -55,7 +56,8 @@ final class NoOpHttpBaseline implements AutoCloseable {
   }
 
   private LoadGenerator.Operation newConnectionOperation() {
-    FreshConnections freshConnections = new FreshConnections(server.settings(), server.settings().addresses().getFirst());
+    FreshConnections freshConnections = new FreshConnections(server.settings(),
+        server.settings().addresses().getFirst());
     return () -> freshConnections.post("/", EMPTY_JSON);
   }
 

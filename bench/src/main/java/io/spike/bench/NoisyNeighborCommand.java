@@ -117,10 +117,13 @@ final class NoisyNeighborCommand extends ReportingCommand {
     WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_WARM_UP_PERIODS, noisy, cluster::processes,
         this::printProgress);
     List<Round> noise = new ArrayList<>();
-    SystemUnderTest alone = new SystemUnderTest(QUIET_ALONE_KEY, "a quiet tenant alone", quiet, cluster::processes, cluster.directory());
-    SystemUnderTest withNoise = new SystemUnderTest(QUIET_WITH_NOISE_KEY, "a quiet tenant beside a noisy one", quiet, cluster::processes,
+    SystemUnderTest alone = new SystemUnderTest(QUIET_ALONE_KEY, "a quiet tenant alone", quiet, cluster::processes,
+        cluster.directory());
+    SystemUnderTest withNoise = new SystemUnderTest(QUIET_WITH_NOISE_KEY, "a quiet tenant beside a noisy one", quiet,
+        cluster::processes,
         cluster.directory(), () -> startNoisyLoad(noisy, noise), "");
-    List<Series> both = AlternatingRunner.run(List.of(alone, withNoise), QUIET_CLIENTS, SETTLING_TIME, Duration.ofSeconds(seconds), rounds,
+    List<Series> both = AlternatingRunner.run(List.of(alone, withNoise), QUIET_CLIENTS, SETTLING_TIME,
+        Duration.ofSeconds(seconds), rounds,
         rate,
         this::printProgress);
     return new Report("reads and writes of a quiet tenant", cluster.description(), VALUE_BYTES, rate,
@@ -152,7 +155,8 @@ final class NoisyNeighborCommand extends ReportingCommand {
     out().printf(Locale.ROOT, "alone: p50 %s ms, p99 %s ms%n", Measurement.of(alone, P50).formatWithRange(),
         Measurement.of(alone, P99).formatWithRange());
     out().printf(Locale.ROOT, "with a noisy tenant, %d in flight, %.0f/s: p50 %s ms, p99 %s ms%n", inFlight,
-        noise.median().rate(), Measurement.of(withNoise, P50).formatWithRange(), Measurement.of(withNoise, P99).formatWithRange());
+        noise.median().rate(), Measurement.of(withNoise, P50).formatWithRange(),
+        Measurement.of(withNoise, P99).formatWithRange());
     out().printf(Locale.ROOT, "ratio of noisy to alone: p50 %s, p99 %s%n",
         Measurement.of(withNoise, P50).dividedBy(Measurement.of(alone, P50)).formatWithRange(),
         Measurement.of(withNoise, P99).dividedBy(Measurement.of(alone, P99)).formatWithRange());

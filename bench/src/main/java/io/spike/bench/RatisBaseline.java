@@ -39,7 +39,8 @@ final class RatisBaseline {
    */
   static SystemUnderTest of(RatisBaselineMode kind, Path directory, int proposalBytes) {
     RatisBaseline baseline = new RatisBaseline(kind, directory, proposalBytes);
-    return new SystemUnderTest(kind.key(), kind.title(), baseline::write, Stream::empty, directory, baseline::open, kind.key());
+    return new SystemUnderTest(kind.key(), kind.title(), baseline::write, Stream::empty, directory, baseline::open,
+        kind.key());
   }
 
   private SystemUnderTest.Handle open() throws BenchException {

@@ -66,11 +66,13 @@ record Report(String operation, String cluster, int valueBytes, double requested
   private static String formatRow(Series oneSeries) {
     Round round = oneSeries.median();
     return String.format(Locale.ROOT, ROW, round.inFlight(), formatRate(round.rate()),
-        formatRate(oneSeries.lowestRate()) + " - " + formatRate(oneSeries.highestRate()), formatLatency(round, 50), formatLatency(round, 90), formatLatency(round, 99),
+        formatRate(oneSeries.lowestRate()) + " - " + formatRate(oneSeries.highestRate()), formatLatency(round, 50),
+        formatLatency(round, 90), formatLatency(round, 99),
         formatLatency(round, 99.9), formatLatency(round, 100), oneSeries.failedCount(),
         round.usage().map(used -> formatPerOperation(round, used.servers().toMillis())).orElse("-"),
         round.usage().map(used -> formatPerOperation(round, used.clientCpuTime().toMillis())).orElse("-"),
-        round.usage().filter(used -> used.diskBytesWritten() >= 0).map(used -> formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))
+        round.usage().filter(used -> used.diskBytesWritten() >= 0)
+            .map(used -> formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))
             .orElse("-"),
         round.usage().map(used -> formatRate(used.residentBytes() / BYTES_PER_MIB)).orElse("-"));
   }
@@ -80,13 +82,16 @@ record Report(String operation, String cluster, int valueBytes, double requested
     StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%s, %d in flight: %.0f/s",
         baseline.title(), baseline.inFlight(), round.rate()));
     if (baseline.rounds().size() > 1)
-      text.append(String.format(Locale.ROOT, " (%s - %s)", formatRate(baseline.lowestRate()), formatRate(baseline.highestRate())));
-    text.append(String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", formatLatency(round, 50), formatLatency(round, 99)));
+      text.append(String.format(Locale.ROOT, " (%s - %s)", formatRate(baseline.lowestRate()),
+          formatRate(baseline.highestRate())));
+    text.append(
+        String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", formatLatency(round, 50), formatLatency(round, 99)));
     round.usage().ifPresent(used -> text.append(String.format(Locale.ROOT,
         ", CPU per operation: server %s ms, client %s ms", formatPerOperation(round, used.servers().toMillis()),
         formatPerOperation(round, used.clientCpuTime().toMillis()))));
     round.usage().filter(used -> used.diskBytesWritten() >= 0).ifPresent(used -> text.append(
-        String.format(Locale.ROOT, ", %s KiB to disk", formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))));
+        String.format(Locale.ROOT, ", %s KiB to disk",
+            formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))));
     if (!baseline.key().equals(ScenarioCommand.DISK_REPORT_KEY))
       throughputRatios(baseline)
           .forEach(ratio -> text.append(String.format(Locale.ROOT, "; SPIKE's rate is %.2f times that", ratio)));

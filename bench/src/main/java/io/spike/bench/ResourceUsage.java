@@ -48,16 +48,18 @@ record ResourceUsage(Duration servers, Duration clientCpuTime, long diskBytesWri
       Counters first = before;
       return first == null
           ? Optional.empty()
-          : readCounters().map(now -> new ResourceUsage(now.servers.minus(first.servers), now.clientCpuTime.minus(first.clientCpuTime),
-              first.diskBytesWritten < 0 ? -1 : now.diskBytesWritten - first.diskBytesWritten,
-              processes.stream().mapToLong(ResourceUsage::residentBytes).max().orElse(0)));
+          : readCounters().map(
+              now -> new ResourceUsage(now.servers.minus(first.servers), now.clientCpuTime.minus(first.clientCpuTime),
+                  first.diskBytesWritten < 0 ? -1 : now.diskBytesWritten - first.diskBytesWritten,
+                  processes.stream().mapToLong(ResourceUsage::residentBytes).max().orElse(0)));
     }
 
     private Optional<Counters> readCounters() {
       if (processes.isEmpty() || !processes.stream().allMatch(process -> Files.isReadable(procStatusFile(process))))
         return Optional.empty();
-      return Optional.of(new Counters(processes.stream().map(ResourceUsage::cpuTime).reduce(Duration.ZERO, Duration::plus),
-          cpuTime(ProcessHandle.current()), diskStatFile == null ? -1 : diskBytesWritten(diskStatFile)));
+      return Optional
+          .of(new Counters(processes.stream().map(ResourceUsage::cpuTime).reduce(Duration.ZERO, Duration::plus),
+              cpuTime(ProcessHandle.current()), diskStatFile == null ? -1 : diskBytesWritten(diskStatFile)));
     }
   }
 

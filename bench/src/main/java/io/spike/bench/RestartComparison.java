@@ -36,7 +36,8 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
   }
 
   /** In each round, restarts each cluster, warms it up with all workloads, and measures them. */
-  List<Series> measureRounds(int count, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
+  List<Series> measureRounds(int count, Duration warmUp, Duration measured)
+      throws BenchException, InterruptedException {
     return AlternatingRunner.run(clusters.stream().map(this::subject).toList(), concurrency, warmUp, measured, count, 0,
         progress);
   }
@@ -55,7 +56,8 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
     List<ThroughputPlot.Line> lines = new ArrayList<>();
     for (KvCluster cluster : plotted) {
       progress.accept(cluster.name() + ": recording the first " + length.toSeconds() + " s");
-      LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys), KvWorkload.PUT.operationOn(cluster, keys));
+      LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys),
+          KvWorkload.PUT.operationOn(cluster, keys));
       List<Double> rates = new ArrayList<>();
       try (SystemUnderTest.Handle _ = start(cluster)) {
         do {

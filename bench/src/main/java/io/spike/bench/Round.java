@@ -16,7 +16,8 @@ import org.HdrHistogram.Histogram;
  * @param errors count per error message, including the warm-up
  * @param usage resource usage; empty if not measured
  */
-record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors, Optional<ResourceUsage> usage) {
+record Round(int inFlight, Duration elapsed, Histogram latencies, Map<String, Long> errors,
+    Optional<ResourceUsage> usage) {
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MILLI = 1e6;

@@ -121,7 +121,8 @@ final class RunningCluster implements Cluster {
 
   @Override
   public Stream<ProcessHandle> processes() {
-    return devFile().stream().flatMap(file -> ProcessHandle.of(file.pid()).stream()).flatMap(ProcessHandle::descendants);
+    return devFile().stream().flatMap(file -> ProcessHandle.of(file.pid()).stream())
+        .flatMap(ProcessHandle::descendants);
   }
 
   @Override

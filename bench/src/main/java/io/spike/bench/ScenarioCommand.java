@@ -235,7 +235,8 @@ final class ScenarioCommand extends ReportingCommand {
       printProgress("measuring the disk for " + diskSeconds + " s");
       baselines.add(measureDisk(cluster.directory(), diskSeconds));
     }
-    Workload.Plan plan = new Workload.Plan(scenario, target, otherTargets, connectionsPerNode(), connectionPerRequest, useJavaClient,
+    Workload.Plan plan = new Workload.Plan(scenario, target, otherTargets, connectionsPerNode(), connectionPerRequest,
+        useJavaClient,
         valueBytes(), secrets, policies);
     List<Series> clusterResults = new ArrayList<>();
     try (Workload workload = Workload.prepare(plan, cluster, session, this::printProgress);
@@ -288,7 +289,8 @@ final class ScenarioCommand extends ReportingCommand {
       }
     }
     return measured.stream()
-        .sorted(Comparator.comparingInt(series -> all.stream().map(SystemUnderTest::key).toList().indexOf(series.key())))
+        .sorted(
+            Comparator.comparingInt(series -> all.stream().map(SystemUnderTest::key).toList().indexOf(series.key())))
         .toList();
   }
 
@@ -300,7 +302,8 @@ final class ScenarioCommand extends ReportingCommand {
 
   private List<SystemUnderTest> ratisBaselines(Cluster cluster) {
     return hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)
-        ? Stream.of(RatisBaselineMode.values()).map(kind -> RatisBaseline.of(kind, cluster.directory(), valueBytes())).toList()
+        ? Stream.of(RatisBaselineMode.values()).map(kind -> RatisBaseline.of(kind, cluster.directory(), valueBytes()))
+            .toList()
         : List.of();
   }
 
@@ -317,6 +320,7 @@ final class ScenarioCommand extends ReportingCommand {
 
   /** Measures the disk that holds {@code directory}. */
   static Series measureDisk(Path directory, int seconds) throws BenchException, InterruptedException {
-    return Series.of(DISK_REPORT_KEY, "appending 1 KiB and fsync", DiskProbe.run(directory, Duration.ofSeconds(seconds)));
+    return Series.of(DISK_REPORT_KEY, "appending 1 KiB and fsync",
+        DiskProbe.run(directory, Duration.ofSeconds(seconds)));
   }
 }

@@ -44,7 +44,8 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
             shared -> measureColdStart(cluster(shared))),
         singleRoundStep("list", 35, 1, "list", "--value-bytes", "256", "--concurrency", "8"),
         multiRoundStep("read", 125, 3, "read", "--etcd", "--bare", "--concurrency", "64"),
-        multiRoundStep("read-connections", 70, 3, "read", "--connection-each", "--etcd", "--bare", "--concurrency", "64"),
+        multiRoundStep("read-connections", 70, 3, "read", "--connection-each", "--etcd", "--bare", "--concurrency",
+            "64"),
         multiRoundStep("read-followers", 30, 2, "read", "--also", "followers", "--concurrency", "64"),
         singleRoundStep("read-all", 5, 8, "read", "--also", "all"),
         multiRoundStep("policies-10", 35, 2, "read", "--policies", "10", "--concurrency", "64"),
@@ -54,13 +55,16 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
         multiRoundStep("write", 90, 8, "write", "--etcd", "--concurrency", "1,64,256"),
         singleRoundStep("write-all", 30, 8, "write", "--also", "all", "--no-baseline"),
         singleRoundStep("mix", 15, 2, "mix", "--etcd", "--concurrency", "64"),
-        singleRoundStep("write-4k", 10, 2, "write", "--etcd", "--value-bytes", "4096", "--concurrency", "64", "--no-baseline"),
+        singleRoundStep("write-4k", 10, 2, "write", "--etcd", "--value-bytes", "4096", "--concurrency", "64",
+            "--no-baseline"),
         singleRoundStep("read-4k", 10, 1, "read", "--value-bytes", "4096", "--concurrency", "64"),
         // Measure again right before read-many, because machine speed drifts. Secrets of earlier steps remain.
         multiRoundStep("read-few", 5, 1, "read", "--concurrency", "64"),
-        multiRoundStep("read-many", 35 + largeStoreSecrets / 4000, 1, "read", "--concurrency", "64", "--secrets", secretCount),
+        multiRoundStep("read-many", 35 + largeStoreSecrets / 4000, 1, "read", "--concurrency", "64", "--secrets",
+            secretCount),
         ownClusterStep("failover", 20 + 8 * leaderKills, "failover", "--times", Integer.toString(leaderKills)),
-        ownClusterStep("transfer", 20 + 8 * LEADERSHIP_TRANSFERS, "failover", "--planned", "--times", Integer.toString(LEADERSHIP_TRANSFERS)),
+        ownClusterStep("transfer", 20 + 8 * LEADERSHIP_TRANSFERS, "failover", "--planned", "--times",
+            Integer.toString(LEADERSHIP_TRANSFERS)),
         ownClusterStep("tenants", 360, "tenants"),
         ownClusterStep("noisy", 180 + 2 * rounds * (seconds + 1), "noisy", "--seconds", Integer.toString(seconds),
             "--rounds",
@@ -86,10 +90,12 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
    * @param setupSeconds expected seconds of setup
    * @param systemsPerRound number of subjects per round
    */
-  private Step sharedClusterStep(String name, int setupSeconds, int systemsPerRound, int roundCount, int warmUpSeconds, String... command) {
+  private Step sharedClusterStep(String name, int setupSeconds, int systemsPerRound, int roundCount, int warmUpSeconds,
+      String... command) {
     List<String> arguments = new ArrayList<>(List.of(command));
-    arguments.addAll(List.of("--seconds", Integer.toString(seconds), "--warm-up", Integer.toString(warmUpSeconds), "--rounds",
-        Integer.toString(roundCount)));
+    arguments.addAll(
+        List.of("--seconds", Integer.toString(seconds), "--warm-up", Integer.toString(warmUpSeconds), "--rounds",
+            Integer.toString(roundCount)));
     Duration round = Duration.ofMillis(seconds * 1000L + warmUpSeconds * 200L);
     return new Step(name, title(arguments),
         Duration.ofSeconds(setupSeconds).plus(round.multipliedBy((long) systemsPerRound * roundCount)), true,
@@ -106,7 +112,8 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
   }
 
   private Outcome run(List<String> arguments, @Nullable SharedClusterSession shared) {
-    BenchSubcommand command = Bench.allCommands().stream().filter(verb -> verb.command().name().equals(arguments.getFirst()))
+    BenchSubcommand command = Bench.allCommands().stream()
+        .filter(verb -> verb.command().name().equals(arguments.getFirst()))
         .findFirst().orElseThrow();
     if (shared != null && command instanceof ScenarioCommand benchmark)
       benchmark.useCluster(shared.cluster(), shared.session());
@@ -121,7 +128,8 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
   /** Reports the unseal time as one operation, with the process's memory. */
   private static @Nullable Report report(ReplayCommand replay) {
     ResourceUsage memory = new ResourceUsage(Duration.ZERO, Duration.ZERO, -1, replay.residentBytes());
-    return replay.unsealTime().map(time -> singleRoundReport("unseal", "none", Round.ofSingleOperation(time).withUsage(memory))).orElse(null);
+    return replay.unsealTime()
+        .map(time -> singleRoundReport("unseal", "none", Round.ofSingleOperation(time).withUsage(memory))).orElse(null);
   }
 
   /** Measures the memory of the largest process while idle. */
@@ -130,8 +138,10 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
     Thread.sleep(IDLE_TIME);
     Optional<Round> round = meter.read().map(Round.idle(IDLE_TIME)::withUsage);
     round.flatMap(Round::usage).ifPresent(
-        used -> out.printf(Locale.ROOT, "memory of the largest process: %.0f MiB%n", used.residentBytes() / BYTES_PER_MIB));
-    return new Outcome(round.map(idle -> singleRoundReport("rest", cluster.description(), idle)).orElse(null), round.isPresent());
+        used -> out.printf(Locale.ROOT, "memory of the largest process: %.0f MiB%n",
+            used.residentBytes() / BYTES_PER_MIB));
+    return new Outcome(round.map(idle -> singleRoundReport("rest", cluster.description(), idle)).orElse(null),
+        round.isPresent());
   }
 
   private Outcome measureColdStart(Cluster cluster) throws BenchException, InterruptedException {

@@ -99,11 +99,13 @@ final class SyncCommand extends BenchSubcommand {
       printProgress("writing " + secretCount + " secrets");
       List<CompletableFuture<Long>> copies = writeAll(spike);
       long start = System.nanoTime();
-      Process controller = startController(cluster, identities.request("as", CONTROLLER_SPIFFE_ID).getFirst().getFirst(), kubeconfig);
+      Process controller = startController(cluster,
+          identities.request("as", CONTROLLER_SPIFFE_ID).getFirst().getFirst(), kubeconfig);
       try {
         var _ = controller.onExit()
             .thenRun(() -> pendingUpdates.values().forEach(copy -> copy.completeExceptionally(new IOException())));
-        print("start of the controller until all %d Secrets exist: %.1f s", secretCount, (awaitLastUpdate(copies) - start) / 1e9);
+        print("start of the controller until all %d Secrets exist: %.1f s", secretCount,
+            (awaitLastUpdate(copies) - start) / 1e9);
         return measure(spike, kubernetes, controller);
       } catch (ExecutionException | TimeoutException e) {
         throw new BenchException("the controller did not copy a secret; its log ends with:\n"
@@ -121,8 +123,9 @@ final class SyncCommand extends BenchSubcommand {
 
   /** Returns the controller's kubeconfig. It uses a service account, because administrators bypass the API server's flow control. */
   private static Path authorize(SpikeClient spike, KubeApiServer kubernetes) throws IOException, InterruptedException {
-    spike.putPolicy(new PutPolicyRequest("sync", "^" + CONTROLLER_SPIFFE_ID.replace(".", "\\.") + "$", "^tenants/bench/.*$",
-        List.of("read"), OptionalLong.empty()));
+    spike.putPolicy(
+        new PutPolicyRequest("sync", "^" + CONTROLLER_SPIFFE_ID.replace(".", "\\.") + "$", "^tenants/bench/.*$",
+            List.of("read"), OptionalLong.empty()));
     String token = kubernetes.serviceAccountToken(NAME, "sync", kubernetes.url());
     kubernetes.create("/apis/rbac.authorization.k8s.io/v1/namespaces/bench/rolebindings", """
         {"metadata":{"name":"sync"},"roleRef":{"kind":"ClusterRole","name":"cluster-admin"},
@@ -149,7 +152,8 @@ final class SyncCommand extends BenchSubcommand {
 
   private int measure(SpikeClient spike, KubeApiServer kubernetes, Process controller) throws Exception {
     long start = System.nanoTime();
-    print("first change until all %d Secrets are updated: %.1f s", secretCount, (awaitLastUpdate(writeAll(spike)) - start) / 1e9);
+    print("first change until all %d Secrets are updated: %.1f s", secretCount,
+        (awaitLastUpdate(writeAll(spike)) - start) / 1e9);
     Histogram synced = new Histogram(3);
     Histogram direct = new Histogram(3);
     for (int i = 0; i < changes; i++) {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param warmUpKey identifies the code paths exercised, so that later subjects on the same processes need less warm-up;
  *     empty if it has its own processes
  */
-record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> servers, Path directory, Setup setup,
+record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> servers, Path directory,
+    Setup setup,
     String warmUpKey) {
 
   /**
@@ -47,9 +48,11 @@ record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHand
   }
 
   /** A subject with one case. */
-  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers, Path directory,
+  SystemUnderTest(String key, String title, LoadGenerator.Operation operation, Supplier<Stream<ProcessHandle>> servers,
+      Path directory,
       Setup setup, String warmUpKey) {
-    this(key, List.of(new Case(key, title, operation, IntUnaryOperator.identity())), servers, directory, setup, warmUpKey);
+    this(key, List.of(new Case(key, title, operation, IntUnaryOperator.identity())), servers, directory, setup,
+        warmUpKey);
   }
 
   /** An always-running subject with one case. */

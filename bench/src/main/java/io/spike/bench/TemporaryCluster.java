@@ -80,7 +80,8 @@ final class TemporaryCluster implements Cluster {
   /** Removes variables that belong to another cluster. */
   static void isolateEnvironment(Map<String, String> environment) {
     environment.keySet()
-        .removeIf(name -> name.startsWith("SPIKE_") && !INHERITED_VARIABLES.contains(name) || name.startsWith("SPIFFE_"));
+        .removeIf(
+            name -> name.startsWith("SPIKE_") && !INHERITED_VARIABLES.contains(name) || name.startsWith("SPIFFE_"));
     environment.put("SPIKE_BUILD", "never");
   }
 
@@ -100,7 +101,8 @@ final class TemporaryCluster implements Cluster {
     long end = System.nanoTime() + START_TIMEOUT.toNanos();
     while (!Files.exists(file)) {
       if (devProcess.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
-        throw new BenchException("'spike dev' exited with status " + devProcess.exitValue() + ":\n" + Files.readString(log));
+        throw new BenchException(
+            "'spike dev' exited with status " + devProcess.exitValue() + ":\n" + Files.readString(log));
       if (System.nanoTime() > end)
         throw new BenchException(
             "'spike dev' is not ready after " + START_TIMEOUT.toSeconds() + " s:\n" + Files.readString(log));
@@ -165,8 +167,9 @@ final class TemporaryCluster implements Cluster {
     try {
       if (!devProcess.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         devProcess.destroyForcibly();
-        throw new BenchException("'spike dev' (process " + devProcess.pid() + ") did not stop within " + STOP_TIMEOUT.toSeconds()
-            + " s and was killed; its data is in " + directory);
+        throw new BenchException(
+            "'spike dev' (process " + devProcess.pid() + ") did not stop within " + STOP_TIMEOUT.toSeconds()
+                + " s and was killed; its data is in " + directory);
       }
       if (Files.exists(directory))
         Trees.delete(directory);

@@ -86,7 +86,8 @@ final class TenantsCommand extends ReportingCommand {
   }
 
   private void print(Report measured) {
-    Measurement restart = Measurement.of(measured.series().getFirst(), round -> round.latencyMillis(100) / MILLIS_PER_SECOND);
+    Measurement restart = Measurement.of(measured.series().getFirst(),
+        round -> round.latencyMillis(100) / MILLIS_PER_SECOND);
     Round failovers = measured.baselines().getFirst().median();
     out().printf(Locale.ROOT, "%s, each with a secret and a policy%n", measured.operation());
     out().printf(Locale.ROOT, "full restart until all nodes serve: median %.1f s, max %.1f s%n", restart.value(),
@@ -156,7 +157,8 @@ final class TenantsCommand extends ReportingCommand {
   private static long meanResidentBytes(DevProcesses processes) throws BenchException, InterruptedException {
     Thread.sleep(IDLE_TIME);
     List<DevProcesses.Node> nodes = processes.nodes();
-    return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()).mapToLong(ResourceUsage::residentBytes)
+    return (long) nodes.stream().flatMap(node -> ProcessHandle.of(node.pid()).stream())
+        .mapToLong(ResourceUsage::residentBytes)
         .average().orElseThrow(() -> new BenchException("no node is running"));
   }
 }

@@ -79,7 +79,8 @@ final class VaultCommand extends ReportingCommand {
         ? Programs.onPath(givenPath.toString())
         : Optional.of(givenPath).filter(Files::isExecutable))
         .orElseThrow(
-            () -> CommandException.usage("--against " + givenPath + " is not an executable file or a program on PATH."));
+            () -> CommandException
+                .usage("--against " + givenPath + " is not an executable file or a program on PATH."));
   }
 
   private static int requireAtLeast(int minimum, ParsedArguments given, String flag) throws CommandException {
@@ -101,8 +102,12 @@ final class VaultCommand extends ReportingCommand {
       }
       printProgress("creating the clusters");
       try (SpikeKvCluster spike = SpikeKvCluster.create(valueBytes);
-          KvCluster vaultCluster = vault == null ? null : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), valueBytes);
-          KvCluster etcdCluster = etcd ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1) : null) {
+          KvCluster vaultCluster = vault == null
+              ? null
+              : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), valueBytes);
+          KvCluster etcdCluster = etcd
+              ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1)
+              : null) {
         if (etcdCluster != null) {
           etcdCluster.stop();
         }

@@ -56,7 +56,8 @@ final class Workload implements AutoCloseable {
    * @param secrets number to preload, if the scenario needs any
    * @param policies number to preload; the client is a workload that one of them allows to read, or a superuser if 0
    */
-  record Plan(Scenario scenario, Target target, List<Target> otherTargets, int connections, boolean connectionPerRequest,
+  record Plan(Scenario scenario, Target target, List<Target> otherTargets, int connections,
+      boolean connectionPerRequest,
       boolean useJavaClient, int valueBytes, int secrets, int policies) {
 
     /** The report heading. */
@@ -103,13 +104,16 @@ final class Workload implements AutoCloseable {
         preload(plan.secrets, secrets::acknowledgedCount, () -> secrets.write(owner), progress);
       }
       secrets.freezeReadSet(plan.secrets);
-      addSystemUnderTest(cluster, plan.scenario.command(), "our cluster", plan.warmUpKey(plan.target, plan.policies > 0),
+      addSystemUnderTest(cluster, plan.scenario.command(), "our cluster",
+          plan.warmUpKey(plan.target, plan.policies > 0),
           operation(cluster, settings, secrets, plan.target));
       if (plan.policies > 0)
-        addSystemUnderTest(cluster, SUPERUSER_REPORT_KEY, "the same as a superuser, without policy evaluation", plan.warmUpKey(plan.target, false),
+        addSystemUnderTest(cluster, SUPERUSER_REPORT_KEY, "the same as a superuser, without policy evaluation",
+            plan.warmUpKey(plan.target, false),
             operation(cluster, cluster.settings(), secrets, plan.target));
       for (Target target : plan.otherTargets) {
-        addSystemUnderTest(cluster, reportKey(plan.scenario, target), "the same on " + target, plan.warmUpKey(target, false),
+        addSystemUnderTest(cluster, reportKey(plan.scenario, target), "the same on " + target,
+            plan.warmUpKey(target, false),
             operation(cluster, settings, secrets, target));
       }
       succeeded = true;
@@ -140,13 +144,16 @@ final class Workload implements AutoCloseable {
   }
 
   private NodeClients clients(Cluster cluster, ClientSettings settings, Target target) throws BenchException {
-    return closeLater(NodeClients.open(plan.connectionPerRequest ? settings.withConnectionEach() : settings, cluster.settings(),
-        target));
+    return closeLater(
+        NodeClients.open(plan.connectionPerRequest ? settings.withConnectionEach() : settings, cluster.settings(),
+            target));
   }
 
-  private void addSystemUnderTest(Cluster cluster, String key, String title, String warmUpKey, LoadGenerator.Operation operation) {
+  private void addSystemUnderTest(Cluster cluster, String key, String title, String warmUpKey,
+      LoadGenerator.Operation operation) {
     subjects.add(
-        new SystemUnderTest(key, title, operation, cluster::processes, cluster.directory(), this::reconnect, warmUpKey));
+        new SystemUnderTest(key, title, operation, cluster::processes, cluster.directory(), this::reconnect,
+            warmUpKey));
   }
 
   private SystemUnderTest.Handle reconnect() throws BenchException {
@@ -156,7 +163,8 @@ final class Workload implements AutoCloseable {
     return () -> {};
   }
 
-  private LoadGenerator.Operation operation(Cluster cluster, ClientSettings settings, BenchmarkSecrets secrets, Target target)
+  private LoadGenerator.Operation operation(Cluster cluster, ClientSettings settings, BenchmarkSecrets secrets,
+      Target target)
       throws BenchException {
     return switch (plan.scenario) {
       case WRITE -> writes(secrets, access(cluster, settings, target));
@@ -207,7 +215,8 @@ final class Workload implements AutoCloseable {
     for (long left; (left = total - count.getAsLong()) > 0;) {
       // Use short bursts near the end, to limit the overshoot.
       boolean isBulkLoad = left > BULK_LOAD_THRESHOLD;
-      Round round = LoadGenerator.runClosedLoop(isBulkLoad ? BULK_LOAD_CLIENTS : PRELOAD_CLIENTS, Duration.ZERO, isBulkLoad ? LONG_BURST : SHORT_BURST,
+      Round round = LoadGenerator.runClosedLoop(isBulkLoad ? BULK_LOAD_CLIENTS : PRELOAD_CLIENTS, Duration.ZERO,
+          isBulkLoad ? LONG_BURST : SHORT_BURST,
           write);
       for (Map.Entry<String, Long> error : round.errors().entrySet()) {
         throw new BenchException("cannot preload the values: " + error.getKey());

@@ -119,8 +119,10 @@ class BenchCommandLineTest {
     StringWriter err = new StringWriter();
     Path json = directory.resolve("run.json");
     // The launcher property is not set, so no cluster starts.
-    assertThat(Bench.run(Bench.allCommands(), List.of("all", "--json", json.toString(), "--only", "rest,cold-start,transfer"),
-        new PrintWriter(out), new PrintWriter(err, true))).isEqualTo(2);
+    assertThat(
+        Bench.run(Bench.allCommands(), List.of("all", "--json", json.toString(), "--only", "rest,cold-start,transfer"),
+            new PrintWriter(out), new PrintWriter(err, true)))
+        .isEqualTo(2);
     assertThat(err.toString()).contains("spike.launcher");
     assertThat(out.toString()).containsSubsequence("step 1 of 3", "step 2 of 3", "step 3 of 3", "finished after");
     assertThat(Files.readString(json)).contains("\"measured\":[]", "\"goals\":[]");
@@ -149,7 +151,8 @@ class BenchCommandLineTest {
   }
 
   private static int run(StringWriter err, String... arguments) {
-    return Bench.run(Bench.allCommands(), List.of(arguments), new PrintWriter(new StringWriter()), new PrintWriter(err, true));
+    return Bench.run(Bench.allCommands(), List.of(arguments), new PrintWriter(new StringWriter()),
+        new PrintWriter(err, true));
   }
 
   private static Round round(int inFlight, int completed) {

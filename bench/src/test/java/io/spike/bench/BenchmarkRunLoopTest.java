@@ -34,13 +34,16 @@ class BenchmarkRunLoopTest {
   @Test
   void setupAndTeardownSurroundEachMeasurementOfSystem() throws Exception {
     List<String> messages = new ArrayList<>();
-    SystemUnderTest withSetup = new SystemUnderTest("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""),
+    SystemUnderTest withSetup = new SystemUnderTest("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty,
+        Path.of(""),
         () -> {
           messages.add("opened");
           return () -> messages.add("closed");
         }, "");
-    SystemUnderTest other = new SystemUnderTest("b", "second", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""));
-    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, 0, text -> messages.add(text.substring(0, 1)));
+    SystemUnderTest other = new SystemUnderTest("b", "second", () -> LockSupport.parkNanos(1_000_000), Stream::empty,
+        Path.of(""));
+    AlternatingRunner.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, 0,
+        text -> messages.add(text.substring(0, 1)));
     assertThat(messages).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
   }
 

@@ -74,7 +74,8 @@ class BenchmarkWarmUpTest {
         throw new IllegalStateException("once");
     }, Stream::empty, messages::add);
     assertThat(warm.errors()).containsOnly(Map.entry("once", 1L));
-    assertThat(messages).hasSizeBetween(5, WarmUp.DEFAULT_MAX_PERIODS).allMatch(line -> line.startsWith("warming up for 0 s: "));
+    assertThat(messages).hasSizeBetween(5, WarmUp.DEFAULT_MAX_PERIODS)
+        .allMatch(line -> line.startsWith("warming up for 0 s: "));
   }
 
   @Test

@@ -16,7 +16,8 @@ class VaultComparisonOutputTest {
 
   /** One round of a single request for each duration. */
   private static Series series(String key, int... millis) {
-    return new Series(key, key, Arrays.stream(millis).mapToObj(time -> Round.ofSingleOperation(Duration.ofMillis(time))).toList());
+    return new Series(key, key,
+        Arrays.stream(millis).mapToObj(time -> Round.ofSingleOperation(Duration.ofMillis(time))).toList());
   }
 
   @Test

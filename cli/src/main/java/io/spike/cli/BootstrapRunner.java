@@ -71,7 +71,8 @@ final class BootstrapRunner {
   private static List<URI> keeperAddresses(Console console) throws CommandException {
     String peers = console.variable(KEEPER_PEERS_VARIABLE);
     if (peers.isEmpty())
-      throw CommandException.usage(KEEPER_PEERS_VARIABLE + " is not set; set it to the comma-separated https URLs of the Keepers.");
+      throw CommandException
+          .usage(KEEPER_PEERS_VARIABLE + " is not set; set it to the comma-separated https URLs of the Keepers.");
     try {
       return ClientSettings.parse(List.of(peers.split(",", -1)));
     } catch (IllegalArgumentException e) {

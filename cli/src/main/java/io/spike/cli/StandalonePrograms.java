@@ -49,7 +49,8 @@ final class StandalonePrograms {
   /** A main class on the class path can declare its flags and subcommands in a static {@code command()} method. */
   private static Command describe(Program program) {
     try {
-      return (Command) Class.forName(program.mainClass, false, StandalonePrograms.class.getClassLoader()).getMethod("command")
+      return (Command) Class.forName(program.mainClass, false, StandalonePrograms.class.getClassLoader())
+          .getMethod("command")
           .invoke(null);
     } catch (ClassNotFoundException | NoSuchMethodException _) {
       return Command.named(program.name, "", program.summary);

@@ -48,7 +48,8 @@ class CommandLineInputValidationTest {
   }
 
   private static Stream<Command> all(Command command) {
-    return Stream.concat(Stream.of(command), command.subcommands().stream().flatMap(CommandLineInputValidationTest::all));
+    return Stream.concat(Stream.of(command),
+        command.subcommands().stream().flatMap(CommandLineInputValidationTest::all));
   }
 
   @ParameterizedTest

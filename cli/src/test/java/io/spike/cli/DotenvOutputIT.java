@@ -107,7 +107,8 @@ class DotenvOutputIT {
     StringBuilder file = new StringBuilder();
     for (String value : values) {
       String key = "K" + written.size();
-      try (SecretEnvironment variables = new SecretEnvironment(Parser.parse(Command.named("get", ""), new String[0]), console)) {
+      try (SecretEnvironment variables = new SecretEnvironment(Parser.parse(Command.named("get", ""), new String[0]),
+          console)) {
         variables.add("a", SecretValues.of(Map.of(key, value)));
         file.append(new String(variables.forDotenv(), StandardCharsets.UTF_8));
         written.put(key, value);

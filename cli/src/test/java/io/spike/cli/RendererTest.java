@@ -83,7 +83,8 @@ class RendererTest {
   @Test
   void csvQuotesCellsAndDisablesFormulas() {
     assertThat(
-        render(Format.CSV, Style.DEFAULT, renderer -> renderer.printCsvLine(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
+        render(Format.CSV, Style.DEFAULT,
+            renderer -> renderer.printCsvLine(List.of("=1+1", "-2,3", "a\"b", "\t@x\r\n", ""))))
         .isEqualTo("'=1+1,\"'-2,3\",\"a\"\"b\",\\t@x\\r\\n,\r\n");
   }
 

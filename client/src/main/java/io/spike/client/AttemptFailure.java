@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param similarPath an existing path that differs from the missing one only in slashes; null if none
  * @param cause null if there was a response
  */
-record AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, RetryDecision retryDecision,
+record AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason,
+    RetryDecision retryDecision,
     long currentVersion, @Nullable String similarPath, @Nullable Exception cause) {
 
   /** Precedes the server's message in {@code text}. */
   static final String SERVER_MESSAGE_PREFIX = "responded: ";
 
   /** A failure without a version conflict. */
-  AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason, RetryDecision retryDecision,
+  AttemptFailure(URI address, String text, int status, ErrorCode code, @Nullable Reason reason,
+      RetryDecision retryDecision,
       @Nullable Exception cause) {
     this(address, text, status, code, reason, retryDecision, -1, null, cause);
   }

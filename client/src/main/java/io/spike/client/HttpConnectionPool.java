@@ -56,7 +56,8 @@ final class HttpConnectionPool {
    * @param onUnreachable called with an address that has become unusable
    * @param onShutdown called when the pool has closed, possibly twice
    */
-  HttpConnectionPool(HttpClient client, Duration maxSilence, Consumer<URI> onUnreachable, Consumer<HttpConnectionPool> onShutdown) {
+  HttpConnectionPool(HttpClient client, Duration maxSilence, Consumer<URI> onUnreachable,
+      Consumer<HttpConnectionPool> onShutdown) {
     this.client = client;
     this.maxSilence = maxSilence;
     this.onUnreachable = onUnreachable;

@@ -126,7 +126,8 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
   }
 
   private static SpikeException unavailable(String text, Exception cause) {
-    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL, cause);
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+        RetryDecision.FINAL, cause);
     return new SpikeException(text, SpikeException.Kind.UNAVAILABLE, failure, "", false);
   }
 

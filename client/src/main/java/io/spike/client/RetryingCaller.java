@@ -272,7 +272,8 @@ final class RetryingCaller implements AutoCloseable {
       if (!closed)
         return;
       String text = "the client is closed";
-      AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL, null);
+      AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+          RetryDecision.FINAL, null);
       throw new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, outcomeUnknown);
     }
 
@@ -304,7 +305,8 @@ final class RetryingCaller implements AutoCloseable {
       if (operation.streamed() != null && outcomeUnknown)
         return true;
       return !decisionsDiffer
-          && (commonDecision == RetryDecision.UNINITIALIZED || commonDecision == RetryDecision.UNTRUSTED && settings.oneShot());
+          && (commonDecision == RetryDecision.UNINITIALIZED
+              || commonDecision == RetryDecision.UNTRUSTED && settings.oneShot());
     }
 
     private void pauseBetweenRounds(AttemptFailure lastFailure) {
@@ -386,7 +388,8 @@ final class RetryingCaller implements AutoCloseable {
     private SpikeException toException(@Nullable AttemptFailure failure) {
       AttemptFailure lastFailure = failure != null
           ? failure
-          : new AttemptFailure(settings.addresses().getFirst(), "was not contacted", 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+          : new AttemptFailure(settings.addresses().getFirst(), "was not contacted", 0, ErrorCode.GEN_GENERAL_FAILURE,
+              null,
               RetryDecision.TRY_ANOTHER_NODE, null);
       boolean unknown = outcomeUnknown || lastFailure.retryDecision() == RetryDecision.UNKNOWN;
       String text = lastFailure.address().getAuthority() + " " + lastFailure.text();
@@ -440,10 +443,12 @@ final class RetryingCaller implements AutoCloseable {
       default -> RetryDecision.FINAL;
     };
     String similarPath = similarPath(response);
-    String text = response.headers().firstValue(Headers.MESSAGE).map(message -> AttemptFailure.SERVER_MESSAGE_PREFIX + message)
+    String text = response.headers().firstValue(Headers.MESSAGE)
+        .map(message -> AttemptFailure.SERVER_MESSAGE_PREFIX + message)
         .orElseGet(() -> "responded with status " + status + (reason == null ? "" : " (" + reason.wire() + ")"))
         + (similarPath == null ? "" : "; did you mean '" + similarPath + "'?");
-    return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response), similarPath,
+    return new AttemptFailure(address, text, status, code(response), reason, retryDecision, currentVersion(response),
+        similarPath,
         null);
   }
 
@@ -479,14 +484,18 @@ final class RetryingCaller implements AutoCloseable {
     return switch (e) {
       case HttpConnectTimeoutException _ ->
         noResponse(address, "did not accept the connection before the timeout", RetryDecision.TRY_ANOTHER_NODE, e);
-      case HttpTimeoutException _ -> noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
+      case HttpTimeoutException _ ->
+        noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
       case ConnectException _ -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
-      case UnresolvedAddressException _ -> noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
+      case UnresolvedAddressException _ ->
+        noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
       // The node responded, so the request may have taken effect.
       case SSLPeerUnverifiedException _ ->
-        noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e), RetryDecision.UNKNOWN, e);
-      case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address, "failed the TLS handshake: "
-          + describe(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
+        noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e),
+            RetryDecision.UNKNOWN, e);
+      case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address,
+          "failed the TLS handshake: "
+              + describe(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
           RetryDecision.UNTRUSTED, e);
       case SSLException tls when isCertificateRejection(tls) ->
         noResponse(address, "failed mutual TLS authentication with this client: " + describe(e),

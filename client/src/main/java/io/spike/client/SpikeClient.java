@@ -565,7 +565,8 @@ public final class SpikeClient implements AutoCloseable {
         throw invalidResponseError("the response has status 200 but contains error code " + err.wire(), err, null);
       return response;
     } catch (BadMessageException e) {
-      throw invalidResponseError("the response is not a valid SPIKE response: " + e.getMessage(), ErrorCode.GEN_GENERAL_FAILURE, e);
+      throw invalidResponseError("the response is not a valid SPIKE response: " + e.getMessage(),
+          ErrorCode.GEN_GENERAL_FAILURE, e);
     } finally {
       Arrays.fill(body, (byte) 0);
     }

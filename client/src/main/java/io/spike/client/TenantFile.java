@@ -53,7 +53,8 @@ final class TenantFile {
     return new Tenants.Exported(secrets, versions, List.copyOf(omissions));
   }
 
-  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> onChunkImported)
+  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun,
+      Consumer<TenantImportAnswer> onChunkImported)
       throws IOException {
     DataInputStream in = new DataInputStream(file);
     if (!Arrays.equals(in.readNBytes(FORMAT_LINE.length), FORMAT_LINE)) {

@@ -162,7 +162,8 @@ public final class Tenants {
    * TenantDetails#certificate} then identifies the entry that proves it.
    */
   public TenantDetails erase(String name) {
-    return callForTenant(TenantEndpoints.ERASE_TENANT, new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
+    return callForTenant(TenantEndpoints.ERASE_TENANT,
+        new TenantRequest(name, null, null, Map.of(), null, name, List.of()));
   }
 
   /**

@@ -56,7 +56,8 @@ final class Transport implements AutoCloseable {
    * @param clientFactory creates the JDK clients
    * @param onUnreachable called with an address that has become unusable
    */
-  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> clientFactory, Consumer<URI> onUnreachable) {
+  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> clientFactory,
+      Consumer<URI> onUnreachable) {
     this.settings = settings;
     this.clientFactory = clientFactory;
     this.onUnreachable = onUnreachable;
@@ -169,7 +170,8 @@ final class Transport implements AutoCloseable {
     Duration limit = settings.attemptTimeout();
     Duration unresponsiveAfter = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
     // The JDK client's timers fire up to a millisecond early.
-    HttpConnectionPool pool = new HttpConnectionPool(client, unresponsiveAfter.minusMillis(1), onUnreachable, pools::remove);
+    HttpConnectionPool pool = new HttpConnectionPool(client, unresponsiveAfter.minusMillis(1), onUnreachable,
+        pools::remove);
     pools.add(pool);
     return pool;
   }

@@ -188,7 +188,8 @@ public final class Watch implements AutoCloseable {
 
   private static SpikeException unexpectedFailure(Throwable e, String requestId) {
     String text = "the watch failed: " + e;
-    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, RetryDecision.FINAL,
+    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+        RetryDecision.FINAL,
         new ExecutionException(e));
     return new SpikeException(text, Kind.UNAVAILABLE, failure, requestId, false);
   }
@@ -241,7 +242,8 @@ public final class Watch implements AutoCloseable {
           case Change change -> enqueue(new QueueItem(change, null));
           case WatchEnd last -> end = last;
         }
-        if (decoded instanceof Change heartbeat && heartbeat.isNone() && !heartbeat.time().equals(SecretMetadata.ZERO_TIME))
+        if (decoded instanceof Change heartbeat && heartbeat.isNone()
+            && !heartbeat.time().equals(SecretMetadata.ZERO_TIME))
           expiriesReceivedUntil = heartbeat.time();
         else if (!decoded.position().equals(lastReceived))
           expiriesReceivedUntil = null;

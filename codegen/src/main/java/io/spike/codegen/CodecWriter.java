@@ -33,7 +33,8 @@ final class CodecWriter {
     boolean replaces = !binding.source().equals(binding.target());
     List<String> order = binding.fields().stream().map(Field::component).toList();
     String arguments = binding.source().getRecordComponents().stream()
-        .map(each -> "(" + erasedTypeName(each.asType()) + ") values[" + order.indexOf(each.getSimpleName().toString()) + "]")
+        .map(each -> "(" + erasedTypeName(each.asType()) + ") values[" + order.indexOf(each.getSimpleName().toString())
+            + "]")
         .collect(joining(", "));
     return """
         package %1$s;
@@ -140,7 +141,8 @@ final class CodecWriter {
       }
     }
     throw new DeclarationException(field.owner(), "'" + field.component()
-        + "' has no JSON mapping for " + erasedTypeName(type) + ": annotate that record with @Json, or set @JsonField(kind)");
+        + "' has no JSON mapping for " + erasedTypeName(type)
+        + ": annotate that record with @Json, or set @JsonField(kind)");
   }
 
   private static String erasedTypeName(TypeMirror type) {

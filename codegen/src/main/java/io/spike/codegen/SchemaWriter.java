@@ -79,7 +79,8 @@ final class SchemaWriter {
       case "Position" -> object("type", "string", "pattern", "^[0-9]+\\.[0-9]+$");
       case "SecretValues" -> object("type", "object", "additionalProperties", object("type", "string"));
       case "List" -> object("type", "array", "items", schema(JsonBinding.elementType(type), kind));
-      case "Map", "SortedMap" -> object("type", "object", "additionalProperties", schema(JsonBinding.elementType(type), kind));
+      case "Map", "SortedMap" ->
+        object("type", "object", "additionalProperties", schema(JsonBinding.elementType(type), kind));
       default -> type instanceof ArrayType ? byteArraySchema(kind) : declaredTypeSchema(JsonBinding.element(type));
     };
     if (!JsonBinding.isNullable(type))
@@ -102,7 +103,8 @@ final class SchemaWriter {
   private static Map<String, Object> declaredTypeSchema(TypeElement type) {
     return type.getKind() == ElementKind.ENUM
         ? object("type", "string", "enum",
-            JsonBinding.enumConstants(type).stream().map(name -> name.toLowerCase(Locale.ROOT).replace('_', '-')).toList())
+            JsonBinding.enumConstants(type).stream().map(name -> name.toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList())
         : object("$ref", "#/components/schemas/" + JsonBinding.name(type));
   }
 

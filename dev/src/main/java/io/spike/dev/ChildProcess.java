@@ -186,7 +186,9 @@ final class ChildProcess {
   private List<String> aotOptions(Path cache) {
     String configuration = System.getProperty(ServerTraining.RECORDING_PROPERTY);
     if (configuration != null) {
-      return spec.name.equals(ServerTraining.RECORDING_NODE) ? ServerTraining.recordingOptions(configuration) : List.of(C1_ONLY);
+      return spec.name.equals(ServerTraining.RECORDING_NODE)
+          ? ServerTraining.recordingOptions(configuration)
+          : List.of(C1_ONLY);
     }
     return Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
   }

@@ -17,7 +17,8 @@ record DevAdd() implements DevSubcommand {
   }
 
   @Override
-  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err)
+      throws CommandException, DevException, IOException {
     parsed.arguments(0, 0);
     String name = ControlClient.requestOnce(DevSubcommand.findRunningCluster(parsed), "add").getFirst().getLast();
     err.println("started " + name + "; to add it to the cluster, run './spike operator members add " + name + "'");

@@ -27,7 +27,8 @@ final class DevAs implements DevSubcommand {
   }
 
   @Override
-  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err)
+      throws CommandException, DevException, IOException {
     List<String> words = parsed.arguments(2, Integer.MAX_VALUE);
     DevFile cluster = DevSubcommand.findRunningCluster(parsed);
     try (ControlClient control = ControlClient.connect(cluster)) {

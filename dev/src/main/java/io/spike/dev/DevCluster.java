@@ -211,10 +211,12 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  private static ClusterLayout loadOrCreateLayout(Settings settings, DevDirectory directory) throws IOException, DevException {
+  private static ClusterLayout loadOrCreateLayout(Settings settings, DevDirectory directory)
+      throws IOException, DevException {
     try (PortReservations ports = new PortReservations()) {
       if (!directory.hasCluster()) {
-        ClusterLayout layout = ClusterLayout.allocate(settings.port, orDefault(settings.nodes), orDefault(settings.keepers), ports);
+        ClusterLayout layout = ClusterLayout.allocate(settings.port, orDefault(settings.nodes),
+            orDefault(settings.keepers), ports);
         layout.store(directory.root());
         return layout;
       }

@@ -56,7 +56,8 @@ record DevCommand(String name) implements DevSubcommand {
 
   /** Runs until stopped. */
   @Override
-  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err)
+      throws CommandException, DevException, IOException {
     int nodes = processCount(parsed, "--nodes");
     int keepers = processCount(parsed, "--keepers");
     int zones = parsed.number("--zones");
@@ -75,7 +76,8 @@ record DevCommand(String name) implements DevSubcommand {
     NodeVariables variables = new NodeVariables(parsed.pairs("--set"));
     rejectJavaAgents();
     DevCluster
-        .run(new DevCluster.Settings(DevSubcommand.dataDirectory(parsed), port, nodes, keepers, zones, parsed.has("--fresh"),
+        .run(new DevCluster.Settings(DevSubcommand.dataDirectory(parsed), port, nodes, keepers, zones,
+            parsed.has("--fresh"),
             parsed.has("--empty"),
             trustRoot(parsed),
             Duration.ofSeconds(svidTtl), heap, variables), out, err);

@@ -22,7 +22,8 @@ public final class DevMain {
   private static final List<DevSubcommand> SUBCOMMANDS = List.of(new DevPs(),
       new DevProcessCommand("stop", "Stop a process (SIGTERM)."),
       new DevProcessCommand("start", "Start a stopped or killed process and wait until it is listening."),
-      new DevProcessCommand("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(), new DevIssueSvid());
+      new DevProcessCommand("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(),
+      new DevIssueSvid());
 
   private DevMain() {}
 
@@ -61,7 +62,8 @@ public final class DevMain {
         return ExitCode.OK;
       }
       String name = parsed.command().name();
-      return SUBCOMMANDS.stream().filter(subcommand -> subcommand.command().name().equals(name)).findFirst().orElse(start)
+      return SUBCOMMANDS.stream().filter(subcommand -> subcommand.command().name().equals(name)).findFirst()
+          .orElse(start)
           .run(parsed, out, err);
     } catch (CommandException e) {
       err.println("Error: " + e.getMessage());

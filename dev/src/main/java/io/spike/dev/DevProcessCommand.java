@@ -22,7 +22,8 @@ record DevProcessCommand(String name, String summary) implements DevSubcommand {
   }
 
   @Override
-  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err)
+      throws CommandException, DevException, IOException {
     String process = parsed.arguments(1, 1).getFirst();
     ControlClient.requestOnce(DevSubcommand.findRunningCluster(parsed), name, process)
         .forEach(words -> err.println(String.join(" ", words)));

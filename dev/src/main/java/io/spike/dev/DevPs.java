@@ -27,7 +27,8 @@ final class DevPs implements DevSubcommand {
   }
 
   @Override
-  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
+  public int run(ParsedArguments parsed, PrintWriter out, PrintWriter err)
+      throws CommandException, DevException, IOException {
     Format format = Format.named(parsed.value("--format", ""));
     Table table = new Table("NAME", "ROLE", "PID", "ADDRESS", "DATA");
     List<Fields> processes = new ArrayList<>();

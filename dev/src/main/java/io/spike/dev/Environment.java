@@ -29,7 +29,8 @@ final class Environment {
     return variables;
   }
 
-  static Map<String, String> nexus(ClusterLayout layout, ClusterLayout.Nexus node, Path data, String socket, String trustRoot) {
+  static Map<String, String> nexus(ClusterLayout layout, ClusterLayout.Nexus node, Path data, String socket,
+      String trustRoot) {
     Map<String, String> variables = common(socket, trustRoot);
     variables.putAll(shamirVariables(layout));
     variables.put("SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + node.apiPort());
@@ -38,6 +39,8 @@ final class Environment {
     variables.put("SPIKE_NEXUS_NODE", node.name());
     variables.put("SPIKE_NEXUS_MEMBERS", layout.members());
     variables.put("SPIKE_NEXUS_CLUSTER", layout.group().toString());
+    // On every node, because any of them can issue a token or validate a role's TTL.
+    variables.put("SPIKE_NEXUS_TOKEN_TTL", "24h");
     // The audit stream is stored in the data directory, which must not contain secret names.
     variables.put("SPIKE_NEXUS_AUDIT_RESOURCES", "false");
     return variables;
@@ -45,7 +48,7 @@ final class Environment {
 
   /** For the node that accepts Vault clients, which present no certificate. */
   static Map<String, String> vault(int port) {
-    return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port, "SPIKE_NEXUS_TOKEN_TTL", "24h",
+    return Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:" + port,
         "SPIKE_NEXUS_CONSOLE_URL", "https://localhost:" + port);
   }
 

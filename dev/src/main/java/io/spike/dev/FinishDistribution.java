@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class FinishDistribution {
 
   /** Name prefixes of the jars in {@code lean.classpath}, in order. */
-  private static final List<String> CLI_JAR_PREFIXES = List.of("spike-cli-", "spike-client-", "spike-identity-", "spike-api-",
+  private static final List<String> CLI_JAR_PREFIXES = List.of("spike-cli-", "spike-client-", "spike-identity-",
+      "spike-api-",
       "jackson-core-", "slf4j-api-", "snakeyaml-engine-", "spike-console-",
       // Help and completion include the subcommands of spike dev.
       "spike-dev-");

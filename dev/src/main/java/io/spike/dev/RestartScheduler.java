@@ -38,7 +38,8 @@ final class RestartScheduler {
    * @param nanoTime a clock like {@link System#nanoTime}
    * @param report receives one line per exit and per failed start
    */
-  RestartScheduler(Starter starter, BiConsumer<Runnable, Duration> scheduler, LongSupplier nanoTime, Consumer<String> report) {
+  RestartScheduler(Starter starter, BiConsumer<Runnable, Duration> scheduler, LongSupplier nanoTime,
+      Consumer<String> report) {
     this.starter = starter;
     this.scheduler = scheduler;
     this.nanoTime = nanoTime;

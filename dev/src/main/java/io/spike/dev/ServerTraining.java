@@ -60,11 +60,13 @@ final class ServerTraining {
       Path configuration = workDirectory.resolve("configuration");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist,
+      runTraining(withArguments(server, ChildProcess.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration,
+          "-Dspike.dist=" + dist,
           Spike.class.getName(),
           "dev", "--data",
           workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
-      createCache(withArguments(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
+      createCache(
+          withArguments(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
           workDirectory);
     } finally {
       Trees.delete(workDirectory);
@@ -148,7 +150,8 @@ final class ServerTraining {
   }
 
   /** Makes the recording node the leader, because clients wait while a new leader loads its classes. */
-  private static void makeRecordingNodeLeader(DevFile cluster, SpikeClient client, SecretValues values) throws IOException {
+  private static void makeRecordingNodeLeader(DevFile cluster, SpikeClient client, SecretValues values)
+      throws IOException {
     try {
       if (!RECORDING_NODE.equals(client.cluster().leader())) {
         ControlClient.requestOnce(cluster, "kill", "leader");
@@ -166,7 +169,8 @@ final class ServerTraining {
   private static void createCache(List<String> command, Path workDirectory) throws IOException, InterruptedException {
     int status = awaitExit(start(command, workDirectory), workDirectory);
     if (status != 0) {
-      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + output(workDirectory));
+      throw new IOException(
+          "the JVM did not create an AOT cache, exit status " + status + ": " + output(workDirectory));
     }
   }
 

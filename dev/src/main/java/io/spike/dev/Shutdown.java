@@ -32,7 +32,8 @@ final class Shutdown {
   /** Starts listening for signals. */
   static Shutdown install() {
     Shutdown shutdown = new Shutdown();
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("shutdown").unstarted(shutdown::requestAndAwaitCleanup));
+    Runtime.getRuntime()
+        .addShutdownHook(Thread.ofPlatform().name("shutdown").unstarted(shutdown::requestAndAwaitCleanup));
     return shutdown;
   }
 

@@ -21,22 +21,25 @@ final class DevClusterLayoutTest {
   void assignsDistinctPorts() throws Exception {
     try (PortReservations ports = new PortReservations()) {
       ClusterLayout layout = ClusterLayout.allocate(ClusterLayout.FIRST_PORT, 9, 9, ports);
-      IntStream all = IntStream.concat(layout.keepers().stream().mapToInt(ClusterLayout.Keeper::port), layout.nodes().stream()
-          .flatMapToInt(node -> IntStream.of(node.apiPort(), node.raftPort(), node.healthPort())));
+      IntStream all = IntStream.concat(layout.keepers().stream().mapToInt(ClusterLayout.Keeper::port),
+          layout.nodes().stream()
+              .flatMapToInt(node -> IntStream.of(node.apiPort(), node.raftPort(), node.healthPort())));
       assertThat(all.boxed()).doesNotHaveDuplicates().hasSize(36);
     }
   }
 
   @Test
   void skipsPortInUse() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); PortReservations ports = new PortReservations()) {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PortReservations ports = new PortReservations()) {
       assertThat(ports.reserveNextFree(taken.getLocalPort())).isGreaterThan(taken.getLocalPort());
     }
   }
 
   @Test
   void skipsPortReservedByAnotherCluster() throws Exception {
-    try (ServerSocket chosen = new ServerSocket(0, 1, PortReservations.RESERVATION_ADDRESS); PortReservations ports = new PortReservations()) {
+    try (ServerSocket chosen = new ServerSocket(0, 1, PortReservations.RESERVATION_ADDRESS);
+        PortReservations ports = new PortReservations()) {
       assertThat(ports.reserveNextFree(chosen.getLocalPort())).isGreaterThan(chosen.getLocalPort());
     }
   }
@@ -64,7 +67,8 @@ final class DevClusterLayoutTest {
 
   @Test
   void portInUseErrorNamesPortAndNode() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); PortReservations ports = new PortReservations()) {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PortReservations ports = new PortReservations()) {
       ClusterLayout layout = new ClusterLayout(java.util.UUID.randomUUID(), java.util.List.of(),
           java.util.List.of(new ClusterLayout.Keeper("keeper-1", taken.getLocalPort())));
       assertThatThrownBy(() -> layout.reservePorts(ports)).isInstanceOf(DevException.class)
@@ -74,7 +78,8 @@ final class DevClusterLayoutTest {
 
   @Test
   void nodeStartIsUnaffectedByPortConflictOfAnotherNode() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); PortReservations ports = new PortReservations()) {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        PortReservations ports = new PortReservations()) {
       ClusterLayout layout = new ClusterLayout(java.util.UUID.randomUUID(),
           java.util.List.of(new ClusterLayout.Nexus("nexus-1", 0, 0, taken.getLocalPort()),
               new ClusterLayout.Nexus("nexus-2", 0, 0, 0)),

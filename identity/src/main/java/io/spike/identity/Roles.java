@@ -61,7 +61,8 @@ public final class Roles {
   }
 
   /** {@code path} below each trust root of {@code role}. */
-  private static List<SpiffeId> idsBelowRoots(Map<String, String> environment, Role role, String homeDomain, String path) {
+  private static List<SpiffeId> idsBelowRoots(Map<String, String> environment, Role role, String homeDomain,
+      String path) {
     return TrustRoot.parseList(role.variable(), valueOf(environment, role.variable()), homeDomain).stream()
         .map(root -> root.id(path)).toList();
   }

@@ -59,7 +59,9 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   }
 
   private @Nullable Identity byAlias(String alias) {
-    return alias.startsWith(ALIAS_PREFIX) ? find(Long.parseLong(alias, ALIAS_PREFIX.length(), alias.length(), 10)) : null;
+    return alias.startsWith(ALIAS_PREFIX)
+        ? find(Long.parseLong(alias, ALIAS_PREFIX.length(), alias.length(), 10))
+        : null;
   }
 
   @Override

@@ -70,7 +70,8 @@ public final class TrustBundle {
   /** Like {@link PeerVerifier#verifyServer}. */
   public SpiffeId verifyServer(SSLSession session) throws PeerRefusedException {
     try {
-      return PeerVerifier.requireUnexpired(peerCache.verify(bundles, PeerVerifier.chain(session), Direction.PEER_IS_SERVER));
+      return PeerVerifier
+          .requireUnexpired(peerCache.verify(bundles, PeerVerifier.chain(session), Direction.PEER_IS_SERVER));
     } catch (CertificateException e) {
       throw new PeerRefusedException(String.valueOf(e.getMessage()), e);
     }

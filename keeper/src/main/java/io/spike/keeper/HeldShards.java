@@ -114,7 +114,8 @@ final class HeldShards implements AutoCloseable {
     if (byEpoch.isEmpty() || unconfirmed) {
       return false;
     }
-    return findShard(newestRequestedEpoch) != null || Integer.compareUnsigned(byEpoch.lastKey(), newestRequestedEpoch) > 0;
+    return findShard(newestRequestedEpoch) != null
+        || Integer.compareUnsigned(byEpoch.lastKey(), newestRequestedEpoch) > 0;
   }
 
   /** All shards for the caller to wipe: u32 root epoch and 32 bytes each. */
@@ -133,7 +134,8 @@ final class HeldShards implements AutoCloseable {
    * epoch count as contributed by Nexus. Others may be left from a failed bootstrap, so a forced one can replace them.
    */
   synchronized void restore(byte[] encoded) {
-    if (encoded.length == 0 || encoded.length > SLOTS * (Integer.BYTES + SHARD_BYTES) || encoded.length % (Integer.BYTES + SHARD_BYTES) != 0) {
+    if (encoded.length == 0 || encoded.length > SLOTS * (Integer.BYTES + SHARD_BYTES)
+        || encoded.length % (Integer.BYTES + SHARD_BYTES) != 0) {
       throw new IllegalArgumentException("malformed shard data");
     }
     for (ByteBuffer in = ByteBuffer.wrap(encoded); in.hasRemaining();) {

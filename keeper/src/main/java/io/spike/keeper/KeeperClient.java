@@ -108,7 +108,8 @@ public final class KeeperClient implements AutoCloseable {
       switch (status) {
         case 200 -> {
         }
-        case 409 -> throw new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
+        case 409 ->
+          throw new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
         default -> throw refusalError(index, status, "to store its shard");
       }
     } finally {
@@ -174,9 +175,12 @@ public final class KeeperClient implements AutoCloseable {
   private Optional<SecretBytes> decode(int index, byte[] body) throws KeeperException {
     try {
       byte[] shard = KeeperCodecs.SHARD_ANSWER.decode(body).shard();
-      return shard == null || HeldShards.isBlank(shard) ? Optional.empty() : Optional.of(SecretBytes.copyAndWipe(shard));
+      return shard == null || HeldShards.isBlank(shard)
+          ? Optional.empty()
+          : Optional.of(SecretBytes.copyAndWipe(shard));
     } catch (BadMessageException e) {
-      throw new KeeperException(Kind.REFUSED, describeKeeper(index) + " returned a malformed shard: " + e.getMessage(), e);
+      throw new KeeperException(Kind.REFUSED, describeKeeper(index) + " returned a malformed shard: " + e.getMessage(),
+          e);
     }
   }
 

@@ -75,7 +75,8 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     return true;
   }
 
-  private static AuditLine auditLine(Request request, @Nullable Route route, Reply reply, Instant startTime, Duration elapsed) {
+  private static AuditLine auditLine(Request request, @Nullable Route route, Reply reply, Instant startTime,
+      Duration elapsed) {
     var headerValue = request.getHeaders().get(Headers.REQUEST_ID);
     var auditRequestId = headerValue != null && Validation.requestId(headerValue) == null ? headerValue : "";
     var user = "";
@@ -125,7 +126,8 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     }
     var contributor = roles.isNexus(peer) ? Contributor.NEXUS : Contributor.BOOTSTRAP;
     boolean forced = "true".equals(request.getHeaders().get(KeeperClient.FORCE_HEADER));
-    var outcome = shards.contribute(offeredShard, contributor, forced, parseEpochHeader(request, KeeperClient.EPOCH_HEADER),
+    var outcome = shards.contribute(offeredShard, contributor, forced,
+        parseEpochHeader(request, KeeperClient.EPOCH_HEADER),
         parseEpochHeader(request, KeeperClient.KEPT_EPOCH_HEADER));
     switch (outcome) {
       case STORED -> LOG.info("stored a shard from {}", peer);

@@ -25,7 +25,8 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
   }
 
   @Override
-  protected KeeperSettings readSettings(List<String> arguments, Map<String, String> environment) throws ConfigException {
+  protected KeeperSettings readSettings(List<String> arguments, Map<String, String> environment)
+      throws ConfigException {
     return KeeperSettings.parse(arguments, environment);
   }
 

@@ -43,7 +43,8 @@ final class KeeperReports {
   synchronized void carryOverCounts(KeeperReports before) {
     List<KeeperReport> counted = before.reports;
     reports = reports.stream()
-        .map(report -> report.withWrongShardCount(report.wrongShardCount() + counted.get(report.index() - 1).wrongShardCount()))
+        .map(report -> report
+            .withWrongShardCount(report.wrongShardCount() + counted.get(report.index() - 1).wrongShardCount()))
         .toList();
   }
 

@@ -42,12 +42,14 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
     }
     if (program == null || file == null || !program.startsWith("/") || !file.startsWith("/")) {
       throw new ConfigException(
-          SEALER.variable() + " and " + SEALED_FILE.variable() + " must be set together, and both must be absolute paths");
+          SEALER.variable() + " and " + SEALED_FILE.variable()
+              + " must be set together, and both must be absolute paths");
     }
     return new Encrypter(Path.of(program), Path.of(file));
   }
 
-  public static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(LISTEN, HEALTH, SEALER, SEALED_FILE),
+  public static final Sources.Known KNOWN = new Sources.Known(
+      ServerSetting.withCommonSettings(LISTEN, HEALTH, SEALER, SEALED_FILE),
       "SPIKE_KEEPER_", List.of());
 
   /**

@@ -145,7 +145,8 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   private List<KeeperReport> readAllKeepers(int epoch) throws InterruptedException {
-    var readings = ShardReads.<ReadResult>runConcurrently(keepers, index -> () -> ShardReads.read(keepers, index, epoch));
+    var readings = ShardReads.<ReadResult>runConcurrently(keepers,
+        index -> () -> ShardReads.read(keepers, index, epoch));
     var roundReports = new ArrayList<KeeperReport>();
     for (int index = 1; index <= readings.size(); index++) {
       roundReports.add(recordReadResult(epoch, index, readings.get(index - 1)));
@@ -209,7 +210,8 @@ public final class ShardCollector implements AutoCloseable {
     return shards;
   }
 
-  private static Optional<SecretBytes> combineVerifiedShards(List<Shard> shards, int needed, Predicate<SecretBytes> isRootKey) {
+  private static Optional<SecretBytes> combineVerifiedShards(List<Shard> shards, int needed,
+      Predicate<SecretBytes> isRootKey) {
     if (shards.size() < needed) {
       return Optional.empty();
     }
@@ -220,7 +222,8 @@ public final class ShardCollector implements AutoCloseable {
     return key;
   }
 
-  private static Optional<SecretBytes> searchCombinations(List<Shard> shards, int needed, Predicate<SecretBytes> isRootKey) {
+  private static Optional<SecretBytes> searchCombinations(List<Shard> shards, int needed,
+      Predicate<SecretBytes> isRootKey) {
     int attempts = 0;
     for (var choice = new Combinations(shards.size(), needed); choice.hasCurrent() && attempts < MAX_CANDIDATES; choice
         .advance()) {

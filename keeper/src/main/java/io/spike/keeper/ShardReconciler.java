@@ -57,7 +57,8 @@ public final class ShardReconciler implements AutoCloseable {
    *     0 for none
    * @param redistributeInterval how often {@link #start} unconditionally resends every shard, as SPIKE does
    */
-  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int keptEpoch, Duration redistributeInterval) {
+  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int keptEpoch,
+      Duration redistributeInterval) {
     for (Distribution distribution : shareSets) {
       if (keepers.size() != distribution.commitments.shards().size()) {
         throw new IllegalArgumentException("found " + keepers.size() + " configured Keepers, but the share set has "
@@ -197,7 +198,8 @@ public final class ShardReconciler implements AutoCloseable {
   private boolean forEachKeeper(KeeperAction action) throws InterruptedException {
     reports.replace(shareSets.size() == 1
         ? ShardReads.<KeeperReport>runConcurrently(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index))
-        : ShardReads.<KeeperReport>runSequentially(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index)));
+        : ShardReads.<KeeperReport>runSequentially(keepers,
+            index -> (Callable<KeeperReport>) () -> action.apply(index)));
     return reports.allHoldShards();
   }
 

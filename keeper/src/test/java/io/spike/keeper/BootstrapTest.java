@@ -169,7 +169,8 @@ class BootstrapTest {
   }
 
   private byte[] shard(int index) throws Exception {
-    try (var shard = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).fetchShard(index).orElseThrow()) {
+    try (
+        var shard = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).fetchShard(index).orElseThrow()) {
       return shard.copy();
     }
   }

@@ -163,7 +163,8 @@ public final class NexusNode implements AutoCloseable {
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
-    AuditIndex index = components.add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
+    AuditIndex index = components
+        .add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
 
     // Raft, and the readers and writers that use it.
     ReplicaComparisons comparisons = new ReplicaComparisons(self.name(), () -> raft().members(),
@@ -177,13 +178,16 @@ public final class NexusNode implements AutoCloseable {
     state.usePeerAddresses(components.add(new PeerStatusCache(raft)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
-    LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)), clock);
+    LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
+        clock);
     LogWriter writer = new LogWriter(store,
-        (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock, reader::catchUp);
+        (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock,
+        reader::catchUp);
 
     // Denial and access records.
     JournalMarkers markers = components.add(JournalMarkers.open(directory(config, "journal")));
-    DenialRecorder denials = components.add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
+    DenialRecorder denials = components
+        .add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
     journal = components.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accessRecordProgress(tenant, self.name()).processStart()));
     RecordingMode.TenantModeLookup modes = tenant -> RecordingMode.of(store.state(), tenant);
@@ -198,7 +202,9 @@ public final class NexusNode implements AutoCloseable {
     TenantKeyShards tenantKeyShards = components.add(new TenantKeyShards(store, raft, reader, writer, id));
     RootKeyRestorer restoration = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
     raft.setTaskHandler(
-        request -> JournalDrain.isDrainRequest(request) ? drain.handleDrainRequest() : restoration.handlePeerRequest(request));
+        request -> JournalDrain.isDrainRequest(request)
+            ? drain.handleDrainRequest()
+            : restoration.handlePeerRequest(request));
 
     // Periodic tasks.
     components.add(new CheckpointTask(store, raft, clock, id));
@@ -249,7 +255,8 @@ public final class NexusNode implements AutoCloseable {
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
-            new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status, store.log()),
+            new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
+                store.log()),
             new Membership(store, raft, candidates, reader, writer, state, drain)),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
@@ -266,7 +273,8 @@ public final class NexusNode implements AutoCloseable {
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
         auth.issuers(), auth.chain(), new MountResolver(store, reader), spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
-    Router router = new Router(config.isLite() ? List.of(spikeApi) : List.of(vault, spikeApi), auth.chain(), authorizer, audit,
+    Router router = new Router(config.isLite() ? List.of(spikeApi) : List.of(vault, spikeApi), auth.chain(), authorizer,
+        audit,
         line -> {
           auditStream.tell(line);
           metrics.recordRequest(line);

@@ -98,8 +98,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_MAPS_EXCEPTIONS_TO_ERRORS = noClasses().that()
       .doNotHaveFullyQualifiedName(PIPELINE)
-      .and().doNotHaveFullyQualifiedName("io.spike.nexus.http.Failures")
-      .should().dependOnClassesThat().haveFullyQualifiedName("io.spike.nexus.http.Failures");
+      .and().doNotHaveFullyQualifiedName("io.spike.nexus.http.CallErrors")
+      .should().dependOnClassesThat().haveFullyQualifiedName("io.spike.nexus.http.CallErrors");
 
   @ArchTest
   static final ArchRule APIS_DO_NOT_BYPASS_THE_SERVICES = noClasses().that().resideInAPackage(APIS)

@@ -164,8 +164,10 @@ class AuditProofRoutesIT {
       SignedCheckpoint newest = SignedCheckpoint.parse(proof.checkpoint()).orElseThrow();
       assertThat(newest.isSignedBy(cluster(store).logPublicKey())).isTrue();
       assertThat(newest.checkpoint().size()).isGreaterThanOrEqualTo(later);
-      assertThat(Proofs.verifyConsistency(older.root(), older.size(), newest.checkpoint().root(), newest.checkpoint().size(),
-          proof.consistency())).isTrue();
+      assertThat(
+          Proofs.verifyConsistency(older.root(), older.size(), newest.checkpoint().root(), newest.checkpoint().size(),
+              proof.consistency()))
+          .isTrue();
     }
   }
 

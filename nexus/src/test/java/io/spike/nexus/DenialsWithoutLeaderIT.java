@@ -35,15 +35,18 @@ class DenialsWithoutLeaderIT {
       throws Exception {
     EventStore store = cluster.leaderStore();
     InstantSource clock = InstantSource.fixed(Instant.now().plusSeconds(60));
-    LogWriter unavailable = new LogWriter(store, (_, _) -> CompletableFuture.failedFuture(new TimeoutException()), clock);
+    LogWriter unavailable = new LogWriter(store, (_, _) -> CompletableFuture.failedFuture(new TimeoutException()),
+        clock);
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(),
-        new OperatorGrants(store, new LogReader(store, cluster.node(0).raft()::confirmRead, clock), unavailable, clock));
+        new OperatorGrants(store, new LogReader(store, cluster.node(0).raft()::confirmRead, clock), unavailable,
+            clock));
     Permissions outsider = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.OUTSIDER)), Operation.SECRET_GET, "db"), "");
     DeniedException denial = catchThrowableOfType(DeniedException.class, () -> outsider.authorize(store.state()));
 
     try (
-        DenialRecorder denials = new DenialRecorder(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {
+        DenialRecorder denials = new DenialRecorder(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus",
+            directory)) {
       for (int i = 0; i < RECORDED_SINGLY; i++) {
         assertThatThrownBy(() -> denials.record(denial, "single", Call.deadlineFromNow()))
             .isInstanceOf(TimeoutException.class);

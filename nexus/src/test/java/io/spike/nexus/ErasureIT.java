@@ -135,7 +135,8 @@ class ErasureIT {
 
   private static boolean hasErased(TestCluster cluster, String name) {
     EventStore store = cluster.node(cluster.leader()).store();
-    return store.log().purgedSequenceByNode().getOrDefault(name, 0L) >= Objects.requireNonNull(store.state().cluster()).lastRemovalSequence();
+    return store.log().purgedSequenceByNode().getOrDefault(name, 0L) >= Objects.requireNonNull(store.state().cluster())
+        .lastRemovalSequence();
   }
 
   private static byte[] stored(EventStore store, String path, long version) {

@@ -80,7 +80,8 @@ class Invariant10CurrentPermissionsIT {
   /**
    * Allows the first attempt while the tenant is created concurrently, and delegates later attempts to {@code then}.
    */
-  private LogWriter.WriteAuthorizer racingWithTenantCreation(NexusNode node, String tenant, LogWriter.WriteAuthorizer then) {
+  private LogWriter.WriteAuthorizer racingWithTenantCreation(NexusNode node, String tenant,
+      LogWriter.WriteAuthorizer then) {
     return view -> {
       authorizedOn.add(view);
       return authorizedOn.size() == 1 ? new LogWriter.Authorized(create(node, tenant), ALICE) : then.authorize(view);
@@ -161,7 +162,8 @@ class Invariant10CurrentPermissionsIT {
     String name = "read-" + leads;
     LogState readOn = readWhileCreatingTenant(node, cluster, "tenants/" + name + "/" + PATH, name);
     int tenant = node.store().tenants().number(name).orElseThrow();
-    assertThat(authorizedOn.getFirst().authorizationSequence(tenant)).as("the result under the old permissions is discarded")
+    assertThat(authorizedOn.getFirst().authorizationSequence(tenant))
+        .as("the result under the old permissions is discarded")
         .isZero();
     assertThat(readOn.authorizationSequence(tenant)).isPositive();
   }

@@ -52,7 +52,8 @@ final class KvCaller {
           afterLookup.run();
           return Instant.now();
         }), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
-    authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy, node.store().tenants()::number);
+    authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
+        node.store().tenants()::number);
   }
 
   SecretService secrets() {
@@ -70,7 +71,8 @@ final class KvCaller {
   }
 
   void change(String path, Action action, List<Long> versions) throws Exception {
-    secrets.changeVersions(call(Operation.valueOf("SECRET_" + action), path), TenantPath.parse(path), VersionSelection.NEWEST,
+    secrets.changeVersions(call(Operation.valueOf("SECRET_" + action), path), TenantPath.parse(path),
+        VersionSelection.NEWEST,
         VersionChange.of(action, versions));
   }
 

@@ -27,7 +27,8 @@ class KvListingIT {
     for (String name : List.of("a", "b", "b/below", "c/one", "c/two", "d", "e")) {
       caller.write(FOLDER + name, "v", OptionalLong.empty());
     }
-    SecretNames names = new SecretNames(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
+    SecretNames names = new SecretNames(node.store(),
+        new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 2, 2);
     assertThatThrownBy(() -> find(caller, names, "", 0)).isInstanceOf(Failure.class)
         .hasMessageContaining("paginate with limit and after");

@@ -175,7 +175,8 @@ class LargePayloadEncryptionIT {
   /** Spool files are unlinked, but visible as open descriptors because nodes run in this process. */
   private static Set<String> openSpoolFiles() {
     File[] open = new File("/proc/self/fd").listFiles();
-    return Arrays.stream(Objects.requireNonNull(open)).map(LargePayloadEncryptionIT::target).filter(t -> t.contains("/spool/"))
+    return Arrays.stream(Objects.requireNonNull(open)).map(LargePayloadEncryptionIT::target)
+        .filter(t -> t.contains("/spool/"))
         .collect(Collectors.toSet());
   }
 

@@ -64,8 +64,9 @@ class LifecycleIT {
         assertThat(get(cluster, i, "tenants/canary-tenant/" + CANARY_PATH).status()).isEqualTo(200);
       }
       // The restarted Keeper gets its shard back, so the cluster tolerates another loss.
-      TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().status().keeperStates()
-          .stream().allMatch(state -> state == io.spike.api.KeeperState.HOLDS_SHARD));
+      TestCluster.await("all Keepers hold their shard",
+          () -> cluster.node(cluster.leader()).state().status().keeperStates()
+              .stream().allMatch(state -> state == io.spike.api.KeeperState.HOLDS_SHARD));
     }
   }
 

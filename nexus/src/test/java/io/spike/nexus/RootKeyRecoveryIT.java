@@ -136,8 +136,9 @@ class RootKeyRecoveryIT {
     try (TestCluster cluster = TestCluster.ready(data, 1);
         KeeperClient keepers = new KeeperClient(cluster.identity("spiffe://spike.ist/spike/nexus/1"), cluster.roles,
             cluster.keeperUrls());
-        SecretBytes other = SecretBytes.copyAndWipe(new byte[]{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17,
-            18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31})) {
+        SecretBytes other = SecretBytes
+            .copyAndWipe(new byte[]{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17,
+                18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31})) {
       keepers.contribute(2, other, false);
       TestCluster.await("the status names the Keeper", () -> status(cluster).contains(
           "Keeper 2 at " + keepers.address(2) + " returned a wrong shard once"));

@@ -473,8 +473,9 @@ class SecretContractIT {
     second.putExpired();
     NexusNode node = cluster.node(cluster.leader());
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
-    try (Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
-        new MetadataReader(node.store(), Instant::now), 1)) {
+    try (
+        Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
+            new MetadataReader(node.store(), Instant::now), 1)) {
       Callable<Watch> start = () -> watches.watch(caller.call(id, Operation.WATCH, "/v1/watch"), "", Optional.empty(),
           Set.of(Watches.Include.EXPIRY), Optional.empty()).value();
       try (Watch watch = start.call()) {
@@ -499,8 +500,9 @@ class SecretContractIT {
     KvCaller caller = new KvCaller(cluster, node, node.raft()::submit, () -> {});
     Instant expiry = Objects.requireNonNull(secret.details().versions().getFirst().expiryTime());
     AtomicReference<Instant> now = new AtomicReference<>(expiry.minusSeconds(1));
-    try (Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
-        new MetadataReader(node.store(), now::get), 1);
+    try (
+        Watches watches = new Watches(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
+            new MetadataReader(node.store(), now::get), 1);
         Watch watch = watches.watch(caller.call(id, Operation.WATCH, secret.path), secret.path, Optional.empty(),
             Set.of(Watches.Include.EXPIRY), Optional.empty()).value()) {
       watch.next();

@@ -220,7 +220,8 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'canary/a','values':{}}");
     ok(WRITE, "{'path':'canary/b','values':{}}");
     NexusNode node = cluster.node(cluster.leader());
-    SecretNames names = new SecretNames(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
+    SecretNames names = new SecretNames(node.store(),
+        new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
     Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);
@@ -250,7 +251,8 @@ class SecretEditRoutesIT {
     for (String name : List.of("a", "c", "d", "f")) {
       ok(WRITE, "{'path':'earlier/" + name + "','values':{}}");
     }
-    SecretNames names = new SecretNames(node.store(), new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
+    SecretNames names = new SecretNames(node.store(),
+        new LogReader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
     Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::findAllowingPolicy,
         node.store().tenants()::number);

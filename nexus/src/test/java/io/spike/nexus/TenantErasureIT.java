@@ -64,7 +64,8 @@ class TenantErasureIT {
       for (PayloadInfo info : header.payloads()) {
         byte[] stored = store.log().payload(sequence, info.type()).orElse(new byte[0]);
         if (info.type() == PayloadType.KEYS && stored.length > 0) {
-          for (WrappedKey key : WrappedKey.decode(Payload.readUnencrypted(PayloadType.KEYS, info.commitment(), stored))) {
+          for (WrappedKey key : WrappedKey
+              .decode(Payload.readUnencrypted(PayloadType.KEYS, info.commitment(), stored))) {
             if (key.tenant() == tenant) {
               traces.add(key.encrypted());
             }
@@ -105,7 +106,8 @@ class TenantErasureIT {
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/gone/a\"}").status()).isEqualTo(410);
       assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/gone/a\",\"values\":{}}").body()).contains("tenant_erased");
       TestCluster.await("the erasure is certified",
-          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.lifecycle().certificateSequence() != 0));
+          () -> store.state().tenants().values().stream()
+              .anyMatch(tenant -> tenant.lifecycle().certificateSequence() != 0));
 
       assertThat(countInFiles(gone)).isZero();
       assertThat(countInFiles(kept)).isEqualTo(kept.size());

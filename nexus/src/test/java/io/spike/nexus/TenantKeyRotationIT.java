@@ -134,7 +134,8 @@ class TenantKeyRotationIT {
       EventStore store = cluster.node(0).store();
       InstantSource clock = InstantSource.system();
       long entries = store.state().sequence() + 40;
-      TenantRotations rotations = new TenantRotations(store, new LogWriter(store, cluster.node(0).raft()::submit, clock),
+      TenantRotations rotations = new TenantRotations(store,
+          new LogWriter(store, cluster.node(0).raft()::submit, clock),
           clock,
           Duration.ZERO, entries, "spiffe://spike.ist/spike/nexus/1");
       rotations.step();

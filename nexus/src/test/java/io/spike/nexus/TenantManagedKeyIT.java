@@ -50,7 +50,8 @@ class TenantManagedKeyIT {
   private static SortedMap<Integer, byte[]> shareSet(int threshold, int shares) {
     SecureRandom random = new SecureRandom();
     SortedMap<Integer, byte[]> all = new TreeMap<>();
-    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.newShareSet(key, threshold, shares, random)) {
+    try (SecretBytes key = Shamir.newKey(random);
+        ShareSet shareSet = Shamir.newShareSet(key, threshold, shares, random)) {
       for (Shard shard : shareSet.shards(key)) {
         all.put(shard.index(), shard.value().copy());
         shard.close();
@@ -121,7 +122,8 @@ class TenantManagedKeyIT {
     TestCluster.await("all nodes have the holders' key", () -> {
       for (int i = 0; i < 3; i++) {
         EventStore store = cluster.node(i).store();
-        if (!store.unsealing().isUnsealed() || store.state().tenants().values().stream().noneMatch(Tenant::hasTenantHeldKey)
+        if (!store.unsealing().isUnsealed()
+            || store.state().tenants().values().stream().noneMatch(Tenant::hasTenantHeldKey)
             || !store.tenantHeldKeys().tenantsMissingKeys().isEmpty()) {
           return false;
         }

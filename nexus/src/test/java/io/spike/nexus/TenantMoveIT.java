@@ -344,7 +344,9 @@ class TenantMoveIT {
     TenantChunks from = source.node(0).store().tenantChunks();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
     try (TenantChunk chunk = new TenantChunk(
-        from.buildExportSource("misparted", source.node(0).store().state().sequence(), new byte[ExportSource.FILE_ID_BYTES]), 0, true,
+        from.buildExportSource("misparted", source.node(0).store().state().sequence(),
+            new byte[ExportSource.FILE_ID_BYTES]),
+        0, true,
         TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
         new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
       List<byte[]> file = List.of(from.encrypt(chunk, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
@@ -508,7 +510,8 @@ class TenantMoveIT {
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
     PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"));
-    byte[] withPolicy = crafted(source, "back-door", List.of(new MovedPolicy("planted", everything.toPolicyText("back-door"))),
+    byte[] withPolicy = crafted(source, "back-door",
+        List.of(new MovedPolicy("planted", everything.toPolicyText("back-door"))),
         TenantSettings.NONE);
     byte[] withGrant = crafted(source, "side-door", List.of(), new TenantSettings(
         Map.of(TenantSetting.CLOSED_TO_OPERATOR, 1L, TenantSetting.GRANTED_UNTIL, Long.MAX_VALUE)));
@@ -524,7 +527,8 @@ class TenantMoveIT {
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies,
       TenantSettings settings) {
     TenantChunks chunks = source.leaderStore().tenantChunks();
-    try (TenantChunk chunk = new TenantChunk(chunks.buildExportSource(tenant, 1, new byte[ExportSource.FILE_ID_BYTES]), 1, true,
+    try (TenantChunk chunk = new TenantChunk(chunks.buildExportSource(tenant, 1, new byte[ExportSource.FILE_ID_BYTES]),
+        1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
       return chunks.encrypt(chunk, targetCluster.leaderStore().tenantChunks().importKey());
     }

@@ -45,7 +45,8 @@ class WrongClockIT {
       throws Exception {
     Mutation mutation = Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         "{}".getBytes(StandardCharsets.US_ASCII));
-    return new LogWriter(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path, List.of(mutation),
+    return new LogWriter(node.store(), node.raft()::submit, () -> Instant.now().plus(ahead)).write(path,
+        List.of(mutation),
         Instant.now().plusSeconds(30), _ -> {
           attempts.incrementAndGet();
           return new LogWriter.Authorized(0, ALICE);

@@ -147,7 +147,8 @@ final class NodeComponents {
         settings.connectionMaxAge(), timer);
     KnownMembers knownMembers = new KnownMembers(settings);
     members = new Members(settings.self(), knownMembers.all(), clientFactory);
-    EmptyStartCheck emptyStartCheck = new EmptyStartCheck(settings, self, knownMembers, () -> group().voters(), clientFactory,
+    EmptyStartCheck emptyStartCheck = new EmptyStartCheck(settings, self, knownMembers, () -> group().voters(),
+        clientFactory,
         this::fence,
         executor);
     applicationRpc = new ApplicationRpc(settings.self(), members.clients(), executor);
@@ -163,7 +164,8 @@ final class NodeComponents {
     proposals = new ProposalRouter(settings.self(), members.clients(), batcher, retrier, () -> group().leader(),
         () -> closing);
     stateMachine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
-        new StateMachineEvents(settings.directory(), this::group, members, waiters, batcher, snapshotInstaller, emptyStartCheck,
+        new StateMachineEvents(settings.directory(), this::group, members, waiters, batcher, snapshotInstaller,
+            emptyStartCheck,
             this::selfCheck,
             () -> closing, executor));
     GroupAdapter groupAdapter = new GroupAdapter(this::group, stateMachine, members, clockPoller, batcher,
@@ -201,26 +203,31 @@ final class NodeComponents {
       throw RatisServers.startFailure(settings, directory, e);
     }
     NodeAnnouncements newcomers = new NodeAnnouncements();
-    MembershipChanges changes = new MembershipChanges(members.all(), self, group, this::collectReports, batcher::flush, executor);
+    MembershipChanges changes = new MembershipChanges(members.all(), self, group, this::collectReports, batcher::flush,
+        executor);
     NodeReplacements replacements = new NodeReplacements(changes, () -> !history.current().hasData());
     historyExchange = new HistoryExchange(settings, history, members, knownMembers, group,
         name -> replacements.findWaitReason(name).isPresent(), executor);
     reports = new MemberReports(members, clockPoller, this::selfReport,
         name -> replacements.findWaitReason(name).or(() -> historyExchange.describeMismatch(name)), executor);
-    transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::collectReports, candidates, executor);
+    transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::collectReports, candidates,
+        executor);
     membershipRequests = new MembershipRequests(settings.self(), changes, members, newcomers, clientFactory,
         candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), executor);
     JoinAnnouncer joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
-    deadLeaderDetector = new DeadLeaderDetector(self, members, group, () -> candidates.canLead(reports.ownReport(settings.self())),
+    deadLeaderDetector = new DeadLeaderDetector(self, members, group,
+        () -> candidates.canLead(reports.ownReport(settings.self())),
         executor, timer);
     selfCheck = new SelfCheck(settings, directory.log(), group,
         new ClockSkewTransfer(clockGuard, candidates, settings.self()),
-        () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), snapshots,
+        () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT),
+        snapshots,
         snapshotInstaller, joinAnnouncer, () -> closing);
     rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group,
         members,
         newcomers,
-        membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector, () -> closing, executor);
+        membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector,
+        () -> closing, executor);
   }
 
   /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
@@ -285,7 +292,8 @@ final class NodeComponents {
     long clock = ClockGuard.toEpochNanos(settings.clock().instant());
     // Read the term last: it must be no older than the rest.
     Role role = group.role();
-    return new SelfReport(self.generation(), group.term(), role, replica.appliedPosition().index(), clock, statusSupplier.get());
+    return new SelfReport(self.generation(), group.term(), role, replica.appliedPosition().index(), clock,
+        statusSupplier.get());
   }
 
   void fence(String reason) {
@@ -299,7 +307,8 @@ final class NodeComponents {
   }
 
   void close() {
-    if (!closed.get() && !historyExchange.rejoinRequired().isDone() && group.isReadyLeader() && !members.clients().isEmpty()) {
+    if (!closed.get() && !historyExchange.rejoinRequired().isDone() && group.isReadyLeader()
+        && !members.clients().isEmpty()) {
       transfer.transferTo(null, TRANSFER_TIMEOUT).handle((_, error) -> {
         if (error != null) {
           LOG.info("shutting down without transferring leadership: {}", error.getMessage());

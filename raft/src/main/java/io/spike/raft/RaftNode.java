@@ -153,8 +153,10 @@ public final class RaftNode implements AutoCloseable {
   public RaftStatus status() {
     RatisGroup group = components.group;
     Role role = group.role();
-    return new RaftStatus(components.settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.isReadyLeader(),
-        group.term(), components.replica.appliedPosition().index(), group.commitIndex(), components.snapshotInstaller.isInProgress(),
+    return new RaftStatus(components.settings.self(), role, role == Role.CLOSED ? null : group.leader(),
+        group.isReadyLeader(),
+        group.term(), components.replica.appliedPosition().index(), group.commitIndex(),
+        components.snapshotInstaller.isInProgress(),
         components.stateMachine.snapshotsInstalled());
   }
 
@@ -212,8 +214,10 @@ public final class RaftNode implements AutoCloseable {
    */
   public CompletableFuture<Optional<String>> changeMembership(MembershipRequest request, Instant deadline) {
     return components.retrier
-        .run(Deadline.at(deadline), attemptTimeout -> sendToLeader(request, attemptTimeout), components.proposals::isRetryable)
-        .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(refusal -> !refusal.isEmpty()));
+        .run(Deadline.at(deadline), attemptTimeout -> sendToLeader(request, attemptTimeout),
+            components.proposals::isRetryable)
+        .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8))
+            .filter(refusal -> !refusal.isEmpty()));
   }
 
   private CompletableFuture<byte[]> sendToLeader(MembershipRequest request, Duration attemptTimeout) {
@@ -314,7 +318,8 @@ public final class RaftNode implements AutoCloseable {
       throw new UnavailableException(Reason.NOT_LEADER, "this node is not the leader");
     }
     try {
-      new LogPadding(components.settings, group::append, () -> components.clockPoller.nextTimestamp(group.term()).join())
+      new LogPadding(components.settings, group::append,
+          () -> components.clockPoller.nextTimestamp(group.term()).join())
           .appendPadding();
     } catch (CompletionException e) {
       throw new UnavailableException(Reason.NOT_LEADER, "cannot pad the Raft log: " + e.getMessage());

@@ -150,7 +150,8 @@ public final class Recovery {
         return;
       }
       if (approval.get().generation() > 0) {
-        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", currentName.name());
+        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes",
+            currentName.name());
         new ReceivedFilesTracker(settings).recordTransfer("the node joined with data copied from other nodes");
         directory.saveIdentity(new PeerName(currentName.name(), approval.get().generation()));
       }
@@ -210,7 +211,8 @@ public final class Recovery {
     }
   }
 
-  private void rebuildStoreFromSnapshot(NodeDirectory directory, ReplicaFiles<?> files, String damage) throws IOException {
+  private void rebuildStoreFromSnapshot(NodeDirectory directory, ReplicaFiles<?> files, String damage)
+      throws IOException {
     // If this process dies midway, the next one continues the rebuild.
     MarkerFile.rebuildStore(settings).set(damage);
     boolean hadReceivedFiles = hasReceivedFiles();
@@ -228,7 +230,9 @@ public final class Recovery {
     PeerName currentName = directory.self();
     LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", currentName, damage);
     // A node that started alone does not know which generation the others expect.
-    PeerRpc.Kind kind = MarkerFile.startedAlone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
+    PeerRpc.Kind kind = MarkerFile.startedAlone(settings).reason().isPresent()
+        ? PeerRpc.Kind.BEGIN
+        : PeerRpc.Kind.GIVE_UP;
     Approval approval;
     try (PeerBroadcast broadcast = connectToPeers(history)) {
       approval = new AdmissionClient(broadcast, new AdmissionRequest(currentName, damage)).awaitApproval(kind);
@@ -250,7 +254,8 @@ public final class Recovery {
     MarkerFile.rebuildStore(settings).clear();
     MarkerFile.startedAlone(settings).clear();
     MarkerFile.fence(settings).clear();
-    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", currentName.name(), nextName.generation(),
+    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", currentName.name(),
+        nextName.generation(),
         damage,
         hadReceivedFiles
             ? "its previous data came from another node and was discarded"

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Damages one Ratis file while its node is down: the vote, the member list or a closed log segment. Either the damage
  * is detected and the file is named, so that the node can be replaced with the leader's approval, or it is harmless:
- * term, vote, members and all entries are unchanged. {@link LogCheckTest} covers a torn tail of the open segment.
+ * term, vote, members and all entries are unchanged. {@link RaftLogIntegrityTest} covers a torn tail of the open segment.
  *
  * <p>A failure message includes the seed; rerun it with {@code -Dspike.damage.seed}.
  */
@@ -160,7 +160,8 @@ class DamagedRaftFilesIT {
               assertThat(outcome.get()).as(description).contains(log.resolve(file).toString()).doesNotContain("\n");
             } else {
               Contents after = Contents.of(log, last);
-              assertThat(MetaFiles.haveSameMembers(MetaFiles.readConfiguration(log).orElseThrow(), members)).as(description).isTrue();
+              assertThat(MetaFiles.haveSameMembers(MetaFiles.readConfiguration(log).orElseThrow(), members))
+                  .as(description).isTrue();
               assertThat(after.entries()).as(description).isEqualTo(before.entries());
               // A term later than the original is safe.
               assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote()))

@@ -66,7 +66,8 @@ class Invariant05LinearizableReadsIT {
       }
       assertThat(readers.of(Mode.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
       assertThat(readers.of(Mode.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
-      int elections = cluster.names().stream().mapToInt(name -> cluster.node(name).deadLeaderDetector().electionCount()).sum();
+      int elections = cluster.names().stream().mapToInt(name -> cluster.node(name).deadLeaderDetector().electionCount())
+          .sum();
       if (loss == Loss.REJECTED) {
         assertThat(elections).as("early elections").isGreaterThanOrEqualTo(ROUNDS);
       }

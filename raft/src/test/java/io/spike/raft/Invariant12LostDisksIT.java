@@ -168,7 +168,8 @@ class Invariant12LostDisksIT {
     assertThat(majority.problem()).contains("another cluster history than that of node-3");
     assertThat(majority.mustNotServe()).isFalse();
     assertThat(cluster.write(leader, "continues")).isEqualTo(2);
-    assertThat(cluster.node(leader).collectPeerReports(TIMEOUT).join()).filteredOn(peer -> !peer.reachable()).singleElement()
+    assertThat(cluster.node(leader).collectPeerReports(TIMEOUT).join()).filteredOn(peer -> !peer.reachable())
+        .singleElement()
         .satisfies(peer -> assertThat(peer.waitReason()).contains("another cluster history"));
     assertThat(survivor.status().leader()).isNull();
 

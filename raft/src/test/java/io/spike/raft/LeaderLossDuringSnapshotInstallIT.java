@@ -44,7 +44,8 @@ class LeaderLossDuringSnapshotInstallIT {
   @ParameterizedTest
   @EnumSource(Step.class)
   void quorumSurvivesLeaderLossAtAnyInstallStep(Step step, @TempDir Path directory) throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), LeaderLossDuringSnapshotInstallIT::tune)) {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1),
+        LeaderLossDuringSnapshotInstallIT::tune)) {
       cluster.startAll();
       makeLeader(cluster, "node-1");
       // Ratis does not count the vote of a node without any entry.

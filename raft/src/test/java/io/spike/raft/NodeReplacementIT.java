@@ -151,8 +151,9 @@ class NodeReplacementIT {
       cluster.kill(name);
       Map<Path, String> before = contents(directory.resolve(name));
       var start = background.submit(() -> cluster.startHealing(name));
-      Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(leader).collectPeerReports(Duration.ofSeconds(1)).join().stream()
-          .anyMatch(report -> report.id().equals(name) && report.waitReason().contains("its state differs")));
+      Awaitility.await().atMost(TIMEOUT)
+          .until(() -> cluster.node(leader).collectPeerReports(Duration.ofSeconds(1)).join().stream()
+              .anyMatch(report -> report.id().equals(name) && report.waitReason().contains("its state differs")));
       // The node retries every second, so it has been rejected more than once.
       Awaitility.await().pollDelay(Duration.ofSeconds(3)).atMost(TIMEOUT).until(() -> !start.isDone());
       assertThat(contents(directory.resolve(name))).isEqualTo(before);

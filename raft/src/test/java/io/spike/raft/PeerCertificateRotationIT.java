@@ -53,7 +53,8 @@ class PeerCertificateRotationIT {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);
       try (DevSvidSource peer = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/other"));
-          PeerChannel channel = new PeerChannel(settings.localMember().raftAddress(), Transport.clientSslContext(peer, _ -> true),
+          PeerChannel channel = new PeerChannel(settings.localMember().raftAddress(),
+              Transport.clientSslContext(peer, _ -> true),
               Grpc.addressedTo(settings.groupId(), name), () -> null)) {
         assertThatThrownBy(() -> requestNewest(channel)).hasMessageContaining("this node's latest snapshot at index");
         cluster.identityOf(name).replaceBundles(
@@ -96,7 +97,8 @@ class PeerCertificateRotationIT {
       RaftSettings settings = cluster.settings(name);
       try (DevSvidSource workload = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/workload/web"));
           PeerChannel channel = new PeerChannel(settings.localMember().raftAddress(),
-              Transport.clientSslContext(workload, _ -> true), Grpc.addressedTo(settings.groupId(), name), () -> null)) {
+              Transport.clientSslContext(workload, _ -> true), Grpc.addressedTo(settings.groupId(), name),
+              () -> null)) {
         assertThatThrownBy(() -> requestNewest(channel)).hasMessageContaining("UNAVAILABLE");
       }
     }

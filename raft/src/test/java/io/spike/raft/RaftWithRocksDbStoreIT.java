@@ -70,7 +70,8 @@ class RaftWithRocksDbStoreIT {
           assertThat(third.store().appliedPosition().index()).isPositive();
           fill(third.node(), 1);
           third.node().confirmRead(TestCluster.soon()).join();
-          assertThat(third.store().appliedPosition().index()).isGreaterThanOrEqualTo(leader.status().appliedIndex() - 1);
+          assertThat(third.store().appliedPosition().index())
+              .isGreaterThanOrEqualTo(leader.status().appliedIndex() - 1);
         }
       }
       assertThat(cluster.halts()).isEmpty();

@@ -21,7 +21,8 @@ final class SecretLoader implements ConfigDataLoader<SecretResource> {
       SecretPropertySource secret = SecretPropertySource.read(connection.client(), resource);
       return new ConfigData(List.of(secret.variables(), secret), DATA_ONLY);
     } catch (SpikeException e) {
-      throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".", suggestedAction(resource, e),
+      throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".",
+          suggestedAction(resource, e),
           e);
     } catch (UncheckedIOException e) {
       throw new SpikeStartupException("Cannot import " + resource + ": " + e.getMessage() + ".",

@@ -70,9 +70,11 @@ public final class AccessRecordCrypto {
     byte[] content = record.encode();
     try {
       UnsealedState unsealedState = unsealed.get();
-      int number = unsealedState.tenants().number(tenant).filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
+      int number = unsealedState.tenants().number(tenant)
+          .filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
           .orElse(SYSTEM);
-      return new EncryptedRecord(number, withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, number).encryptPending(content)));
+      return new EncryptedRecord(number,
+          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, number).encryptPending(content)));
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;
@@ -135,11 +137,14 @@ public final class AccessRecordCrypto {
    * @param firstNumber number of the first record; the others are consecutive
    * @param records as returned by {@link #decrypt}
    */
-  public byte[] buildProposal(int tenant, Caller caller, String node, long processStart, long firstNumber, List<byte[]> records) {
+  public byte[] buildProposal(int tenant, Caller caller, String node, long processStart, long firstNumber,
+      List<byte[]> records) {
     UnsealedState unsealedState = unsealed.get();
     AccessFrame frame = AccessFrame.of(firstNumber, records);
-    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, tenant), caller,
-        new AuditEvent.AccessRecorded(node, processStart, firstNumber, frame.lastNumber(), frame.root())).target(NodeErasure.stream(node))
+    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, tenant),
+        caller,
+        new AuditEvent.AccessRecorded(node, processStart, firstNumber, frame.lastNumber(), frame.root()))
+        .target(NodeErasure.stream(node))
         .value(frame.encode()).encrypt();
   }
 

@@ -82,7 +82,8 @@ public final class ControlProposals {
     RootKeys opened = unsealing.rootKeys(state.requireCluster(), rootKey)
         .orElseThrow(() -> new IllegalStateException("the key is not this cluster's root key"));
     int epoch = Objects.requireNonNull(state.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
-    try (TenantHeldKeys noTenantHeldKeys = new TenantHeldKeys(); KeyRing temporaryRing = new KeyRing(log, opened, noTenantHeldKeys, new SkippedEntries())) {
+    try (TenantHeldKeys noTenantHeldKeys = new TenantHeldKeys();
+        KeyRing temporaryRing = new KeyRing(log, opened, noTenantHeldKeys, new SkippedEntries())) {
       log.scanWrappedKeys((sequence, stored) -> {
         temporaryRing.add(log.requireEntry(sequence), stored);
         return temporaryRing.of(SYSTEM).filter(known -> known.epoch() == epoch).isEmpty();
@@ -123,7 +124,8 @@ public final class ControlProposals {
 
   /** Makes all nodes compare their state, and the rows of {@code scrub} byte by byte. Works while sealed. */
   public byte[] requestStateComparison(Optional<ScrubRange> scrub) {
-    return ControlProposalBuilder.buildUnencrypted(cluster().rootEpoch(), StateRootHead.STREAM, new LogCommand.RecordStateRoot(scrub));
+    return ControlProposalBuilder.buildUnencrypted(cluster().rootEpoch(), StateRootHead.STREAM,
+        new LogCommand.RecordStateRoot(scrub));
   }
 
   private byte[] encrypt(Caller caller, Command command) {

@@ -80,7 +80,8 @@ public final class ExpiredRecords {
    */
   public byte[] buildRemovalProposal(Category category, List<Long> entries, Caller caller) {
     UnsealedState unsealedState = unsealed.get();
-    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, category.tenant), caller,
+    return new ControlProposalBuilder(unsealedState.keys().root(),
+        SealManager.requireKeys(unsealedState, category.tenant), caller,
         new AuditEvent.RecordsRemoved(category.kind, List.copyOf(entries))).encrypt();
   }
 }

@@ -22,7 +22,8 @@ import java.util.List;
  * @param authorizedState the view that the commands were authorized against
  * @param nextTenant the number for a tenant that they create
  */
-record LiveEncryptionContext(LogStore log, TenantKeys keys, TenantScopes scopes, LogState authorizedState, int nextTenant)
+record LiveEncryptionContext(LogStore log, TenantKeys keys, TenantScopes scopes, LogState authorizedState,
+    int nextTenant)
     implements
       EncryptionContext {
 

@@ -24,7 +24,8 @@ public final class LogHistory {
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
 
-  LogHistory(LogStore log, SealManager unsealing, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies) {
+  LogHistory(LogStore log, SealManager unsealing, StoredTenants tenants, StoredSecrets secrets,
+      StoredPolicies policies) {
     this.log = log;
     this.unsealing = unsealing;
     this.tenants = tenants;
@@ -46,7 +47,8 @@ public final class LogHistory {
     }
     Header header = log.requireEntry(sequence).header();
     boolean endsProposal = header.ordinal() == header.commandCount() - 1;
-    return new PointInTimeView(log, tenants, secrets, policies, endsProposal ? sequence : sequence - header.ordinal() - 1);
+    return new PointInTimeView(log, tenants, secrets, policies,
+        endsProposal ? sequence : sequence - header.ordinal() - 1);
   }
 
   /**
@@ -74,7 +76,8 @@ public final class LogHistory {
    * commitment; empty for other entries.
    */
   public Optional<Payload.SaltedContent> policyText(long sequence) {
-    return decryptPayload(sequence, PayloadType.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
+    return decryptPayload(sequence, PayloadType.VALUE,
+        (decryptor, header, stored) -> decryptor.policyText(header, stored));
   }
 
   /** Decrypts one payload of an entry. */

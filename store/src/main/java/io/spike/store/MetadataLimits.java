@@ -99,17 +99,20 @@ public final class MetadataLimits {
     return Optional.ofNullable(refusal);
   }
 
-  private @Nullable Refusal findExceededLimit(UnsealedState unsealedState, int tenant, int scope, String prefix, TenantSettings limits,
+  private @Nullable Refusal findExceededLimit(UnsealedState unsealedState, int tenant, int scope, String prefix,
+      TenantSettings limits,
       Map<String, Usage> changes) {
     Usage change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
         .reduce(Usage.NONE, Usage::plus);
-    return UsageLimits.findExceededLimit(scope, limits, log.usage(tenant, scope).plus(unsealedState.metadata().usageUnder(tenant, prefix)),
+    return UsageLimits.findExceededLimit(scope, limits,
+        log.usage(tenant, scope).plus(unsealedState.metadata().usageUnder(tenant, prefix)),
         change,
         0);
   }
 
   /** By path: the change in values plus the change in what its metadata adds. */
-  private Map<String, Usage> usageChangesByPath(UnsealedState unsealedState, int tenant, List<Mutation> mutations, List<Usage> changesByCommand) {
+  private Map<String, Usage> usageChangesByPath(UnsealedState unsealedState, int tenant, List<Mutation> mutations,
+      List<Usage> changesByCommand) {
     Map<String, Usage> changes = new HashMap<>();
     Map<String, Long> written = new HashMap<>();
     for (int i = 0; i < mutations.size(); i++) {

@@ -99,7 +99,8 @@ public final class PrunableValues {
       default -> List.of();
     };
     if (!numbers.isEmpty()) {
-      UnreadableVersions unreadable = found.computeIfAbsent(new SecretId(entry.header().tenant(), entry.header().stream()),
+      UnreadableVersions unreadable = found.computeIfAbsent(
+          new SecretId(entry.header().tenant(), entry.header().stream()),
           _ -> new UnreadableVersions(new TreeSet<>(), new HashMap<>()));
       if (entry.event() instanceof SecretEvent.SecretDeleted) {
         unreadable.softDeleted.addAll(numbers);
@@ -110,14 +111,17 @@ public final class PrunableValues {
   }
 
   /** Prunes the remaining values. A version that was restored, or hidden again after {@code cutoff}, is not due. */
-  private Optional<Mutation> buildPruneMutation(UnsealedState unsealedState, SecretId secret, UnreadableVersions unreadable, long cutoff) {
+  private Optional<Mutation> buildPruneMutation(UnsealedState unsealedState, SecretId secret,
+      UnreadableVersions unreadable, long cutoff) {
     Secret head = log.secret(secret.tenant, secret.stream).orElseThrow();
     TreeSet<Long> entries = new TreeSet<>();
     TreeSet<Long> droppingEntries = new TreeSet<>();
-    head.versions(unreadable.softDeleted).stream().filter(version -> version.isSoftDeleted() && version.withSoftDeleted() <= cutoff)
+    head.versions(unreadable.softDeleted).stream()
+        .filter(version -> version.isSoftDeleted() && version.withSoftDeleted() <= cutoff)
         .map(Version::sequence).forEach(entries::add);
     long newestDrop = unreadable.dropped.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    Map<Long, Long> written = VersionEntries.ofDroppedVersions(newestDrop, unreadable.dropped.keySet(), log::requireEntry);
+    Map<Long, Long> written = VersionEntries.ofDroppedVersions(newestDrop, unreadable.dropped.keySet(),
+        log::requireEntry);
     unreadable.dropped.forEach((number, drop) -> {
       Long entry = written.get(number);
       if (entry != null && log.hasPayload(entry, PayloadType.VALUE)) {
@@ -128,22 +132,26 @@ public final class PrunableValues {
     return entries.isEmpty()
         ? Optional.empty()
         : path(unsealedState, secret, head)
-            .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(droppingEntries))));
+            .map(path -> Mutation.of(path,
+                new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(droppingEntries))));
   }
 
   /** Empty if the path cannot be determined: one faulty proposer must not block the pruning of all other values. */
   private Optional<String> path(UnsealedState unsealedState, SecretId secret, Secret head) {
     Header firstHeader = log.requireEntry(head.firstSequence()).header();
     try {
-      String path = unsealedState.decryptor().descriptor(firstHeader, log.payload(head.firstSequence(), PayloadType.DESCRIPTOR).orElseThrow())
+      String path = unsealedState.decryptor()
+          .descriptor(firstHeader, log.payload(head.firstSequence(), PayloadType.DESCRIPTOR).orElseThrow())
           .getPath();
-      if (unsealedState.keys().of(secret.tenant).filter(keys -> keys.blindPath(Subject.SECRET, path).equals(secret.stream))
+      if (unsealedState.keys().of(secret.tenant)
+          .filter(keys -> keys.blindPath(Subject.SECRET, path).equals(secret.stream))
           .isPresent()) {
         return Optional.of(path);
       }
       LOG.error("entry {} contains the path of a different secret; not pruning its history", head.firstSequence());
     } catch (DecryptionException e) {
-      LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.firstSequence(), e.getMessage());
+      LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.firstSequence(),
+          e.getMessage());
     }
     return Optional.empty();
   }

@@ -43,7 +43,8 @@ public final class RequestProposals {
    */
   public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedState,
       List<Mutation> mutations) {
-    return encrypt(tenant, caller, requestId, validUntil, authorizedState, authorizedState.largestTenant() + 1, mutations);
+    return encrypt(tenant, caller, requestId, validUntil, authorizedState, authorizedState.largestTenant() + 1,
+        mutations);
   }
 
   /**
@@ -55,10 +56,12 @@ public final class RequestProposals {
       int nextTenant, List<Mutation> mutations) {
     UnsealedState unsealedState = unsealing.requireUnsealed();
     TenantKeys keys = SealManager.requireKeys(unsealedState, tenant);
-    ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(validUntil, authorizedState.authorizationSequence(tenant),
+    ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(validUntil,
+        authorizedState.authorizationSequence(tenant),
         authorizedState.authorizationSequence(0));
     return ProposalEncrypter.encrypt(unsealedState.keys().root(), unsealedState.keys(), keys,
-        new LiveEncryptionContext(log, keys, unsealedState.scopes(), authorizedState, nextTenant), caller, requestId, bounds,
+        new LiveEncryptionContext(log, keys, unsealedState.scopes(), authorizedState, nextTenant), caller, requestId,
+        bounds,
         mutations);
   }
 
@@ -82,6 +85,7 @@ public final class RequestProposals {
 
   /** The secret or metadata record with this path or name, as the entry at {@code sequence} left it. */
   public Revision revision(int tenant, Subject subject, String name, long sequence) {
-    return new Revision(tenant, subject, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(subject, name), sequence);
+    return new Revision(tenant, subject,
+        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(subject, name), sequence);
   }
 }

@@ -67,7 +67,8 @@ public final class RootRotation {
     }
     try (RootKey next = new RootKey(key.duplicate(), current.clusterId(), rootEpoch);
         SecretBytes old = coefficients(current.epoch())) {
-      return ClusterProposals.startRootRotation(current, next, systemKeys(unsealedState), caller, threshold, shardCommitments,
+      return ClusterProposals.startRootRotation(current, next, systemKeys(unsealedState), caller, threshold,
+          shardCommitments,
           coefficients, old,
           skipsRecoveryShards, requestId);
     }
@@ -120,7 +121,8 @@ public final class RootRotation {
       }
     }
     // The key is unusable either way, and must not block the rotation of all other keys.
-    return new WrappedKey(key.type(), key.tenant(), key.keyEpoch(), unsealedState.keys().root().epoch(), key.encrypted());
+    return new WrappedKey(key.type(), key.tenant(), key.keyEpoch(), unsealedState.keys().root().epoch(),
+        key.encrypted());
   }
 
   /**

@@ -23,7 +23,8 @@ public final class StoredIssuers {
   }
 
   public IssuerHead head(int tenant, String name) {
-    return log.issuer(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
+    return log.issuer(tenant,
+        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
   }
 
   /** The entries that hold the definitions of a tenant's current issuers. Needs no keys. */

@@ -32,7 +32,9 @@ public final class StoredMetadata {
 
   /** Sequence of the entry that holds the named record; 0 if it was never written. */
   public long sequence(int tenant, String name) {
-    return log.metadataHead(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.NOTE, name))
+    return log
+        .metadataHead(tenant,
+            SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.NOTE, name))
         .map(MetadataHead::decode)
         .orElse(0L);
   }

@@ -80,7 +80,8 @@ public final class StoredPolicies {
       return true;
     }
     UnsealedState unsealedState = unsealing.unsealedOrNull();
-    return unsealedState != null && log.hasSamePermissionsAs(view, SYSTEM) && log.hasSamePermissionsAs(view, tenantOf(unsealedState, path));
+    return unsealedState != null && log.hasSamePermissionsAs(view, SYSTEM)
+        && log.hasSamePermissionsAs(view, tenantOf(unsealedState, path));
   }
 
   /**
@@ -100,7 +101,8 @@ public final class StoredPolicies {
   /** Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes. */
   public Explanation explain(String caller, String path, Permission permission) {
     int tenant = tenantOf(unsealing.requireUnsealed(), path);
-    return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path, permission);
+    return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path,
+        permission);
   }
 
   /** Explains a request using the policies that were active at {@code sequence}. */
@@ -108,7 +110,8 @@ public final class StoredPolicies {
     UnsealedState unsealedState = unsealing.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return Explanation.of(applicableSets(tenant, closureSequence(tenant, sequence) != 0,
-        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence))), caller, path, permission);
+        each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence))), caller, path,
+        permission);
   }
 
   private static List<PolicySet> applicableSets(int tenant, boolean closed, IntFunction<PolicySet> sets) {
@@ -139,7 +142,8 @@ public final class StoredPolicies {
     SealedException sealedFailure = null;
     for (int each : spansTenants ? log.state().tenants().keySet() : new TreeSet<>(List.of(SYSTEM, tenant))) {
       try {
-        if ((each != SYSTEM || !isClosedToOperators(tenant)) && activePolicies(each).allowsAnyPathUnder(caller, location, permission)) {
+        if ((each != SYSTEM || !isClosedToOperators(tenant))
+            && activePolicies(each).allowsAnyPathUnder(caller, location, permission)) {
           return true;
         }
       } catch (SealedException e) {
@@ -162,7 +166,8 @@ public final class StoredPolicies {
       case PolicyEvent _ -> versionBefore(entry.header());
       // Closing a tenant to operators ends what the system tenant's policies grant in it.
       case TenantEvent.TenantChanged e when e.changes().isEnabled(TenantSetting.CLOSED_TO_OPERATOR) ->
-        unsealing.requireUnsealed().tenants().name(e.tenant()).map(name -> PolicySet.of(name, activePolicies(SYSTEM).all()));
+        unsealing.requireUnsealed().tenants().name(e.tenant())
+            .map(name -> PolicySet.of(name, activePolicies(SYSTEM).all()));
       default -> Optional.empty();
     };
   }
@@ -192,9 +197,10 @@ public final class StoredPolicies {
       long closedAt = closureSequence(tenant, sequence);
       for (int each : tenant == SYSTEM ? List.of(SYSTEM) : List.of(SYSTEM, tenant)) {
         String name = unsealedState.tenants().name(each).orElseThrow();
-        log.forEachPolicy(each, head -> findLastGrantingVersion(unsealedState, head, sequence, each == SYSTEM ? closedAt : 0,
-            policy -> PolicySet.of(name, List.of(policy)).findAllowingPolicy(caller, path, permission).isPresent())
-            .ifPresent(found::add));
+        log.forEachPolicy(each,
+            head -> findLastGrantingVersion(unsealedState, head, sequence, each == SYSTEM ? closedAt : 0,
+                policy -> PolicySet.of(name, List.of(policy)).findAllowingPolicy(caller, path, permission).isPresent())
+                .ifPresent(found::add));
       }
       return found.stream().max(Comparator.comparingLong(RevokedPermission::revokedAtSequence));
     });
@@ -206,7 +212,8 @@ public final class StoredPolicies {
    * @param closedAt sequence of the entry that ended the active version and blocks newer ones from granting it; 0 if
    *     none
    */
-  private Optional<RevokedPermission> findLastGrantingVersion(UnsealedState unsealedState, Policy head, long sequence, long closedAt,
+  private Optional<RevokedPermission> findLastGrantingVersion(UnsealedState unsealedState, Policy head, long sequence,
+      long closedAt,
       Predicate<ActivePolicy> allows) {
     long next = closedAt;
     for (long at = head.lastSequence(); at != 0;) {
@@ -239,7 +246,8 @@ public final class StoredPolicies {
   /** The named policy, if it was active at {@code sequence}. */
   Optional<ActivePolicy> activeAt(int tenant, String name, long sequence) {
     UnsealedState unsealedState = unsealing.requireUnsealed();
-    return unsealedState.readTenant(tenant, () -> head(unsealedState, tenant, name).flatMap(head -> activeVersionAt(unsealedState, head, sequence)));
+    return unsealedState.readTenant(tenant,
+        () -> head(unsealedState, tenant, name).flatMap(head -> activeVersionAt(unsealedState, head, sequence)));
   }
 
   private Optional<ActivePolicy> activeVersionAt(UnsealedState unsealedState, Policy head, long sequence) {

@@ -89,7 +89,8 @@ public final class StoredScopes {
     Usage usage = Usage.NONE;
     for (String path : existing.get().paths) {
       // The name in an entry may resolve to nothing if its proposer was faulty.
-      Optional<Secret> pastSecret = log.secret(id.tenant(), keys.blindPath(Subject.SECRET, TenantPath.parse(path).path()))
+      Optional<Secret> pastSecret = log
+          .secret(id.tenant(), keys.blindPath(Subject.SECRET, TenantPath.parse(path).path()))
           .flatMap(now -> PastSecret.of(now, existing.get().end, log::requireEntry)).map(PastSecret::state);
       usage = usage.plus(pastSecret.map(this::usage).orElse(Usage.NONE));
     }
@@ -108,7 +109,8 @@ public final class StoredScopes {
     return unsealedState.scopes().folder(id).map(folder -> {
       String tenant = unsealedState.tenants().name(id.tenant()).orElseThrow();
       long end = log.scope(id.tenant(), id.scope()).orElseThrow().firstSequence();
-      return new ExistingSecrets(folder, end, unsealedState.secrets().find(new TenantPath(tenant, folder + "/").fullPath(), end));
+      return new ExistingSecrets(folder, end,
+          unsealedState.secrets().find(new TenantPath(tenant, folder + "/").fullPath(), end));
     });
   }
 

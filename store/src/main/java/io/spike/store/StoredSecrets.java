@@ -32,7 +32,8 @@ public final class StoredSecrets {
 
   /** A secret's state; empty when nothing was ever written there. */
   public Optional<Secret> find(int tenant, String path) {
-    return log.secret(tenant, SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.SECRET, path));
+    return log.secret(tenant,
+        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.SECRET, path));
   }
 
   /** Whether a version came from another deployment instead of being written here. */
@@ -97,7 +98,8 @@ public final class StoredSecrets {
   private <T> T readPaths(String prefix, Function<SecretPathProjection, T> read) {
     UnsealedState unsealedState = unsealing.requireUnsealed();
     // The extra character turns a prefix that ends at the tenant name into a path in that tenant.
-    T found = unsealedState.readTenant(StoredPolicies.tenantOf(unsealedState, prefix + "-"), () -> read.apply(unsealedState.secrets()));
+    T found = unsealedState.readTenant(StoredPolicies.tenantOf(unsealedState, prefix + "-"),
+        () -> read.apply(unsealedState.secrets()));
     if (unsealing.unsealedOrNull() != unsealedState) {
       throw new SealedException("the store was sealed or replaced while listing secrets");
     }

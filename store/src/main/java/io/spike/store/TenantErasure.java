@@ -33,7 +33,8 @@ public final class TenantErasure {
   /** The tenants that were erased and have no certificate yet. */
   public List<Tenant> uncertifiedTenants() {
     return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certificateSequence() == 0).toList();
+        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certificateSequence() == 0)
+        .toList();
   }
 
   /**
@@ -48,7 +49,8 @@ public final class TenantErasure {
     if (keys.isPresent() || tenant.lifecycle().clearedUpTo() >= tenant.lifecycle().erasureSequence()) {
       return keys;
     }
-    long upTo = Math.min(tenant.lifecycle().erasureSequence(), tenant.lifecycle().clearedUpTo() + ErasureDecider.MAX_ENTRIES);
+    long upTo = Math.min(tenant.lifecycle().erasureSequence(),
+        tenant.lifecycle().clearedUpTo() + ErasureDecider.MAX_ENTRIES);
     return Optional
         .of(encrypter(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }
@@ -57,7 +59,8 @@ public final class TenantErasure {
     byte[][] found = new byte[1][];
     log.scanWrappedKeys((sequence, stored) -> {
       List<WrappedKey> keys = WrappedKeyRows.read(log, sequence, stored);
-      List<WrappedKey> others = keys.stream().filter(key -> !ErasureDecider.isKeyOfTenant(key, tenant.number())).toList();
+      List<WrappedKey> others = keys.stream().filter(key -> !ErasureDecider.isKeyOfTenant(key, tenant.number()))
+          .toList();
       if (others.size() < keys.size()) {
         found[0] = encrypter(tenant, caller, new TenantEvent.TenantKeysErased(tenant.number(), sequence)).keys(others)
             .encrypt();
@@ -77,14 +80,16 @@ public final class TenantErasure {
     var erasures = log.purgedSequenceByNode();
     boolean purged = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.lastSequence());
     return purged
-        ? Optional.of(encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.lastSequence()))
-            .reason("its keys and values are in no file of " + String.join(", ", nodes)).encrypt())
+        ? Optional.of(
+            encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.lastSequence()))
+                .reason("its keys and values are in no file of " + String.join(", ", nodes)).encrypt())
         : Optional.empty();
   }
 
   private ControlProposalBuilder encrypter(Tenant tenant, Caller caller, TenantEvent.ErasureStep event) {
     UnsealedState unsealedState = unsealed.get();
-    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, SYSTEM), caller, event)
+    return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, SYSTEM),
+        caller, event)
         .target(unsealedState.tenants().name(tenant.number()).orElseThrow());
   }
 }

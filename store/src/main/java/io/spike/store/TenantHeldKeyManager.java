@@ -49,7 +49,8 @@ public final class TenantHeldKeyManager {
     byte[] clusterId = cluster().clusterId();
     try (TenantHeldKey holders = new TenantHeldKey(key.duplicate(), clusterId)) {
       UnsealedState unsealedState = unsealing.requireUnsealed();
-      return buildRewrapMutation(number, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId), shareSet.stored(),
+      return buildRewrapMutation(number, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId),
+          shareSet.stored(),
           (type, tenant, epoch, plainKey) -> holders.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
     }
   }
@@ -59,10 +60,12 @@ public final class TenantHeldKeyManager {
    * #hold}.
    */
   public Mutation switchToRootKey(int number, String name) {
-    return buildRewrapMutation(number, name, 0, new byte[0], List.of(), unsealing.requireUnsealed().keys().root()::wrap);
+    return buildRewrapMutation(number, name, 0, new byte[0], List.of(),
+        unsealing.requireUnsealed().keys().root()::wrap);
   }
 
-  private Mutation buildRewrapMutation(int number, String name, int threshold, byte[] keyCheck, List<byte[]> commitments,
+  private Mutation buildRewrapMutation(int number, String name, int threshold, byte[] keyCheck,
+      List<byte[]> commitments,
       KeyWrapping wrapping) {
     UnsealedState unsealedState = unsealing.requireUnsealed();
     long last = tenant(number).lastSequence();
@@ -92,13 +95,15 @@ public final class TenantHeldKeyManager {
 
   /** The commitments that identify the shards of a tenant-held key; empty if the tenant has none. */
   public Optional<ShareCommitments> shareSet(Tenant tenant) {
-    return findKeySwitchEvent(tenant).map(keySwitch -> ShareCommitments.ofStored(cluster().clusterId(), TenantHeldKey.EPOCH,
-        keySwitch.threshold(), keySwitch.shardCommitments()));
+    return findKeySwitchEvent(tenant)
+        .map(keySwitch -> ShareCommitments.ofStored(cluster().clusterId(), TenantHeldKey.EPOCH,
+            keySwitch.threshold(), keySwitch.shardCommitments()));
   }
 
   private Optional<TenantEvent.TenantKeysMoved> findKeySwitchEvent(Tenant tenant) {
     return tenant.hasTenantHeldKey()
-        ? Optional.of((TenantEvent.TenantKeysMoved) log.requireEntry(tenant.lifecycle().heldKeyShares().switchSequence()).event())
+        ? Optional.of(
+            (TenantEvent.TenantKeysMoved) log.requireEntry(tenant.lifecycle().heldKeyShares().switchSequence()).event())
         : Optional.empty();
   }
 
@@ -115,7 +120,8 @@ public final class TenantHeldKeyManager {
       Tenant tenant = tenant(number);
       byte[] clusterId = cluster().clusterId();
       UnsealedState unsealedState = unsealing.requireUnsealed();
-      boolean matches = findKeySwitchEvent(tenant).filter(keySwitch -> TenantHeldKey.matches(key, clusterId, keySwitch.keyCheck())).isPresent();
+      boolean matches = findKeySwitchEvent(tenant)
+          .filter(keySwitch -> TenantHeldKey.matches(key, clusterId, keySwitch.keyCheck())).isPresent();
       if (matches) {
         unsealing.tenantHeldKeys().put(number, tenant.lifecycle().heldKeyShares().switchSequence(),
             new TenantHeldKey(key.duplicate(), clusterId));

@@ -96,7 +96,8 @@ public final class TenantRotation {
     return state.requireCluster().rotation() != null
         ? List.of()
         : state.tenants().values().stream()
-            .filter(tenant -> !tenant.isReencrypting() && unsealedState.keys().oldestUnusedEpoch(tenant.number()).isPresent())
+            .filter(tenant -> !tenant.isReencrypting()
+                && unsealedState.keys().oldestUnusedEpoch(tenant.number()).isPresent())
             .toList();
   }
 
@@ -111,9 +112,10 @@ public final class TenantRotation {
     OptionalInt epoch = unsealedState.keys().oldestUnusedEpoch(number);
     return epoch.isEmpty()
         ? Optional.empty()
-        : findKeyRow(number, epoch.getAsInt()).map(row -> new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
-            new TenantEvent.TenantKeyRetired(number, epoch.getAsInt(), row.entry))
-            .target(unsealedState.tenants().name(number).orElseThrow()).keys(row.otherKeys).encrypt());
+        : findKeyRow(number, epoch.getAsInt())
+            .map(row -> new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
+                new TenantEvent.TenantKeyRetired(number, epoch.getAsInt(), row.entry))
+                .target(unsealedState.tenants().name(number).orElseThrow()).keys(row.otherKeys).encrypt());
   }
 
   /** The entry whose row holds a tenant key, and the other keys in that row. */
@@ -140,7 +142,8 @@ public final class TenantRotation {
     return SealManager.requireKeys(unsealedState, 0);
   }
 
-  private Optional<TenantCommand.Reencrypt.Replacement> reencrypt(UnsealedState unsealedState, Tenant tenant, Header header,
+  private Optional<TenantCommand.Reencrypt.Replacement> reencrypt(UnsealedState unsealedState, Tenant tenant,
+      Header header,
       PayloadInfo info) {
     if (!TenantKeyDecider.isEncrypted(info.type())) {
       return Optional.empty();

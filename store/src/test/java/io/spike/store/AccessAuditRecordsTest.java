@@ -111,7 +111,8 @@ class AccessAuditRecordsTest {
       changed[i] ^= 1;
       assertThatThrownBy(() -> f.store.accessRecords().decrypt(pepsi, changed)).isInstanceOf(DecryptionException.class);
     }
-    assertThatThrownBy(() -> f.store.accessRecords().decrypt(pepsi, new byte[9])).isInstanceOf(DecryptionException.class);
+    assertThatThrownBy(() -> f.store.accessRecords().decrypt(pepsi, new byte[9]))
+        .isInstanceOf(DecryptionException.class);
   }
 
   @Test
@@ -123,7 +124,8 @@ class AccessAuditRecordsTest {
         .as("the tenant could not see the record")
         .isInstanceOf(SealedException.class);
     assertThat(new String(pending.encrypted(), ISO_8859_1)).doesNotContain("spiffe", "cipher");
-    assertThatThrownBy(() -> f.store.accessRecords().decrypt(0, pending.encrypted())).isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> f.store.accessRecords().decrypt(0, pending.encrypted()))
+        .isInstanceOf(SealedException.class);
     f.unseal(f.store);
     assertThat(f.store.accessRecords().decrypt(0, pending.encrypted())).isEqualTo(record("sealed").encode());
     byte[] changed = pending.encrypted();
@@ -146,7 +148,8 @@ class AccessAuditRecordsTest {
         again.replica().apply(applied.at(), applied.batch());
       }
       assertThat(again.state().digest()).isEqualTo(state.digest());
-      assertThat(again.log().accessRecordProgress(pepsi, NODE)).isEqualTo(f.store.log().accessRecordProgress(pepsi, NODE));
+      assertThat(again.log().accessRecordProgress(pepsi, NODE))
+          .isEqualTo(f.store.log().accessRecordProgress(pepsi, NODE));
     }
   }
 }

@@ -248,7 +248,8 @@ class BackupsTest {
   }
 
   private static Optional<byte[]> erasure(StoreFixture live, int tenant) {
-    return live.store.tenantErasure().proposeNextRemoval(Objects.requireNonNull(live.store.state().tenants().get(tenant)),
+    return live.store.tenantErasure().proposeNextRemoval(
+        Objects.requireNonNull(live.store.state().tenants().get(tenant)),
         StoreFixture.ALICE);
   }
 
@@ -265,8 +266,9 @@ class BackupsTest {
   void startingNewClusterEpochWithoutRestoreIsRejected() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       Outcome outcome = live
-          .apply(io.spike.store.proposal.ControlProposalBuilder.buildUnencrypted(1, io.spike.store.entry.BlindedName.NONE,
-              new io.spike.store.cluster.ClusterEvent.EpochStarted(2, live.store.state().sequence())))
+          .apply(
+              io.spike.store.proposal.ControlProposalBuilder.buildUnencrypted(1, io.spike.store.entry.BlindedName.NONE,
+                  new io.spike.store.cluster.ClusterEvent.EpochStarted(2, live.store.state().sequence())))
           .getFirst();
       assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     }

@@ -98,7 +98,8 @@ class ErasureTest {
       f.accept(f.store.controlProposals().recordNodeErasure("node-1", removed));
       assertThat(f.store.log().purgedSequenceByNode()).isEqualTo(Map.of("node-1", removed));
       f.refuse(f.store.controlProposals().recordNodeErasure("node-1", removed), new Refusal.NothingNew());
-      f.refuse(f.store.controlProposals().recordNodeErasure("node-1", f.store.state().sequence() + 1), new Refusal.NothingNew());
+      f.refuse(f.store.controlProposals().recordNodeErasure("node-1", f.store.state().sequence() + 1),
+          new Refusal.NothingNew());
       assertThat(f.store.log().purgedSequenceByNode()).isEqualTo(Map.of("node-1", removed));
       assertThat(EventLogReplay.replay(f.store.log(), f.store.state().sequence(), directory.resolve("replay")).root())
           .isEqualTo(f.store.state().root());

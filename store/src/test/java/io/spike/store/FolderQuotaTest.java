@@ -350,7 +350,8 @@ class FolderQuotaTest {
   }
 
   private Optional<byte[]> erasure() {
-    return store.store.tenantErasure().proposeNextRemoval(Objects.requireNonNull(store.store.state().tenants().get(acme)),
+    return store.store.tenantErasure().proposeNextRemoval(
+        Objects.requireNonNull(store.store.state().tenants().get(acme)),
         StoreFixture.ALICE);
   }
 }

@@ -59,12 +59,14 @@ class Invariant06LogNeverRewrittenTest {
       for (int i = 0; i < entries.size(); i++) {
         byte[] entry = entries.get(i);
         assertThat(f.store.log().entryBytes(i + 1L)).as("entry %d", i + 1).contains(entry);
-        assertThat(Proofs.verifyInclusion(root, size, i, TreeHash.leaf(entry), f.store.log().tree().inclusionProof(i, size)))
+        assertThat(
+            Proofs.verifyInclusion(root, size, i, TreeHash.leaf(entry), f.store.log().tree().inclusionProof(i, size)))
             .as("entry %d is proven", i + 1).isTrue();
       }
       for (Head head : heads) {
         assertThat(f.store.log().tree().root(head.size)).isEqualTo(head.root);
-        assertThat(Proofs.verifyConsistency(head.root, head.size, root, size, f.store.log().tree().consistencyProof(head.size, size)))
+        assertThat(Proofs.verifyConsistency(head.root, head.size, root, size,
+            f.store.log().tree().consistencyProof(head.size, size)))
             .as("the tree of %d entries", head.size).isTrue();
       }
     }

@@ -206,7 +206,8 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^db$")));
       f.accept(f.encrypt(0, write("p", "^db(")));
-      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ)).as("the previous permissions are not kept")
+      assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ))
+          .as("the previous permissions are not kept")
           .isEmpty();
       f.store.unsealing().seal();
       f.unseal(f.store);

@@ -109,7 +109,8 @@ class RootKeyRotationTest {
     assertThat(f.store.accessRecords().decryptBySealTimeKey(waiting))
         .as("encrypted to the seal-time key before the rotations").containsExactly(7);
     assertThat(f.store.rootRotation().epochs()).extracting(RootEpoch::number).containsExactly(3, 2, 1);
-    assertThat(cluster().lastRemovalSequence()).as("old keys are marked for erasure").isEqualTo(cluster().lastSequence());
+    assertThat(cluster().lastRemovalSequence()).as("old keys are marked for erasure")
+        .isEqualTo(cluster().lastSequence());
   }
 
   @Test
@@ -215,7 +216,8 @@ class RootKeyRotationTest {
   }
 
   private static byte[] rewrap(RootKey root, TenantKeys system, List<Long> entries, List<WrappedKey> keys) {
-    return new ControlProposalBuilder(root, system, StoreFixture.ALICE, new ClusterEvent.KeysRewrapped(root.epoch(), entries))
+    return new ControlProposalBuilder(root, system, StoreFixture.ALICE,
+        new ClusterEvent.KeysRewrapped(root.epoch(), entries))
         .keys(keys).encrypt();
   }
 

@@ -74,8 +74,10 @@ class TenantHeldKeyTest {
 
   private Mutation hold(byte[] holdersKey) {
     try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
-      return f.store.tenantHeldKeys().switchToTenantHeldKey(held, "held", ShareCommitments.of(f.store.state().requireCluster().clusterId(),
-          TenantHeldKey.EPOCH, 1, List.of(secret)), secret);
+      return f.store.tenantHeldKeys().switchToTenantHeldKey(held, "held",
+          ShareCommitments.of(f.store.state().requireCluster().clusterId(),
+              TenantHeldKey.EPOCH, 1, List.of(secret)),
+          secret);
     }
   }
 
@@ -93,7 +95,8 @@ class TenantHeldKeyTest {
   private List<WrappedKey> tenantKeys() {
     List<WrappedKey> keys = new ArrayList<>();
     f.store.log().scanWrappedKeys((sequence, stored) -> {
-      WrappedKeyRows.read(f.store.log(), sequence, stored).stream().filter(each -> each.tenant() == held).forEach(keys::add);
+      WrappedKeyRows.read(f.store.log(), sequence, stored).stream().filter(each -> each.tenant() == held)
+          .forEach(keys::add);
       return true;
     });
     return keys;
@@ -130,7 +133,8 @@ class TenantHeldKeyTest {
     restart();
 
     List<ThrowingCallable> reads = List.of(
-        () -> f.store.policies().findAllowingPolicy(caller, path, Permission.READ), () -> f.store.policies().activePolicies(held),
+        () -> f.store.policies().findAllowingPolicy(caller, path, Permission.READ),
+        () -> f.store.policies().activePolicies(held),
         () -> f.store.policies().explain(caller, path, Permission.READ),
         () -> f.store.policies().lastRevocation(caller, path, Permission.READ, written),
         () -> f.store.policies().allowsAnyPathUnder(caller, "tenants/held", Permission.READ),
@@ -150,7 +154,8 @@ class TenantHeldKeyTest {
     assertThat(f.store.secrets().paths("tenants/other/", f.store.state())).hasSize(1);
     f.accept(f.encrypt(other, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^" + caller + "$", "^.*$", List.of(Permission.READ), PatternForm.INNER).encode())));
-    assertThat(f.store.policies().allowsAnyPathUnder(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
+    assertThat(f.store.policies().allowsAnyPathUnder(caller, "", Permission.READ)).as("by another tenant's policy")
+        .isTrue();
 
     f.accept(f.encrypt(SYSTEM, sealed(1)));
     assertThat(f.store.policies().findAllowingPolicy(caller, path, Permission.READ))

@@ -56,7 +56,8 @@ class VerificationGuideTest {
       f.clock += 2_000_000_000;
       byte[] rootOf7 = f.store.state().root();
       f.accept(f.store.controlProposals().requestStateComparison(Optional.of(new ScrubRange(5, new byte[]{1, 2}, 9))));
-      f.accept(f.store.accessRecords().buildProposal(pepsi, StoreFixture.ALICE, "nexus-1", 5, 41, List.of(new byte[]{1, 2, 3})));
+      f.accept(f.store.accessRecords().buildProposal(pepsi, StoreFixture.ALICE, "nexus-1", 5, 41,
+          List.of(new byte[]{1, 2, 3})));
       LogState end = f.store.state();
 
       ByteBuffer initialized = entry(f, 1);

@@ -35,7 +35,8 @@ final class Controller implements AutoCloseable {
   Controller(SyncSettings settings, SpikeClient spike, KubernetesClient kubernetes, SyncMetrics metrics) {
     bindings = settings.bindings();
     CopyFormat format = new CopyFormat(settings.namespace(), settings.lease(), settings.metadataKeys());
-    reconciler = new Reconciler(bindings, new SourceReader(spike, metrics), new SecretCopies(kubernetes, metrics), format,
+    reconciler = new Reconciler(bindings, new SourceReader(spike, metrics), new SecretCopies(kubernetes, metrics),
+        format,
         settings.rollout() ? new Rollouts(kubernetes, metrics) : null, new ProblemReporter(kubernetes, metrics));
     queue = new WorkQueue<>(this::reconcile, SecretRef::namespace, WORKERS_PER_NAMESPACE, BACKOFF);
     for (String namespace : bindings.namespaces()) {
@@ -87,7 +88,8 @@ final class Controller implements AutoCloseable {
     foundRevisions.keySet().forEach(path -> targets.addAll(bindings.targets(path)));
     bindings.namespaces(tenant).forEach(namespace -> targets.addAll(informer(namespace).targets()));
     for (SecretRef target : targets) {
-      Revision expected = bindings.sourcePaths(target).stream().map(foundRevisions::get).filter(Objects::nonNull).findFirst()
+      Revision expected = bindings.sourcePaths(target).stream().map(foundRevisions::get).filter(Objects::nonNull)
+          .findFirst()
           .orElse(null);
       // Every attempt is audited, so a search ends a backoff only if it has found a change.
       boolean skip = queue.isBackingOff(target)

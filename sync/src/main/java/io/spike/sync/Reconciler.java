@@ -42,7 +42,8 @@ final class Reconciler {
   private final Map<SecretRef, Rejection> rejections = new ConcurrentHashMap<>();
 
   /** @param rollouts null to restart no workloads */
-  Reconciler(NamespaceBindings bindings, SourceReader sources, SecretCopies copies, CopyFormat format, @Nullable Rollouts rollouts,
+  Reconciler(NamespaceBindings bindings, SourceReader sources, SecretCopies copies, CopyFormat format,
+      @Nullable Rollouts rollouts,
       ProblemReporter problems) {
     this.bindings = bindings;
     this.sources = sources;
@@ -266,7 +267,8 @@ final class Reconciler {
         desired.getMetadata().getAnnotations().put(CopyFormat.RESTART_PENDING, now.toString());
       }
       copy = copies.apply(copy, desired);
-      verifiedCopies.put(target, new VerifiedCopy(Revision.of(source), fingerprint, copy.getMetadata().getResourceVersion()));
+      verifiedCopies.put(target,
+          new VerifiedCopy(Revision.of(source), fingerprint, copy.getMetadata().getResourceVersion()));
     }
 
     private void restartConsumers() {

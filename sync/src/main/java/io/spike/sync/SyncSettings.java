@@ -40,7 +40,8 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
   private static final ServerSetting IDENTITY = new ServerSetting("SPIKE_SYNC_IDENTITY", "--identity", null);
 
   static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE, LEASE,
+      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE,
+          LEASE,
           IDENTITY),
       "SPIKE_SYNC_", List.of());
 

@@ -146,7 +146,9 @@ final class TenantFeed implements AutoCloseable {
       lastSearchFailed = true;
       emptyOrFailedSearches++;
     }
-    return emptyOrFailedSearches == 0 ? resyncInterval : Backoff.of(Duration.ofMillis(500), resyncInterval).delay(emptyOrFailedSearches);
+    return emptyOrFailedSearches == 0
+        ? resyncInterval
+        : Backoff.of(Duration.ofMillis(500), resyncInterval).delay(emptyOrFailedSearches);
   }
 
   private Map<String, Revision> findAll() {

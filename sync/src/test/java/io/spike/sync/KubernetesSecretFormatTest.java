@@ -35,7 +35,8 @@ class KubernetesSecretFormatTest {
     Secret before = new CopyFormat("spike", "sync", ALL).buildCopy(target, source, Map.of(), null);
     assertThat(before.getMetadata().getLabels()).containsAllEntriesOf(entries);
 
-    Secret after = new CopyFormat("spike", "sync", MetadataAllowlist.parse("app, app.kubernetes.io/*")).buildCopy(target, source,
+    Secret after = new CopyFormat("spike", "sync", MetadataAllowlist.parse("app, app.kubernetes.io/*")).buildCopy(
+        target, source,
         Map.of(), before);
     assertThat(after.getMetadata().getLabels()).containsKeys("app", "app.kubernetes.io/name")
         .doesNotContainKeys("apple", "owner");

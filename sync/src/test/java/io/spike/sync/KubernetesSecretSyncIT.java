@@ -391,7 +391,8 @@ class KubernetesSecretSyncIT {
     return new Reconciler(NamespaceBindings.parse("prod", BINDINGS),
         new SourceReader(fixture.spike.with(CallOptions.DEFAULT.withDeadline(deadline)), metrics),
         new SecretCopies(fixture.kubernetes, metrics),
-        new CopyFormat("spike", "spike-sync", MetadataAllowlist.parse("*")), null, new ProblemReporter(fixture.kubernetes, metrics))
+        new CopyFormat("spike", "spike-sync", MetadataAllowlist.parse("*")), null,
+        new ProblemReporter(fixture.kubernetes, metrics))
         .reconcile(new SecretRef(namespace, name));
   }
 

@@ -22,7 +22,8 @@ public final class RecoveryText {
    */
   public static byte[] print(int index, byte[] shard) {
     if (shard.length != SHARD_BYTES)
-      throw new IllegalArgumentException("shard " + index + " has " + shard.length + " bytes instead of " + SHARD_BYTES);
+      throw new IllegalArgumentException(
+          "shard " + index + " has " + shard.length + " bytes instead of " + SHARD_BYTES);
     byte[] number = Integer.toString(index).getBytes(StandardCharsets.US_ASCII);
     byte[] text = Arrays.copyOf(PREFIX, PREFIX.length + number.length + 1 + 2 * SHARD_BYTES);
     System.arraycopy(number, 0, text, PREFIX.length, number.length);

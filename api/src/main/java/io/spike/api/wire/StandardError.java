@@ -36,7 +36,8 @@ public final class StandardError extends OutputStream {
   }
 
   private static byte[] gapLine(long droppedCount) {
-    return ("(" + droppedCount + " log messages were dropped because standard error was not being read)\n").getBytes(UTF_8);
+    return ("(" + droppedCount + " log messages were dropped because standard error was not being read)\n")
+        .getBytes(UTF_8);
   }
 
   @Override

@@ -107,7 +107,8 @@ public final class InProcessStore implements AutoCloseable {
    * @param clock of the encrypting node, in nanoseconds since 1970
    */
   public byte[] encrypt(int tenant, String request, long clock, Mutation mutation) {
-    return store.requestProposals().encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
+    return store.requestProposals().encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(),
+        List.of(mutation));
   }
 
   /** Applies one Raft entry in {@link BatchFrame} format; returns its proposals' outcomes. */

@@ -86,7 +86,8 @@ public final class AuditCommand extends BenchSubcommand {
   @Override
   public int call() throws Exception {
     if (records < RECORDS_PER_ENTRY || accesses < 1 || identities < 1 || secrets < 1) {
-      throw new IllegalArgumentException("--records must be at least " + RECORDS_PER_ENTRY + ", and the other flags at least 1");
+      throw new IllegalArgumentException(
+          "--records must be at least " + RECORDS_PER_ENTRY + ", and the other flags at least 1");
     }
     for (RecordingMode mode : List.of(RecordingMode.FULL, RecordingMode.FOLDED)) {
       measureRecording(mode);
@@ -122,7 +123,8 @@ public final class AuditCommand extends BenchSubcommand {
       }
       long cpuAfterIndexing = cpuNanos();
       print("%-7s %6.1f us to journal an access, %6.1f us to add it to a node's log and index%n",
-          mode.name().toLowerCase(Locale.ROOT), (cpuAfterJournal - start) / 1e3 / accesses, (cpuAfterIndexing - cpuAfterJournal) / 1e3 / accesses);
+          mode.name().toLowerCase(Locale.ROOT), (cpuAfterJournal - start) / 1e3 / accesses,
+          (cpuAfterIndexing - cpuAfterJournal) / 1e3 / accesses);
       inProcess.store().projections().close();
     } finally {
       workDirectory.delete(directory);
@@ -130,7 +132,8 @@ public final class AuditCommand extends BenchSubcommand {
   }
 
   private static LogWriter writer(InProcessStore inProcess) {
-    return new LogWriter(inProcess.store(), (proposal, _) -> applyProposal(inProcess, proposal), InstantSource.system());
+    return new LogWriter(inProcess.store(), (proposal, _) -> applyProposal(inProcess, proposal),
+        InstantSource.system());
   }
 
   /** Alternates the modes, because machine speed drifts. */
@@ -163,7 +166,8 @@ public final class AuditCommand extends BenchSubcommand {
     }
   }
 
-  private static double median(@Nullable List<AuditedReadBenchmark.Cost> costs, ToDoubleFunction<AuditedReadBenchmark.Cost> figure) {
+  private static double median(@Nullable List<AuditedReadBenchmark.Cost> costs,
+      ToDoubleFunction<AuditedReadBenchmark.Cost> figure) {
     double[] sorted = Objects.requireNonNull(costs).stream().mapToDouble(figure).sorted().toArray();
     return sorted[sorted.length / 2];
   }
@@ -172,7 +176,8 @@ public final class AuditCommand extends BenchSubcommand {
     try {
       return CompletableFuture
           .completedFuture(
-              BatchFrame.decodeOutcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START_NANOS, List.of(proposal))))
+              BatchFrame
+                  .decodeOutcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START_NANOS, List.of(proposal))))
                   .getFirst());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -219,7 +224,8 @@ public final class AuditCommand extends BenchSubcommand {
       measureQuery("who read a secret, ever", index,
           (reader, i) -> reader.usesOf(read(0, i % secrets, 0, "").path()).size());
       measureQuery("who read a secret in a day", index, (reader, i) -> reader
-          .uses(filter("", read(0, i % secrets, 0, "").path(), latestTime - 24 * NANOS_PER_HOUR), null, records).uses().size());
+          .uses(filter("", read(0, i % secrets, 0, "").path(), latestTime - 24 * NANOS_PER_HOUR), null, records).uses()
+          .size());
       print("index rebuilt in %.0f s%n", measureRebuildSeconds(inProcess, index));
       inProcess.store().projections().close();
     } finally {

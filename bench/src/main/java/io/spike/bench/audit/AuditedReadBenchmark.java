@@ -128,7 +128,8 @@ final class AuditedReadBenchmark implements AutoCloseable {
 
   private Router router(LogWriter writer) {
     ClusterMember self = new ClusterMember(new Member(NODE, "127.0.0.1:1"), URI.create("https://127.0.0.1:1"));
-    LogReader reader = new LogReader(inProcess.store(), _ -> CompletableFuture.completedFuture(null), InstantSource.system());
+    LogReader reader = new LogReader(inProcess.store(), _ -> CompletableFuture.completedFuture(null),
+        InstantSource.system());
     Tenants tenants = new Tenants(inProcess.store(), reader, writer, false);
     MetadataReader metadata = new MetadataReader(inProcess.store(), InstantSource.system());
     SpikeApi api = new SpikeApi(SecretRoutes.of(
@@ -155,7 +156,8 @@ final class AuditedReadBenchmark implements AutoCloseable {
    * @param recordingMode the recording mode; null for no recording
    * @param cpu CPU time of this process, in nanoseconds
    */
-  Cost read(int reads, @Nullable RecordingMode recordingMode, LongSupplier cpu) throws IOException, InterruptedException {
+  Cost read(int reads, @Nullable RecordingMode recordingMode, LongSupplier cpu)
+      throws IOException, InterruptedException {
     mode = recordingMode;
     AtomicInteger next = new AtomicInteger();
     List<Future<?>> callers = new ArrayList<>();

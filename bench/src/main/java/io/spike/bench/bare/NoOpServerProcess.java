@@ -48,7 +48,8 @@ public final class NoOpServerProcess implements AutoCloseable {
    * @throws IOException if it does not start
    */
   public static NoOpServerProcess start(Path directory, int valueBytes) throws IOException {
-    DevWorkloadApi workloadApi = DevWorkloadApi.start(DevAuthority.create(SERVER_ID.trustDomain(), CERTIFICATE_LIFETIME), true);
+    DevWorkloadApi workloadApi = DevWorkloadApi
+        .start(DevAuthority.create(SERVER_ID.trustDomain(), CERTIFICATE_LIFETIME), true);
     Process server = null;
     boolean succeeded = false;
     try {

@@ -57,7 +57,8 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Puts a value; throws when etcd does not acknowledge it. */
   public void put(byte[] key, byte[] value) throws IOException {
-    call(PUT, UnknownFieldSet.newBuilder().addField(KEY, bytesField(key)).addField(PUT_VALUE, bytesField(value)).build());
+    call(PUT,
+        UnknownFieldSet.newBuilder().addField(KEY, bytesField(key)).addField(PUT_VALUE, bytesField(value)).build());
   }
 
   /** A linearizable read, which is etcd's default; throws when there is no such key. */
@@ -76,7 +77,8 @@ public final class EtcdClient implements AutoCloseable {
     try {
       UnknownFieldSet status = call(STATUS, UnknownFieldSet.getDefaultInstance());
       UnknownFieldSet header = parse(status.getField(STATUS_HEADER).getLengthDelimitedList().getFirst());
-      return varintField(status, STATUS_LEADER) != 0 && varintField(status, STATUS_LEADER) == varintField(header, HEADER_MEMBER);
+      return varintField(status, STATUS_LEADER) != 0
+          && varintField(status, STATUS_LEADER) == varintField(header, HEADER_MEMBER);
     } catch (IOException _) {
       return false;
     }
@@ -106,7 +108,8 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   private static MethodDescriptor<UnknownFieldSet, UnknownFieldSet> method(String name) {
-    return MethodDescriptor.<UnknownFieldSet, UnknownFieldSet>newBuilder(RawFieldMarshaller.INSTANCE, RawFieldMarshaller.INSTANCE)
+    return MethodDescriptor
+        .<UnknownFieldSet, UnknownFieldSet>newBuilder(RawFieldMarshaller.INSTANCE, RawFieldMarshaller.INSTANCE)
         .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name).build();
   }
 

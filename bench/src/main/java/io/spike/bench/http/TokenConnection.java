@@ -47,7 +47,8 @@ public final class TokenConnection implements AutoCloseable {
       plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
       plain.setSoTimeout(TIMEOUT_MILLIS);
       // A unique peer name prevents session resumption. A name without a dot is not sent as SNI.
-      SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, "new" + CONNECTION_COUNT.incrementAndGet(), port,
+      SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain,
+          "new" + CONNECTION_COUNT.incrementAndGet(), port,
           true);
       SSLParameters parameters = new SSLParameters(new String[]{"TLS_AES_128_GCM_SHA256"}, new String[]{"TLSv1.3"});
       parameters.setNamedGroups(new String[]{"x25519"});

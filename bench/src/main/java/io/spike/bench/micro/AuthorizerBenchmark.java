@@ -30,7 +30,8 @@ public class AuthorizerBenchmark {
 
   private final ActivePolicies policies = new ActivePolicies();
   private Authorizer authorizer = new Authorizer(Roles.from(Map.of()),
-      (caller, path, permission) -> policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, permission), _ -> Optional.of(SYSTEM_TENANT));
+      (caller, path, permission) -> policies.findAllowingPolicy(caller, path, SYSTEM_TENANT, permission),
+      _ -> Optional.of(SYSTEM_TENANT));
   private SampleRequests requests = new SampleRequests(POLICIES);
   private SpiffeId superuser = new SpiffeId(Roles.DEFAULT_TRUST_ROOT, Role.SUPERUSER.path());
 

@@ -35,7 +35,8 @@ public class EnvelopeBenchmark {
   private byte[] clusterId = Crypto.random(16);
   private RootKey root = new RootKey(InProcessStore.rootKey(), clusterId, EPOCH);
   private TenantKeys keys = tenantKeys();
-  private ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(InProcessStore.START_NANOS, 1, 1);
+  private ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(InProcessStore.START_NANOS, 1,
+      1);
   private List<Mutation> mutations = List.of(Samples.put(0));
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
@@ -61,7 +62,8 @@ public class EnvelopeBenchmark {
 
   @Benchmark
   public byte[] encrypt() {
-    return ProposalEncrypter.encrypt(root, root::wrap, keys, EncryptionContext.EMPTY, InProcessStore.CALLER, "request", bounds,
+    return ProposalEncrypter.encrypt(root, root::wrap, keys, EncryptionContext.EMPTY, InProcessStore.CALLER, "request",
+        bounds,
         mutations);
   }
 

@@ -43,7 +43,8 @@ public final class MicroCommand extends BenchSubcommand {
   private static final int FAILED = 2;
   private static final int FORKS = 2;
   private static final IterationPlan THOROUGH = new IterationPlan(3, TimeValue.seconds(1), 5, TimeValue.seconds(1));
-  private static final IterationPlan QUICK = new IterationPlan(1, TimeValue.milliseconds(100), 1, TimeValue.milliseconds(200));
+  private static final IterationPlan QUICK = new IterationPlan(1, TimeValue.milliseconds(100), 1,
+      TimeValue.milliseconds(200));
 
   private final WorkDirectory workDirectory;
 

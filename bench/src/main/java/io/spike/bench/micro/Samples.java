@@ -21,7 +21,8 @@ final class Samples {
   /** The text of a secret whose stored form has 256 bytes. */
   static String password() {
     StringBuilder text = new StringBuilder();
-    new Random(1).ints(VALUE_BYTES - JSON_PREFIX.length() - JSON_SUFFIX.length(), 'a', 'z' + 1).forEach(text::appendCodePoint);
+    new Random(1).ints(VALUE_BYTES - JSON_PREFIX.length() - JSON_SUFFIX.length(), 'a', 'z' + 1)
+        .forEach(text::appendCodePoint);
     return text.toString();
   }
 

@@ -40,7 +40,8 @@ public class SecretBenchmark {
     secret = applyDecision(written, decideWrite(written));
     accepted = decideWrite(secret);
     if (secret.versions().size() != MAX_VERSIONS) {
-      throw new IllegalStateException("a secret keeps " + secret.versions().size() + " versions instead of " + MAX_VERSIONS);
+      throw new IllegalStateException(
+          "a secret keeps " + secret.versions().size() + " versions instead of " + MAX_VERSIONS);
     }
   }
 
@@ -61,7 +62,8 @@ public class SecretBenchmark {
   private static Secret applyDecision(@Nullable Secret state, Decision.Accepted decision) {
     SecretEvent event = (SecretEvent) decision.event();
     long last = state == null ? 0 : state.lastSequence();
-    Header header = new Header(1, last + 1, last, 1, event.kind(), BlindedName.NONE, BlindedName.NONE, BlindedName.NONE, 0, 1,
+    Header header = new Header(1, last + 1, last, 1, event.kind(), BlindedName.NONE, BlindedName.NONE, BlindedName.NONE,
+        0, 1,
         last + 1, 0, 0, 0, 0, 1, 1, decision.version(), decision.generation(), 0, List.of(), List.of());
     return Secret.evolve(state, header, event);
   }

@@ -48,7 +48,8 @@ public enum PolicyShape {
   public static String caller(Random random, int size, boolean matchesPolicy) {
     int number = random.nextInt(size);
     String workload = "w" + number % POLICIES_PER_TENANT;
-    return "spiffe://example.org/tenant/t" + number / POLICIES_PER_TENANT + "/workload/" + (matchesPolicy ? workload : "other");
+    return "spiffe://example.org/tenant/t" + number / POLICIES_PER_TENANT + "/workload/"
+        + (matchesPolicy ? workload : "other");
   }
 
   /** A random path in the tenant of {@code caller}, unlikely to be cached. */

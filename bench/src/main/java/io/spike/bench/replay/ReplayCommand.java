@@ -91,7 +91,8 @@ public final class ReplayCommand extends BenchSubcommand {
     return number(lastMetrics, "rss-bytes");
   }
 
-  private void runPhase(String phase, Path directory, Map<String, String> metrics) throws IOException, InterruptedException {
+  private void runPhase(String phase, Path directory, Map<String, String> metrics)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -137,7 +138,8 @@ public final class ReplayCommand extends BenchSubcommand {
         (double) number(metrics, "store-bytes") / entries, (double) number(metrics, "raft-bytes") / entries);
   }
 
-  private static void printHistoricalRead(PrintWriter out, Map<String, String> metrics, String kind, String description) {
+  private static void printHistoricalRead(PrintWriter out, Map<String, String> metrics, String kind,
+      String description) {
     long live = number(metrics, kind + "-live-nanos");
     long past = number(metrics, kind + "-past-nanos");
     print(out, "%-52s %.1f us, live %.1f us: %.2f times%n", description, past / 1e3, live / 1e3, (double) past / live);

@@ -39,7 +39,8 @@ public final class ReplayPhase {
     Path file = directory.resolve("raft.log");
     switch (args[0]) {
       case "write" ->
-        SyntheticRaftLog.write(file, directory.resolve("scratch"), Integer.parseInt(args[2]), Integer.parseInt(args[3]));
+        SyntheticRaftLog.write(file, directory.resolve("scratch"), Integer.parseInt(args[2]),
+            Integer.parseInt(args[3]));
       case "raft" -> replayRaftLog(file, directory, Math.min(BATCHES_DURING_SNAPSHOT, Integer.parseInt(args[2]) / 128));
       case "entries" -> replayEventLog(directory);
       case "unseal" -> measureUnseal(directory, Integer.parseInt(args[2]));
@@ -130,9 +131,11 @@ public final class ReplayPhase {
     int changed = SyntheticRaftLog.rewrittenCount(secrets);
     PointInTimeView past = store.history().asOf(store.state().sequence() - recent);
     long instant = store.state().logTime() - SyntheticRaftLog.logDurationNanos(recent);
-    Read live = i -> store.secrets().find(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i)).flatMap(s -> s.live(0))
+    Read live = i -> store.secrets().find(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i))
+        .flatMap(s -> s.live(0))
         .flatMap(store.secrets()::value);
-    Read readAtPosition = i -> past.version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(store.secrets()::value);
+    Read readAtPosition = i -> past.version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0)
+        .flatMap(store.secrets()::value);
     Read readAtTimestamp = i -> store.history().asOf(store.history().sequenceAt(instant, store.state()))
         .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(store.secrets()::value);
     compare("position", live, readAtPosition, changed, secrets - recent);
@@ -141,7 +144,8 @@ public final class ReplayPhase {
     compare("changed-instant", live, readAtTimestamp, 0, changed);
     SplittableRandom random = new SplittableRandom(2);
     long half = Math.max(1, SyntheticRaftLog.logDurationNanos(secrets / 2));
-    Read readAtRandomTimestamp = i -> store.history().asOf(store.history().sequenceAt(instant - random.nextLong(half), store.state()))
+    Read readAtRandomTimestamp = i -> store.history()
+        .asOf(store.history().sequenceAt(instant - random.nextLong(half), store.state()))
         .version(i % SyntheticRaftLog.TENANTS, SyntheticRaftLog.path(i), 0).flatMap(store.secrets()::value);
     compare("any-instant", live, readAtRandomTimestamp, 0, changed);
   }

@@ -102,11 +102,13 @@ final class SyntheticRaftLog {
         int from = first;
         long at = clock;
         List<byte[]> encrypted = IntStream.range(from, Math.min(count, from + step)).parallel()
-            .mapToObj(i -> store.encrypt(i % TENANTS, requestIdPrefix + i, at + (i - from) / BATCH_SIZE * BATCH_INTERVAL_NANOS,
+            .mapToObj(i -> store.encrypt(i % TENANTS, requestIdPrefix + i,
+                at + (i - from) / BATCH_SIZE * BATCH_INTERVAL_NANOS,
                 Mutation.of(path(i), new SecretCommand.WriteSecret(OptionalLong.empty(), 10), value)))
             .toList();
         for (int i = 0; i < encrypted.size(); i += BATCH_SIZE) {
-          write(BatchFrame.encode(clock, new ArrayList<>(encrypted.subList(i, Math.min(encrypted.size(), i + BATCH_SIZE)))));
+          write(BatchFrame.encode(clock,
+              new ArrayList<>(encrypted.subList(i, Math.min(encrypted.size(), i + BATCH_SIZE)))));
         }
       }
     }

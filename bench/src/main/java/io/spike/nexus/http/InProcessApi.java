@@ -24,7 +24,8 @@ public final class InProcessApi {
   private final AuditStream auditStream;
 
   /** Serves {@code api} like the {@link Router} of a node that is always ready and up to date. */
-  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream auditStream, Supplier<LogState> logState) {
+  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream auditStream,
+      Supplier<LogState> logState) {
     this.api = api;
     this.pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer, audit, logState, _ -> {}, Optional::empty);
     this.auditStream = auditStream;
@@ -49,7 +50,8 @@ public final class InProcessApi {
 
   /** A buffered request without headers. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record BufferedRequest(String path, Map<String, String> query, byte[] body, SpiffeId peer) implements HttpRequest {
+  private record BufferedRequest(String path, Map<String, String> query, byte[] body,
+      SpiffeId peer) implements HttpRequest {
 
     @Override
     public String method() {

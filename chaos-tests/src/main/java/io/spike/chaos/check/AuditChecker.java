@@ -50,8 +50,10 @@ public final class AuditChecker implements Checker {
     Predicate<Operation> mustBeRecorded = read -> read.is(Outcome.OK)
         && (read.key().startsWith(AuditModeTenant.STRICT.pathPrefix()) || losses.stream().noneMatch(
             loss -> loss.node().equals(read.node()) && read.end() >= loss.start() && read.call() <= loss.end()));
-    List<Audited> records = history.eventsOfType(Audited.class).filter(record -> record.operation().equals(READ_OPERATION)
-        && record.outcome().isEmpty() && record.actor().contains("/workload/")).toList();
+    List<Audited> records = history.eventsOfType(Audited.class)
+        .filter(record -> record.operation().equals(READ_OPERATION)
+            && record.outcome().isEmpty() && record.actor().contains("/workload/"))
+        .toList();
     Map<String, Long> byRequest = records.stream()
         .collect(groupingBy(record -> record.key() + " " + record.request(), summingLong(Audited::count)));
     Map<String, Long> byKey = records.stream().collect(groupingBy(Audited::key, summingLong(Audited::count)));

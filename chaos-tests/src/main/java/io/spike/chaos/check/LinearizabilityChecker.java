@@ -42,8 +42,10 @@ public final class LinearizabilityChecker implements Checker {
       }
       if (next == null) {
         return Optional.of("%s (request %s, ended at %s, %s, version %d, data %s) cannot follow version %d with %s"
-            .formatted(earliestEnding.action(), earliestEnding.id(), earliestEnding.end() == Long.MAX_VALUE ? "an unknown time" : Seconds.format(earliestEnding.end()),
-                earliestEnding.ok() ? "succeeded" : "rejected", earliestEnding.version(), earliestEnding.data(), state.version(), state.data()));
+            .formatted(earliestEnding.action(), earliestEnding.id(),
+                earliestEnding.end() == Long.MAX_VALUE ? "an unknown time" : Seconds.format(earliestEnding.end()),
+                earliestEnding.ok() ? "succeeded" : "rejected", earliestEnding.version(), earliestEnding.data(),
+                state.version(), state.data()));
       }
       pending.remove(chosen);
       state = next;

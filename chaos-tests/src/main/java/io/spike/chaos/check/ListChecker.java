@@ -40,12 +40,15 @@ public final class ListChecker implements Checker {
   private static boolean isPossible(boolean listed, Operation list, List<Operation> operationsOnKey) {
     boolean hidesDestroyed = list.request().api() == Api.NATIVE;
     return listed
-        ? mayPrecede(Action.PUT, list, operationsOnKey) && !(hidesDestroyed && precedes(Action.DESTROY, list, operationsOnKey))
-        : !precedes(Action.PUT, list, operationsOnKey) || (hidesDestroyed && mayPrecede(Action.DESTROY, list, operationsOnKey));
+        ? mayPrecede(Action.PUT, list, operationsOnKey)
+            && !(hidesDestroyed && precedes(Action.DESTROY, list, operationsOnKey))
+        : !precedes(Action.PUT, list, operationsOnKey)
+            || (hidesDestroyed && mayPrecede(Action.DESTROY, list, operationsOnKey));
   }
 
   private static boolean precedes(Action action, Operation list, List<Operation> operationsOnKey) {
-    return operationsOnKey.stream().anyMatch(other -> other.is(action) && other.is(Outcome.OK) && other.end() < list.call());
+    return operationsOnKey.stream()
+        .anyMatch(other -> other.is(action) && other.is(Outcome.OK) && other.end() < list.call());
   }
 
   private static boolean mayPrecede(Action action, Operation list, List<Operation> operationsOnKey) {

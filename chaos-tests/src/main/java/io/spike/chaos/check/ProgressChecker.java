@@ -31,10 +31,13 @@ public final class ProgressChecker implements Checker {
   @Override
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
-    writeStalls(history).stream().filter(pause -> pause.length() > MAX_WRITE_STALL.toNanos()).forEach(pause -> violations
-        .add("no write was acknowledged from " + Seconds.format(pause.start()) + " to " + Seconds.format(pause.end())));
-    history.eventsOfType(Recovery.class).filter(recovery -> !recovery.problem().isEmpty()).forEach(recovery -> violations
-        .add("the cluster had not recovered at " + Seconds.format(recovery.end()) + ": " + recovery.problem()));
+    writeStalls(history).stream().filter(pause -> pause.length() > MAX_WRITE_STALL.toNanos())
+        .forEach(pause -> violations
+            .add("no write was acknowledged from " + Seconds.format(pause.start()) + " to "
+                + Seconds.format(pause.end())));
+    history.eventsOfType(Recovery.class).filter(recovery -> !recovery.problem().isEmpty())
+        .forEach(recovery -> violations
+            .add("the cluster had not recovered at " + Seconds.format(recovery.end()) + ": " + recovery.problem()));
     history.eventsOfType(Exit.class).filter(exit -> !exit.expected()).forEach(exit -> violations
         .add("%s exited with code %d before %s".formatted(exit.server(), exit.code(), Seconds.format(exit.time()))));
     return violations;

@@ -59,7 +59,8 @@ record Register(long version, Map<String, String> data) {
   static Map<String, List<Step>> steps(History history) {
     Map<String, Long> stored = new HashMap<>();
     history.eventsOfType(StoredVersion.class)
-        .forEach(version -> stored.putIfAbsent(version.data().getOrDefault(Request.REQUEST_ID_FIELD, ""), version.version()));
+        .forEach(version -> stored.putIfAbsent(version.data().getOrDefault(Request.REQUEST_ID_FIELD, ""),
+            version.version()));
     Map<String, List<Step>> steps = new TreeMap<>();
     history.operationsByKey(Workload.REGISTER).forEach((key, operations) -> {
       List<Step> knownSteps = new ArrayList<>();

@@ -23,7 +23,8 @@ public final class ReleaseDefects {
   /** A read can be older than an earlier read. It must still reflect every acknowledged write. */
   public Checker withUnorderedReads(Checker checker) {
     return adjust(checker, (operation, upgradeEndTime) -> Stream.of(operation.is(Action.READ)
-        ? new Operation(operation.call(), Math.max(operation.end(), upgradeEndTime), operation.node(), operation.request(),
+        ? new Operation(operation.call(), Math.max(operation.end(), upgradeEndTime), operation.node(),
+            operation.request(),
             operation.result())
         : operation));
   }
@@ -49,7 +50,8 @@ public final class ReleaseDefects {
       return checker;
     }
     return history -> {
-      long upgradeEndTime = history.eventsOfType(Event.FaultWindow.class).filter(fault -> fault.fault().equals("upgrade-node"))
+      long upgradeEndTime = history.eventsOfType(Event.FaultWindow.class)
+          .filter(fault -> fault.fault().equals("upgrade-node"))
           .mapToLong(Event.FaultWindow::end).max().orElse(0);
       return checker.check(new History(history.events().stream()
           .flatMap(event -> event instanceof Operation operation && operation.call() < upgradeEndTime

@@ -25,7 +25,8 @@ public final class NamespaceBackend implements Backend {
         Network.BRIDGE, mac(launch.address()), name));
     Shell.run("nsenter", namespaceFlag, "sh", "-ec",
         "ip link set lo up; ip address add " + launch.address() + "/24 dev eth0; ip link set eth0 up");
-    ProcessBuilder command = new ProcessBuilder(Shell.toArguments("nsenter", namespaceFlag, launch.launcher(), launch.role()))
+    ProcessBuilder command = new ProcessBuilder(
+        Shell.toArguments("nsenter", namespaceFlag, launch.launcher(), launch.role()))
         .redirectErrorStream(true).redirectOutput(Redirect.appendTo(launch.log().toFile()));
     command.environment().putAll(launch.environment());
     Process process = command.start();

@@ -54,8 +54,9 @@ public final class PacketDelay {
       ports.add(port);
       Shell.runLine("tc qdisc add dev " + port + " ingress");
       for (Server to : servers) {
-        Shell.runLine("tc filter add dev %s ingress protocol ip u32 match ip dst %s action mirred egress redirect dev %s"
-            .formatted(port, to.address(), DEVICE));
+        Shell
+            .runLine("tc filter add dev %s ingress protocol ip u32 match ip dst %s action mirred egress redirect dev %s"
+                .formatted(port, to.address(), DEVICE));
       }
     }
   }

@@ -189,7 +189,8 @@ public final class Server {
   }
 
   String bridgePort() throws IOException, InterruptedException {
-    Matcher index = PEER_INDEX.matcher(Shell.runLine("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
+    Matcher index = PEER_INDEX
+        .matcher(Shell.runLine("nsenter -n -t " + requireNonNull(instance).pid() + " ip -o link"));
     if (!index.find()) {
       throw new IOException(name + " has no network interface");
     }

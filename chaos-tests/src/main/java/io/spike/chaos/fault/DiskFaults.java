@@ -20,7 +20,8 @@ final class DiskFaults {
   static final Duration MAX_AUDIT_REPLICATION_DELAY = Duration.ofSeconds(3);
   /** The node may delete files just after its disk was filled. */
   private static final long NEARLY_FULL_FREE_BYTES = 32 << 20;
-  private static final List<String> CORRUPTIBLE_FILE_PATTERNS = List.of("raft/.*/current/log_.*", "raft/.*/current/raft-meta.*",
+  private static final List<String> CORRUPTIBLE_FILE_PATTERNS = List.of("raft/.*/current/log_.*",
+      "raft/.*/current/raft-meta.*",
       "raft/.*/sm/snapshot.*/.*", "store/.*\\.sst", "store/(MANIFEST-.*|CURRENT)", "audit/.*(\\.sst|MANIFEST-.*)");
 
   private DiskFaults() {}

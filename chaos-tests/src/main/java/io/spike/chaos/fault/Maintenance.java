@@ -34,7 +34,8 @@ final class Maintenance {
   /** Re-encryption continues in the background, and so overlaps the next fault. */
   static void rotateTenantKeys(FaultInjection step) throws IOException, InterruptedException {
     for (AuditModeTenant recording : AuditModeTenant.values()) {
-      step.operator().sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
+      step.operator()
+          .sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
     }
   }
 
@@ -77,7 +78,8 @@ final class Maintenance {
     Server peer = step.cluster().nodesOtherThan(node).getFirst();
     double purgeThresholdIndex = monitor.metric(peer, "spike_raft_applied_index")
         + 4 * step.cluster().spec().compaction().snapshotEntries();
-    Await.until("the Raft log has been purged", () -> monitor.metric(peer, "spike_raft_applied_index") > purgeThresholdIndex);
+    Await.until("the Raft log has been purged",
+        () -> monitor.metric(peer, "spike_raft_applied_index") > purgeThresholdIndex);
     step.cluster().start(node);
     Await.until(node + " has installed a snapshot",
         () -> monitor.metric(node, "spike_raft_snapshots_installed_total") > 0);

@@ -50,7 +50,8 @@ public final class Nemesis {
           node -> node.signal("QUIT"));
       recovered = Await.within(Await.DEFAULT_TIMEOUT.minus(THREAD_DUMP_AFTER), healthy);
     }
-    environment.recorder().add(new Event.Recovery(start, environment.recorder().elapsedNanos(), String.join("; ", problems)));
+    environment.recorder()
+        .add(new Event.Recovery(start, environment.recorder().elapsedNanos(), String.join("; ", problems)));
     environment.cluster().nodes().forEach(node -> node.setMayExit(false));
     if (!recovered) {
       throw new IOException("the cluster did not recover within " + Await.DEFAULT_TIMEOUT.toSeconds() + " s");

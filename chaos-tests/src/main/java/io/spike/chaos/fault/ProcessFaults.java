@@ -32,7 +32,8 @@ final class ProcessFaults {
   static void pause(FaultInjection step, Server node) throws IOException, InterruptedException {
     node.signal("STOP");
     step.holdFault();
-    FaultInjection.requireEffect(!step.environment().monitor().isServing(node), node + " responded while it was paused");
+    FaultInjection.requireEffect(!step.environment().monitor().isServing(node),
+        node + " responded while it was paused");
     node.signal("CONT");
   }
 }

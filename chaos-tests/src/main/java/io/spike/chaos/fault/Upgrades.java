@@ -39,7 +39,8 @@ final class Upgrades {
         .filter(node -> node.launcher().equals(step.environment().launcher()) == upgraded).toList();
   }
 
-  private static void restart(FaultInjection step, Server server, Path launcher) throws IOException, InterruptedException {
+  private static void restart(FaultInjection step, Server server, Path launcher)
+      throws IOException, InterruptedException {
     server.stop();
     server.setLauncher(launcher);
     step.cluster().start(server);

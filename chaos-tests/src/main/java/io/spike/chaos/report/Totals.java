@@ -15,7 +15,8 @@ import java.util.Locale;
  * @param timeUnderLoad from the first request to the last request on a register
  * @param maxWriteStall between acknowledged writes, not counting outages
  */
-public record Totals(Duration timeUnderLoad, long operations, long succeeded, long unknown, long faults, long leaderChanges,
+public record Totals(Duration timeUnderLoad, long operations, long succeeded, long unknown, long faults,
+    long leaderChanges,
     Duration maxWriteStall) {
 
   public static final Totals ZERO = new Totals(Duration.ZERO, 0, 0, 0, 0, 0, Duration.ZERO);
@@ -29,11 +30,13 @@ public record Totals(Duration timeUnderLoad, long operations, long succeeded, lo
         history.operations().filter(operation -> operation.is(Outcome.UNKNOWN)).count(),
         history.eventsOfType(Event.FaultWindow.class).count(), history.leaderChanges(), Duration
             .ofNanos(
-                ProgressChecker.writeStalls(history).stream().mapToLong(ProgressChecker.WriteStall::length).max().orElse(0)));
+                ProgressChecker.writeStalls(history).stream().mapToLong(ProgressChecker.WriteStall::length).max()
+                    .orElse(0)));
   }
 
   public Totals plus(Totals other) {
-    return new Totals(timeUnderLoad.plus(other.timeUnderLoad), operations + other.operations, succeeded + other.succeeded,
+    return new Totals(timeUnderLoad.plus(other.timeUnderLoad), operations + other.operations,
+        succeeded + other.succeeded,
         unknown + other.unknown, faults + other.faults, leaderChanges + other.leaderChanges,
         maxWriteStall.compareTo(other.maxWriteStall) > 0 ? maxWriteStall : other.maxWriteStall);
   }
@@ -42,6 +45,7 @@ public record Totals(Duration timeUnderLoad, long operations, long succeeded, lo
   public String toString() {
     return String.format(Locale.ROOT,
         "%d s under load, %d operations (%d succeeded, %d unknown), %d faults, %d leader changes, longest pause %.1f s",
-        timeUnderLoad.toSeconds(), operations, succeeded, unknown, faults, leaderChanges, maxWriteStall.toMillis() / 1e3);
+        timeUnderLoad.toSeconds(), operations, succeeded, unknown, faults, leaderChanges,
+        maxWriteStall.toMillis() / 1e3);
   }
 }

@@ -130,7 +130,8 @@ record Options(boolean docker, List<Scenario> scenarios, List<Defect> defects, l
       }
     }
     return new Options(docker, List.copyOf(scenarios), List.copyOf(defects), seed, runs,
-        rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soakDuration, output);
+        rounds > 0 ? rounds : soakDuration.isZero() ? 1 : SOAK_ROUNDS, rate, release, testRelease, soakDuration,
+        output);
   }
 
   String backend() {

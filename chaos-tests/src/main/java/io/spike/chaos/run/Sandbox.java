@@ -18,7 +18,8 @@ import java.util.List;
 final class Sandbox {
 
   private static final String SANDBOXED_PROPERTY = "spike.chaos.sandboxed";
-  private static final List<String> REQUIRED_PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft", "mkfs.ext4",
+  private static final List<String> REQUIRED_PROGRAMS = List.of("unshare", "nsenter", "ip", "bridge", "tc", "nft",
+      "mkfs.ext4",
       "xfs_io", "fallocate", "go");
   /** The shell stays as PID 1 to reap orphans. */
   private static final String INIT_SCRIPT = """
@@ -54,10 +55,11 @@ final class Sandbox {
 
   /** Runs {@link Main} again inside, and returns its exit code. */
   static int enter(List<String> arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(Shell.toArguments("setpriv", "--pdeathsig", "KILL", "unshare", "--net", "--mount",
-        "--pid", "--mount-proc", "--kill-child", "bash", "-ec", INIT_SCRIPT, "sandbox",
-        Path.of(System.getProperty("java.home"), "bin", "java"), "-D" + SANDBOXED_PROPERTY + "=true", "-cp",
-        System.getProperty("java.class.path")));
+    List<String> command = new ArrayList<>(
+        Shell.toArguments("setpriv", "--pdeathsig", "KILL", "unshare", "--net", "--mount",
+            "--pid", "--mount-proc", "--kill-child", "bash", "-ec", INIT_SCRIPT, "sandbox",
+            Path.of(System.getProperty("java.home"), "bin", "java"), "-D" + SANDBOXED_PROPERTY + "=true", "-cp",
+            System.getProperty("java.class.path")));
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.add(Main.class.getName());
     command.addAll(arguments);

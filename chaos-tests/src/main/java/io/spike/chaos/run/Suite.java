@@ -49,7 +49,9 @@ final class Suite {
         usesReleasedBuild ? artifacts.releasedLauncher(options.release()) : artifacts.launcher());
     report(verdict, verdict.failedCheckers().isEmpty(), scenario.toString(),
         "--backend %s --scenario %s --seed %d".formatted(options.backend(), scenario, seed)
-            + (usesReleasedBuild ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release() : ""),
+            + (usesReleasedBuild
+                ? (options.testRelease() ? " --release " : " --upgrade-from ") + options.release()
+                : ""),
         directory);
   }
 

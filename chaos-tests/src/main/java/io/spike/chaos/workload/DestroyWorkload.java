@@ -29,7 +29,8 @@ final class DestroyWorkload implements Activity {
 
   @Override
   public void runOnce(Random random) throws IOException, InterruptedException {
-    String folder = AuditModeTenant.of(secretCount / SECRETS_PER_FOLDER).pathPrefix() + "destroyed/" + secretCount / SECRETS_PER_FOLDER + "/";
+    String folder = AuditModeTenant.of(secretCount / SECRETS_PER_FOLDER).pathPrefix() + "destroyed/"
+        + secretCount / SECRETS_PER_FOLDER + "/";
     String key = folder + secretCount++;
     if (trySend(Action.PUT, key, random)) {
       sendToEveryNode(Action.LIST, folder, RegisterWorkload.randomApi(random));
@@ -46,7 +47,8 @@ final class DestroyWorkload implements Activity {
 
   private boolean trySend(Action action, String key, Random random) throws InterruptedException {
     return requests
-        .send(client, random.nextInt(), requests.newRequest(Workload.DESTROY, action, RegisterWorkload.randomApi(random), key))
+        .send(client, random.nextInt(),
+            requests.newRequest(Workload.DESTROY, action, RegisterWorkload.randomApi(random), key))
         .is(Outcome.OK);
   }
 

@@ -47,7 +47,8 @@ final class FinalState {
 
   void recordVersions() throws IOException, InterruptedException {
     Parallel.forEach(keys, key -> {
-      long currentVersion = operator.send(Call.post("/v1/secrets/details", Map.of("path", key))).json().path("currentVersion")
+      long currentVersion = operator.send(Call.post("/v1/secrets/details", Map.of("path", key))).json()
+          .path("currentVersion")
           .asLong(0);
       for (long version = 1; version <= currentVersion; version++) {
         recorder.add(
@@ -62,7 +63,8 @@ final class FinalState {
       for (Server node : cluster.nodes()) {
         Response head = client.send(node.apiUri(), Call.get("/v1/audit/checkpoint"));
         // The origin, size and root hash; the signatures follow. An error never equals another node's.
-        treeHeads.put(node, head.isOk() ? head.text().lines().limit(3).collect(joining(" ")) : node + ": " + head.error());
+        treeHeads.put(node,
+            head.isOk() ? head.text().lines().limit(3).collect(joining(" ")) : node + ": " + head.error());
       }
       return Set.copyOf(treeHeads.values()).size() == 1;
     });

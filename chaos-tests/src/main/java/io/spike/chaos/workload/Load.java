@@ -53,7 +53,8 @@ public final class Load implements AutoCloseable {
       Await.until("tenant " + recording.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
     }
     Position start = Position.parse(operator.sendOrThrow(Call.post("/v1/acl/policy",
-        Map.of("name", "application", "spiffeidPattern", RevocationWorkload.exactMatchPattern(Identities.spiffeId(APPLICATION)),
+        Map.of("name", "application", "spiffeidPattern",
+            RevocationWorkload.exactMatchPattern(Identities.spiffeId(APPLICATION)),
             "pathPattern", "^tenants/.*$", "permissions", List.of("read", "write", "list"))))
         .position());
     for (String prefix : List.of("", AuditModeTenant.STRICT.pathPrefix())) {

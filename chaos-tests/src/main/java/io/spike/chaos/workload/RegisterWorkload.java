@@ -41,7 +41,8 @@ final class RegisterWorkload {
   /** One per tenant, because a strict tenant's reads wait for a quorum and would hold up the others. */
   Activity reader(int node, int tenant) {
     return random -> {
-      send(node, requests.newRequest(Workload.REGISTER, Action.READ, randomApi(random), key(tenant, writes.get(tenant))));
+      send(node,
+          requests.newRequest(Workload.REGISTER, Action.READ, randomApi(random), key(tenant, writes.get(tenant))));
       requests.pace().pause(random, 1, READER_SHARE);
     };
   }
@@ -53,7 +54,8 @@ final class RegisterWorkload {
       Action action = WRITE_ACTIONS.get(random.nextInt(WRITE_ACTIONS.size()));
       String id = requests.newId();
       Map<String, String> data = Map.of(Request.REQUEST_ID_FIELD, id, FIELDS.get(random.nextInt(FIELDS.size())), id);
-      send(node, new Request(Workload.REGISTER, action, randomApi(random), key, id, lastSeenVersions.getOrDefault(key, 0L), data));
+      send(node, new Request(Workload.REGISTER, action, randomApi(random), key, id,
+          lastSeenVersions.getOrDefault(key, 0L), data));
       requests.pace().pause(random, 1, WRITER_SHARE);
     };
   }

@@ -88,7 +88,8 @@ final class RequestSender {
   Operation sendWithRetries(Client client, int firstNode, Request request, Call call) throws InterruptedException {
     long start = recorder.elapsedNanos();
     // Only a repeated put shows as a duplicate version, and a short run has few.
-    boolean loseResponse = request.action() == Action.PUT || retryableWriteCount.incrementAndGet() % LOST_RESPONSE_INTERVAL == 0;
+    boolean loseResponse = request.action() == Action.PUT
+        || retryableWriteCount.incrementAndGet() % LOST_RESPONSE_INTERVAL == 0;
     boolean mayTakeEffect = false;
     for (int attempt = 0;; attempt++) {
       Server node = cluster.node(firstNode + attempt);

@@ -98,7 +98,8 @@ final class RevocationWorkload {
 
   private boolean tryAsAdmin(Workload workload, Action action, String key, Call call, Random random)
       throws InterruptedException {
-    return requests.sendWithRetries(admin, random.nextInt(), requests.newRequest(workload, action, Api.NATIVE, key), call)
+    return requests
+        .sendWithRetries(admin, random.nextInt(), requests.newRequest(workload, action, Api.NATIVE, key), call)
         .is(Outcome.OK);
   }
 

@@ -37,11 +37,13 @@ class PorcupineIT {
     }
 
     List<String> rejected = registers.entrySet().stream()
-        .filter(register -> LinearizabilityChecker.findViolation(register.getValue()).isPresent()).map(Map.Entry::getKey)
+        .filter(register -> LinearizabilityChecker.findViolation(register.getValue()).isPresent())
+        .map(Map.Entry::getKey)
         .toList();
 
     assertThat(rejected).allMatch(key -> key.startsWith("damaged")).hasSizeBetween(HISTORIES / 4, HISTORIES - 1);
-    assertThat(new PorcupineChecker(program, directory).check(registers)).allMatch(line -> line.contains("not linearizable"))
+    assertThat(new PorcupineChecker(program, directory).check(registers))
+        .allMatch(line -> line.contains("not linearizable"))
         .map(line -> line.substring(0, line.indexOf(':'))).containsExactlyInAnyOrderElementsOf(rejected);
   }
 

@@ -21,7 +21,8 @@ public final class AuditCheckpointOrKey extends ClusterVerb {
   /** Whether this is a checkpoint that can be cosigned. */
   private final boolean isCheckpoint;
 
-  private AuditCheckpointOrKey(String name, String summary, boolean isCheckpoint, Function<SpikeClient, String> fetchText) {
+  private AuditCheckpointOrKey(String name, String summary, boolean isCheckpoint,
+      Function<SpikeClient, String> fetchText) {
     super(/* write= */ false);
     this.isCheckpoint = isCheckpoint;
     this.name = name;
@@ -50,7 +51,8 @@ public final class AuditCheckpointOrKey extends ClusterVerb {
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     WitnessCosigner cosigner = isCheckpoint ? WitnessCosigner.of(parsed, console) : WitnessCosigner.NONE;
     return client -> {
-      console.out().print(cosigner.cosign(client, () -> fetchText.apply(client), checkpointText -> checkpointText, (_, checkpointText) -> checkpointText));
+      console.out().print(cosigner.cosign(client, () -> fetchText.apply(client), checkpointText -> checkpointText,
+          (_, checkpointText) -> checkpointText));
       return ExitCode.OK;
     };
   }

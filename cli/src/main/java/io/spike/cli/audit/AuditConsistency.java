@@ -52,8 +52,9 @@ public final class AuditConsistency extends ClusterVerb {
         throw new CommandException(ExitCode.VERIFICATION_FAILED, "Consistency check failed: " + e.getMessage() + ".");
       }
       console.out().print(proof.checkpoint());
-      console.err().println("Consistent: the log of " + latestHead.size() + " entries extends the earlier checkpoint of "
-          + earlierHead.size() + " entries.");
+      console.err()
+          .println("Consistent: the log of " + latestHead.size() + " entries extends the earlier checkpoint of "
+              + earlierHead.size() + " entries.");
       return ExitCode.OK;
     };
   }

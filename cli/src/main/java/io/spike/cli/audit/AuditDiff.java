@@ -70,7 +70,8 @@ public final class AuditDiff extends ClusterVerb {
 
   private record SubjectKey(String subject, String name, String tenant) {}
 
-  private static Collection<Difference> fetchDifferences(SpikeClient client, String from, String to, AuditGapCollector gaps) {
+  private static Collection<Difference> fetchDifferences(SpikeClient client, String from, String to,
+      AuditGapCollector gaps) {
     Map<SubjectKey, Difference> all = new LinkedHashMap<>();
     DiffRequest request = new DiffRequest(from, to, 0);
     while (true) {

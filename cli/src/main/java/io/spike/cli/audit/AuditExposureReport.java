@@ -42,7 +42,8 @@ public final class AuditExposureReport extends ClusterVerb {
   }
 
   /** @param audit reports to {@code gaps} */
-  private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments, TimeRangeFlags timeRange,
+  private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments,
+      TimeRangeFlags timeRange,
       List<String> ignoredKeys) {
 
     List<SecretUse> fetchUses(String path, String actor) {
@@ -123,7 +124,8 @@ public final class AuditExposureReport extends ClusterVerb {
     tenantExports.forEach(use -> console.notice(
         "this identity exported " + use.path() + ", most recently at " + use.last().truncatedTo(ChronoUnit.SECONDS)
             + "; rotate every secret there that still has a value from that time"));
-    long secrets = usesToRotate.stream().filter(use -> !tenantExports.contains(use)).map(SecretUse::path).distinct().count();
+    long secrets = usesToRotate.stream().filter(use -> !tenantExports.contains(use)).map(SecretUse::path).distinct()
+        .count();
     if (secrets > 0) {
       console.notice("secrets to rotate: " + (complete ? "" : "at least ") + secrets);
     } else if (tenantExports.isEmpty()) {
@@ -169,8 +171,10 @@ public final class AuditExposureReport extends ClusterVerb {
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
       List<SecretUse> uses = query
-          .run(new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
-      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count", "last",
+          .run(
+              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
+      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
+          "last",
           "actor",
           "policy", "grant", "first", "allowed", "note");
       if (uses.stream().anyMatch(use -> noteColumn(use) != null))

@@ -59,8 +59,10 @@ public final class AuditProve extends ClusterVerb {
         ProofFiles.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
         requireDetails(bundle);
       } else {
-        ProofFiles.write(file, AuditCodecs.SPAN.encode(cosigner.cosign(client, () -> client.reports().span(sequence, last),
-            AuditSpan::checkpoint, AuditSpan::withCheckpoint)), console);
+        ProofFiles.write(file,
+            AuditCodecs.SPAN.encode(cosigner.cosign(client, () -> client.reports().span(sequence, last),
+                AuditSpan::checkpoint, AuditSpan::withCheckpoint)),
+            console);
       }
       return ExitCode.OK;
     };

@@ -65,7 +65,8 @@ public final class AuditQueryCommand extends ClusterVerb {
         .with(Flag.value("PATH", "filter by secret, policy or tenant", PATH))
         .with(Flag.value("PREFIX", "filter by path prefix", PREFIX))
         .with(
-            Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT).allowingEmpty())
+            Flag.value("NAME", "filter by tenant; '' for the system tenant (paths outside tenants/)", TENANT)
+                .allowingEmpty())
         .with(Flag.value("WORDS", "filter by operation, such as 'secret get', or 'secret' for all secret operations",
             OPERATION))
         .with(Flag.value("OUTCOME", "filter by outcome: done, failed, denied or another error code", OUTCOME))
@@ -105,7 +106,8 @@ public final class AuditQueryCommand extends ClusterVerb {
     from.requireNotAfter(to);
     AuditQuery query = new AuditQuery(parsed.has(TENANT) ? parsed.value(TENANT, "") : null, actor,
         parsed.value(PATH, ""), parsed.value(PREFIX, ""), parsed.value(OPERATION, ""), parsed.value(OUTCOME, ""),
-        parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), timeRange.since(), timeRange.until(),
+        parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), timeRange.since(),
+        timeRange.until(),
         from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group,
         parsed.value(LOGIN, ""));
     String file = parsed.value(PROVE, "");
@@ -121,7 +123,9 @@ public final class AuditQueryCommand extends ClusterVerb {
       try {
         if (!file.isEmpty())
           return prove(client, console, format, query, cosigner, file);
-        return group.isEmpty() ? printRecords(client, console, format, query, limit) : printCounts(client, console, format, query);
+        return group.isEmpty()
+            ? printRecords(client, console, format, query, limit)
+            : printCounts(client, console, format, query);
       } catch (SpikeException e) {
         // Only the tenant can be missing.
         if (e.kind() == SpikeException.Kind.NOT_FOUND)
@@ -133,7 +137,8 @@ public final class AuditQueryCommand extends ClusterVerb {
     };
   }
 
-  private static int prove(SpikeClient client, Console console, Format format, AuditQuery query, WitnessCosigner cosigner,
+  private static int prove(SpikeClient client, Console console, Format format, AuditQuery query,
+      WitnessCosigner cosigner,
       String file) throws CommandException {
     AuditGapCollector gaps = new AuditGapCollector();
     List<AuditRecord> records = QueryProofWriter.write(client, query, gaps, cosigner, file, console);
@@ -143,7 +148,8 @@ public final class AuditQueryCommand extends ClusterVerb {
   }
 
   private static RowPrinter newRowPrinter(Console console, Format format) {
-    return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count", "outcome",
+    return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count",
+        "outcome",
         "actor",
         "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
   }

@@ -43,7 +43,8 @@ public final class AuditRetention extends ClusterVerb {
     return client -> {
       Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays,
           denialDays);
-      console.out().print("answers  " + formatDays(retention.answers()) + "\ndenials  " + formatDays(retention.denials()) + "\n");
+      console.out().print(
+          "answers  " + formatDays(retention.answers()) + "\ndenials  " + formatDays(retention.denials()) + "\n");
       return ExitCode.OK;
     };
   }

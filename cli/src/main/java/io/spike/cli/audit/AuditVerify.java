@@ -108,12 +108,14 @@ public final class AuditVerify implements Verb {
   }
 
   /** The witness's name and signing time; null if no witness is required. */
-  private static @Nullable String verifyCosignature(@Nullable Witness witness, String checkpoint) throws UnprovenException {
+  private static @Nullable String verifyCosignature(@Nullable Witness witness, String checkpoint)
+      throws UnprovenException {
     return witness == null ? null : witness.name() + ", " + witness.signed(checkpoint);
   }
 
   /** Reads the history twice: it may not fit in memory, and nothing is printed until all of it is verified. */
-  private static void verifyHistory(String file, VerifierKey key, @Nullable Witness witness, ParsedArguments parsed, PrintStream out)
+  private static void verifyHistory(String file, VerifierKey key, @Nullable Witness witness, ParsedArguments parsed,
+      PrintStream out)
       throws CommandException, UnprovenException {
     HistoryVerifier.Proven proven = verifyHistory(file, key, _ -> {});
     requireNoRemovals("history", proven.closed(), parsed);
@@ -127,7 +129,8 @@ public final class AuditVerify implements Verb {
     printLine(out, "Witness", cosignature);
   }
 
-  private static HistoryVerifier.Proven verifyHistory(String file, VerifierKey key, Consumer<SpanVerifier.Numbered> each)
+  private static HistoryVerifier.Proven verifyHistory(String file, VerifierKey key,
+      Consumer<SpanVerifier.Numbered> each)
       throws CommandException, UnprovenException {
     return ProofFiles.readWith(file, in -> HistoryVerifier.verify(in, key, each));
   }
@@ -157,7 +160,7 @@ public final class AuditVerify implements Verb {
   }
 
   private static void print(PrintStream out, Proven proven) {
-    AuditRecord record = proven.toAuditRecord();
+    AuditRecord record = proven.record();
     printLine(out, "Log", proven.log());
     printLine(out, "Entry", proven.sequence() + ", under a signed checkpoint of " + proven.size() + " entries");
     printLine(out, "Time", record.time());

@@ -46,7 +46,8 @@ public final class AuditWhoCan extends ClusterVerb {
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
       WhoCanAnswer response = client.audit().onGap(gaps).whoCan(path, action);
-      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant", "seen");
+      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant",
+          "seen");
       response.identities().forEach(identity -> rows.printRow("identity", identity.actor(), identity.policy(),
           identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
       response.patterns().forEach(pattern -> rows.printRow("pattern", pattern.pattern(),

@@ -82,13 +82,17 @@ public final class ExplainDenial extends ClusterVerb {
       out.print("  the last of " + response.count() + " denials counted in one record\n");
     WhyAnswer.Lost revokedAccess = response.lost();
     if (revokedAccess != null)
-      out.print("Revoked: policy " + revokedAccess.policy() + " version " + revokedAccess.version() + " allowed it until it was "
-          + revokedAccess.change() + "\n  at " + revokedAccess.position() + ", " + revokedAccess.time().truncatedTo(ChronoUnit.SECONDS) + ", by "
+      out.print("Revoked: policy " + revokedAccess.policy() + " version " + revokedAccess.version()
+          + " allowed it until it was "
+          + revokedAccess.change() + "\n  at " + revokedAccess.position() + ", "
+          + revokedAccess.time().truncatedTo(ChronoUnit.SECONDS) + ", by "
           + revokedAccess.author() + "\n");
     response.near()
-        .forEach(closeMatch -> out.print("Close match: policy " + closeMatch.policy() + " version " + closeMatch.version() + " "
-            + closeMatch.missing() + "\n  it applies to " + closeMatch.pathPattern() + " and " + closeMatch.spiffeIdPattern()
-            + "\n  written at " + closeMatch.position() + " by " + closeMatch.author() + "\n"));
+        .forEach(closeMatch -> out
+            .print("Close match: policy " + closeMatch.policy() + " version " + closeMatch.version() + " "
+                + closeMatch.missing() + "\n  it applies to " + closeMatch.pathPattern() + " and "
+                + closeMatch.spiffeIdPattern()
+                + "\n  written at " + closeMatch.position() + " by " + closeMatch.author() + "\n"));
     if (response.allowedNow())
       out.print("The request would now be allowed.\n");
   }

@@ -44,7 +44,8 @@ final class ProofFiles {
   static VerifierKey logKey(ParsedArguments parsed, String subcommand) throws CommandException {
     String option = parsed.value(LOG_KEY, "");
     if (option.isEmpty())
-      throw CommandException.usage("'spike audit " + subcommand + "' requires " + LOG_KEY + " KEY or " + LOG_KEY + " @FILE.");
+      throw CommandException
+          .usage("'spike audit " + subcommand + "' requires " + LOG_KEY + " KEY or " + LOG_KEY + " @FILE.");
     try {
       return VerifierKey.parse(literalOrFileContent(option));
     } catch (IllegalArgumentException e) {

@@ -34,7 +34,8 @@ final class QueryProofWriter {
    * @param gaps collects omissions from the result
    * @return the records, newest first
    */
-  static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, WitnessCosigner cosigner, String file,
+  static List<AuditRecord> write(SpikeClient client, AuditQuery query, AuditGapCollector gaps, WitnessCosigner cosigner,
+      String file,
       Console console) throws CommandException {
     Audit audit = client.audit().onGap(gaps);
     AuditPage page = audit.page(query);
@@ -67,7 +68,8 @@ final class QueryProofWriter {
     ProofFiles.write(file, proofJson, console);
     if (undecidedCount > 0)
       console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
-          + undecidedCount + " other records match, because the log stores the request IDs of writes only in blinded form");
+          + undecidedCount
+          + " other records match, because the log stores the request IDs of writes only in blinded form");
     if (query.until() != null)
       console.notice("accesses just before --until may be recorded after the entries in the file; use a later "
           + "--until to include them");

@@ -82,9 +82,10 @@ final class RowPrinter {
       // The released YAML form quotes times.
       fields.add(columns.get(i), values[i] instanceof Instant time ? Renderer.text(time) : values[i]);
     }
-    renderer.printRecord(fields, () -> table().row(tableColumns.stream().map(i -> Renderer.text(values[i] instanceof Instant time
-        ? time.truncatedTo(ChronoUnit.MILLIS)
-        : values[i])).toArray(String[]::new)));
+    renderer.printRecord(fields,
+        () -> table().row(tableColumns.stream().map(i -> Renderer.text(values[i] instanceof Instant time
+            ? time.truncatedTo(ChronoUnit.MILLIS)
+            : values[i])).toArray(String[]::new)));
   }
 
   /**
@@ -108,9 +109,11 @@ final class RowPrinter {
     switch (format) {
       case HUMAN -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));
       case CSV -> new Renderer(out, format)
-          .printCsvLine(IntStream.range(0, columns).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap.message() : "").toList());
-      case JSON, YAML -> new RowPrinter(out, format, 0, "incomplete", "tenant", "message").printRow(gap.reason(), gap.tenant(),
-          gap.message());
+          .printCsvLine(
+              IntStream.range(0, columns).mapToObj(i -> i == 0 ? "INCOMPLETE: " + gap.message() : "").toList());
+      case JSON, YAML ->
+        new RowPrinter(out, format, 0, "incomplete", "tenant", "message").printRow(gap.reason(), gap.tenant(),
+            gap.message());
     }
   }
 }

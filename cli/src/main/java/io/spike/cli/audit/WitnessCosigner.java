@@ -118,14 +118,16 @@ final class WitnessCosigner {
           result = fetchLatest.get();
           continue;
         }
-        Reply reply = send(http, witnessUrl.resolve("add-checkpoint"), requestBody(client, witnessSize, size, checkpoint));
+        Reply reply = send(http, witnessUrl.resolve("add-checkpoint"),
+            requestBody(client, witnessSize, size, checkpoint));
         if (reply.status == OK)
           return withCheckpoint.apply(result, addVerifiedSignatures(checkpoint, reply.text, witnessKey));
         witnessSize = parseWitnessSize(reply, witnessSize, size);
       }
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
           "Cosigning failed: the witness " + witnessKey.name() + " has signed a checkpoint of " + witnessSize
-              + " entries, but the cluster's latest has " + treeSize(checkpointOf.apply(result)) + ": the log was truncated.");
+              + " entries, but the cluster's latest has " + treeSize(checkpointOf.apply(result))
+              + ": the log was truncated.");
     }
   }
 
@@ -145,7 +147,8 @@ final class WitnessCosigner {
   /** The tree size that the witness last cosigned, for the next attempt. */
   private long parseWitnessSize(Reply reply, long sentSize, long size) throws CommandException {
     String name = Objects.requireNonNull(witnessKey).name();
-    if (reply.status == INVALID_PROOF || reply.status == SIZE_MISMATCH && reply.text.equals(sentSize + "\n") && sentSize > 0)
+    if (reply.status == INVALID_PROOF
+        || reply.status == SIZE_MISMATCH && reply.text.equals(sentSize + "\n") && sentSize > 0)
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "Cosigning failed: the checkpoint of " + size
           + " entries is inconsistent with one that the witness " + name + " signed earlier.");
     if (reply.status != SIZE_MISMATCH || !reply.text.matches("(0|[1-9][0-9]{0,17})\n"))
@@ -192,7 +195,8 @@ final class WitnessCosigner {
   }
 
   /** The checkpoint with this witness's signature lines; it may have several keys. */
-  private static String addVerifiedSignatures(String checkpoint, String lines, Witness witnessKey) throws CommandException {
+  private static String addVerifiedSignatures(String checkpoint, String lines, Witness witnessKey)
+      throws CommandException {
     try {
       String signed = checkpoint + witnessKey.linesOf(lines);
       witnessKey.signed(signed);

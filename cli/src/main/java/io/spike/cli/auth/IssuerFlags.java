@@ -96,7 +96,8 @@ final class IssuerFlags {
     };
   }
 
-  private static String readPublicKeyFile(ParsedArguments parsed, String flag, Console console) throws CommandException {
+  private static String readPublicKeyFile(ParsedArguments parsed, String flag, Console console)
+      throws CommandException {
     if (!parsed.has(flag))
       return "";
     String text = TextFile.read(parsed.value(flag, ""), console);

@@ -38,7 +38,8 @@ final class RemovedConditions {
   }
 
   /** A claim that accepts a new value no longer requires one of the old ones. */
-  private static List<String> removedClaims(String linePrefix, Map<String, List<String>> old, Map<String, List<String>> desired) {
+  private static List<String> removedClaims(String linePrefix, Map<String, List<String>> old,
+      Map<String, List<String>> desired) {
     List<String> removed = new ArrayList<>();
     old.forEach((claim, values) -> {
       List<String> newValues = desired.get(claim);

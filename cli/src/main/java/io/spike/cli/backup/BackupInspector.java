@@ -36,7 +36,8 @@ final class BackupInspector {
   /** Also passes each chunk to {@code reader}. */
   static Backup read(String name, Console console, String activity, BackupFile.Reader reader) throws CommandException {
     try (
-        InputStream in = new BufferedInputStream(Progress.openFile(console.directory().resolve(name), console, activity),
+        InputStream in = new BufferedInputStream(
+            Progress.openFile(console.directory().resolve(name), console, activity),
             BUFFER_BYTES)) {
       return BackupFile.read(in, reader);
     } catch (DamagedException e) {
@@ -54,7 +55,8 @@ final class BackupInspector {
   }
 
   static void print(Backup backup, Console console) {
-    summaryLines(backup).forEach((name, value) -> console.out().print(name + " ".repeat(11 - name.length()) + value + "\n"));
+    summaryLines(backup)
+        .forEach((name, value) -> console.out().print(name + " ".repeat(11 - name.length()) + value + "\n"));
   }
 
   static void print(Backup backup, Console console, Format format) {

@@ -59,9 +59,11 @@ public final class RaftRecover implements Verb {
             Possibly lost: writes that other nodes acknowledged after %s. Requests for positions after %s will fail with position_lost.
 
             Next steps: move the data directories of all nodes aside, and never reuse those of the lost nodes. Start the surviving or new
-            nodes with empty data directories and a new SPIKE_NEXUS_CLUSTER. Then run 'spike operator backup restore --unsigned %s'.
+            nodes with empty data directories and a new SPIKE_NEXUS_CLUSTER. Then, with an identity that has the 'restore' role,
+            run 'spike operator backup restore --unsigned %s' and submit the recovery shards.
             """
-            .formatted(log.term(), log.index(), log.unappliedEntries(), Instant.ofEpochSecond(0, backup.time()), backup.position(),
+            .formatted(log.term(), log.index(), log.unappliedEntries(), Instant.ofEpochSecond(0, backup.time()),
+                backup.position(),
                 name));
     return ExitCode.OK;
   }

@@ -79,7 +79,8 @@ final class CipherFiles {
     try {
       byte[] bufferedPrefix = in.readNBytes(MAX_BUFFERED_BYTES + 1);
       if (bufferedPrefix.length <= MAX_BUFFERED_BYTES)
-        return new Upload(() -> withProgress(new ByteArrayInputStream(bufferedPrefix), bufferedPrefix.length, console), bufferedPrefix.length,
+        return new Upload(() -> withProgress(new ByteArrayInputStream(bufferedPrefix), bufferedPrefix.length, console),
+            bufferedPrefix.length,
             true);
       InputStream all = new SequenceInputStream(new ByteArrayInputStream(bufferedPrefix), in);
       return new Upload(() -> withProgress(all, -1, console), -1, false);
@@ -89,7 +90,8 @@ final class CipherFiles {
   }
 
   /** Uploads the input and writes the response. Leaves no file on failure. */
-  static int process(Upload upload, ParsedArguments parsed, Console console, Transform transform) throws CommandException {
+  static int process(Upload upload, ParsedArguments parsed, Console console, Transform transform)
+      throws CommandException {
     try (OutputTarget target = OutputTarget.of(parsed.value(OUT, ""), console)) {
       transform.apply(upload, target);
       target.finish();

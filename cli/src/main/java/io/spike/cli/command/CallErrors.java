@@ -32,7 +32,8 @@ public final class CallErrors {
     return switch (e.kind()) {
       case INVALID -> new CommandException(ExitCode.USAGE, "Invalid request" + detail);
       case DENIED -> new CommandException(ExitCode.DENIED, detail.contains(DENIAL_REASON_PREFIX)
-          ? "Unauthorized access: " + detail.substring(detail.indexOf(DENIAL_REASON_PREFIX) + DENIAL_REASON_PREFIX.length())
+          ? "Unauthorized access: "
+              + detail.substring(detail.indexOf(DENIAL_REASON_PREFIX) + DENIAL_REASON_PREFIX.length())
           : "Unauthorized access. For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
       case NOT_FOUND -> new CommandException(ExitCode.NOT_FOUND, e.neighbour() == null
           ? "Resource not found."

@@ -35,7 +35,8 @@ public final class Confirmation {
   }
 
   /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
-  public static boolean warnAndConfirm(ParsedArguments parsed, Console console, String warning) throws CommandException {
+  public static boolean warnAndConfirm(ParsedArguments parsed, Console console, String warning)
+      throws CommandException {
     console.notice(warning);
     return !console.isInteractive() || confirm(parsed, console, "Continue?");
   }

@@ -127,7 +127,8 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
       return line;
     Arrays.fill(line, ' ');
     throw CommandException
-        .usage("the terminal truncates lines at " + MAX_TERMINAL_LINE_BYTES + " bytes; read the input from a file or a pipe.");
+        .usage("the terminal truncates lines at " + MAX_TERMINAL_LINE_BYTES
+            + " bytes; read the input from a file or a pipe.");
   }
 
   public boolean isStdinTerminal() {

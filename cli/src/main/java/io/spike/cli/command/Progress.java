@@ -122,7 +122,8 @@ public final class Progress implements AutoCloseable {
   synchronized boolean draw() {
     if (visible)
       err.showStatus(
-          "spike: " + activity + formatAmount() + " (" + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds() + " s)");
+          "spike: " + activity + formatAmount() + " (" + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
+              + " s)");
     return visible;
   }
 
@@ -131,7 +132,8 @@ public final class Progress implements AutoCloseable {
     String name = unit.isEmpty() ? " MiB" : " " + unit;
     if (total <= 0)
       return count == 0 ? "" : ": " + formatCount(count) + name;
-    return ": " + formatCount(count) + " of " + formatCount(total) + name + ", " + Math.min(100, 100 * count / total) + "%";
+    return ": " + formatCount(count) + " of " + formatCount(total) + name + ", " + Math.min(100, 100 * count / total)
+        + "%";
   }
 
   private String formatCount(long count) {

@@ -27,10 +27,12 @@ public record TimeRangeFlags(@Nullable Instant since, @Nullable Instant until) {
   /** Parses the flags; errors name the flag. */
   public static TimeRangeFlags of(ParsedArguments parsed) throws CommandException {
     Instant until = instant(parsed, UNTIL, PointInTimeParser::parseEnd);
-    return new TimeRangeFlags(instant(parsed, SINCE, PointInTimeParser::parseStart), until == null ? null : until.plusNanos(1));
+    return new TimeRangeFlags(instant(parsed, SINCE, PointInTimeParser::parseStart),
+        until == null ? null : until.plusNanos(1));
   }
 
-  private static @Nullable Instant instant(ParsedArguments parsed, String flag, BiFunction<String, InstantSource, Instant> parse)
+  private static @Nullable Instant instant(ParsedArguments parsed, String flag,
+      BiFunction<String, InstantSource, Instant> parse)
       throws CommandException {
     if (!parsed.has(flag))
       return null;

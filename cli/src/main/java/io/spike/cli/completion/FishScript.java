@@ -23,9 +23,11 @@ final class FishScript {
     }
     script.append("    end\n  end\n  test \"$path\" = \"$argv[1]\"\nend\ncomplete -c spike -f\n");
     for (CompletionNode node : nodes) {
-      String completePrefix = "complete -c spike -n '__spike_at \"" + (node.path().isEmpty() ? "" : " " + node.path()) + "\"'";
+      String completePrefix = "complete -c spike -n '__spike_at \"" + (node.path().isEmpty() ? "" : " " + node.path())
+          + "\"'";
       for (CompletionNode.Word word : node.words()) {
-        script.append(completePrefix).append(" -a ").append(word.text()).append(description(word.summary())).append('\n');
+        script.append(completePrefix).append(" -a ").append(word.text()).append(description(word.summary()))
+            .append('\n');
       }
       for (Flag flag : node.flags()) {
         script.append(completePrefix);

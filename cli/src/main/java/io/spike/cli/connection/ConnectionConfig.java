@@ -55,7 +55,8 @@ public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses
   }
 
   private static Roles roles(Console console, @Nullable DevFile devCluster) {
-    return Roles.from(devCluster == null ? console.environment() : withDefaultTrustDomain(console, devCluster.trustRoot()));
+    return Roles
+        .from(devCluster == null ? console.environment() : withDefaultTrustDomain(console, devCluster.trustRoot()));
   }
 
   private static @Nullable DevFile developmentCluster(Console console) throws CommandException {

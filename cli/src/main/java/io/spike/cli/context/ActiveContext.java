@@ -57,7 +57,8 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       return new ActiveContext(null, console, List.of());
     ConfigFile config = ConfigFile.read(console);
     String name = config.selectedName("", console);
-    if (name.isEmpty() || (console.variable(CONTEXT_VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
+    if (name.isEmpty()
+        || (console.variable(CONTEXT_VARIABLE).isEmpty() && !hasCredential && isNearDevelopmentCluster(console)))
       return new ActiveContext(null, console, List.of());
     return applyAsDefaults(config.require(name).validated(), console);
   }

@@ -118,11 +118,14 @@ public final class EnvFile {
     while (offset < text.length() && (text.charAt(offset) == ' ' || text.charAt(offset) == '\t')) {
       offset++;
     }
-    if (keyMatcher.group().endsWith(":") && !isQuote(offset) && !text.startsWith("`", offset) && opensYamlStructure(begin))
+    if (keyMatcher.group().endsWith(":") && !isQuote(offset) && !text.startsWith("`", offset)
+        && opensYamlStructure(begin))
       throw syntaxError(begin,
           "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
               + "quote the value");
-    String value = text.startsWith("`", offset) ? parseBackticked() : isQuote(offset) ? parseQuoted() : parseUnquoted(offset > keyMatcher.end());
+    String value = text.startsWith("`", offset)
+        ? parseBackticked()
+        : isQuote(offset) ? parseQuoted() : parseUnquoted(offset > keyMatcher.end());
     if (value.indexOf('\0') >= 0)
       throw syntaxError(begin, "the value contains a NUL character");
     Integer before = lineByKey.put(key, line);

@@ -75,7 +75,8 @@ public final class ProcessExec {
         int _ = (int) unsetenv.invokeExact(arena.allocateFrom(variable));
       }
       for (Map.Entry<String, byte[]> variable : set.entrySet()) {
-        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), toCString(arena, variable.getValue()), 1);
+        int _ = (int) setenv.invokeExact(arena.allocateFrom(variable.getKey()), toCString(arena, variable.getValue()),
+            1);
       }
       for (int descriptor : openDescriptors()) {
         if (!inheritedDescriptors.contains(descriptor)) {

@@ -66,7 +66,8 @@ public final class SecretEnvironment implements AutoCloseable {
     String name = convertsNames ? toVariableName(key) : key;
     if (!NAME.matcher(name).matches())
       throw CommandException.usage("the key '" + key + "' of " + path
-          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to " + toVariableName(key) + ".");
+          + " is not a valid environment variable name; use " + ENV_NAMES + " to convert it to " + toVariableName(key)
+          + ".");
     Variable before = byName.put(name, new Variable(path, key, value));
     if (before == null)
       return;

@@ -168,8 +168,9 @@ final class AuditLogExporter {
         firstLost = middle;
       }
     }
-    notices.accept("the cluster was restored from a backup that ends at " + new Position(lastPosition.epoch(), lastInLog)
-        + "; sending all later entries, which have new positions");
+    notices
+        .accept("the cluster was restored from a backup that ends at " + new Position(lastPosition.epoch(), lastInLog)
+            + "; sending all later entries, which have new positions");
     return lastInLog + 1;
   }
 

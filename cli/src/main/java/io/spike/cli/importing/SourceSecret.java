@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param deletedVersions the versions whose values are not returned
  * @param hasVersionTimestamps whether the timestamps are per version; otherwise all are the secret's
  */
-record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> liveVersions, List<Long> deletedVersions, boolean hasVersionTimestamps) {
+record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> liveVersions, List<Long> deletedVersions,
+    boolean hasVersionTimestamps) {
 
   /** Throws {@link io.spike.client.SpikeException}; "not found" if no version is live. */
   static SourceSecret read(SpikeClient source, String path) {

@@ -57,7 +57,8 @@ public final class TenantImport extends ClusterVerb {
       HistoryFile historyFile = HistoryFile.open(historyFileName, console);
       try (historyFile;
           InputStream exportStream = new BufferedInputStream(
-              Progress.openFile(console.directory().resolve(exportFileName), console, dryRun ? "checking" : "importing"))) {
+              Progress.openFile(console.directory().resolve(exportFileName), console,
+                  dryRun ? "checking" : "importing"))) {
         // take() imports the file, and calls back with the result of each chunk.
         client.tenants().take(exportStream, sourceLogKey, dryRun, chunkResult -> {
           addToReport(chunkResult, report, console);

@@ -41,7 +41,8 @@ final class VaultImporter {
   /** Policies that every Vault has. */
   private static final Set<String> BUILT_IN_POLICIES = Set.of("default", "default-ceiling");
   /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
-  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
+  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified",
+      "cas_required");
   private static final int CONCURRENCY = 16;
   /** Each attempt lasts up to the client's timeout. */
   private static final int MAX_ATTEMPTS = 5;
@@ -193,7 +194,8 @@ final class VaultImporter {
   }
 
   /** Lists each mount's secrets before importing any, because two may map to the same destination path. */
-  private Map<String, List<String>> listSecretsByMount(List<VaultMount> mounts) throws IOException, InterruptedException {
+  private Map<String, List<String>> listSecretsByMount(List<VaultMount> mounts)
+      throws IOException, InterruptedException {
     Map<String, List<String>> names = new HashMap<>();
     for (VaultMount mount : mounts) {
       List<String> found = new ArrayList<>();
@@ -207,7 +209,8 @@ final class VaultImporter {
   }
 
   private void list(VaultMount mount, String folder, List<String> names) throws IOException, InterruptedException {
-    for (String name : source.list(VaultApi.encodePath(mount.path() + (mount.versioned() ? "metadata/" : "") + folder))) {
+    for (String name : source
+        .list(VaultApi.encodePath(mount.path() + (mount.versioned() ? "metadata/" : "") + folder))) {
       if (name.equals("/")) {
         // Servers and proxies merge repeated slashes, so listing this folder would never end.
         report.skip("folder " + mount.path() + folder + name, "Vault's API cannot address an empty path segment");
@@ -374,7 +377,8 @@ final class VaultImporter {
   private void importValues(String targetPath, long number, RawJson data, Instant versionCreated, Instant created,
       long maxVersions) {
     try (data;
-        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, versionCreated,
+        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null,
+            versionCreated,
             created, maxVersions,
             data.bytes(), false, dryRun)) {
       boolean imported = sendWithRetries(request);
@@ -425,7 +429,8 @@ final class VaultImporter {
   /**
    * Imports metadata before versions, so that an interrupted import is not mistaken for local changes, which are kept.
    */
-  private void importMetadata(String targetPath, VaultMetadataDiff difference) throws IOException, InterruptedException {
+  private void importMetadata(String targetPath, VaultMetadataDiff difference)
+      throws IOException, InterruptedException {
     if (!difference.unappliedFields().isEmpty()) {
       skipSecret(targetPath,
           "its metadata in the source has " + difference.unappliedFields()
@@ -500,7 +505,8 @@ final class VaultImporter {
       Set<String> skipReasons) {
     String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
     String end = grant.isPrefix() ? "*" : "";
-    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end, role.spiffeIdPattern(),
+    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end,
+        role.spiffeIdPattern(),
         "^" + VaultRoles.escapeRegex(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(),
         OptionalLong.of(0));
     if (grant.isPrefix() && ("tenants/".startsWith(targetPath) || "spike/system/".startsWith(targetPath))

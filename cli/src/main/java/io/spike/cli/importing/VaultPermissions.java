@@ -37,7 +37,8 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
 
     private boolean covers(VaultRule other, List<String> required) {
       return isPrefix && other.path().startsWith(path) && required.stream()
-          .allMatch(permission -> permissions.contains(permission) || (permission.equals("put") && permissions.contains("write")));
+          .allMatch(permission -> permissions.contains(permission)
+              || (permission.equals("put") && permissions.contains("write")));
     }
   }
 
@@ -84,13 +85,18 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   private List<String> permissions(String mount, boolean versioned, VaultRule target, Consumer<String> onSkipped) {
     String data = mount + (versioned ? "data/" : "");
     String metadata = mount + (versioned ? "metadata/" : "");
-    boolean canList = target.isPrefix() && isAllowedOnAllPaths(metadata, target, "list") && !isFolderListingDenied(metadata + target.path());
+    boolean canList = target.isPrefix() && isAllowedOnAllPaths(metadata, target, "list")
+        && !isFolderListingDenied(metadata + target.path());
     boolean canRead = isAllowedOnAllPaths(data, target, "read");
-    boolean canCreateOrUpdate = isAllowedOnAllPaths(data, target, "create") || isAllowedOnAllPaths(data, target, "update");
-    boolean canCreateAndUpdate = isAllowedOnAllPaths(data, target, "create") && isAllowedOnAllPaths(data, target, "update");
+    boolean canCreateOrUpdate = isAllowedOnAllPaths(data, target, "create")
+        || isAllowedOnAllPaths(data, target, "update");
+    boolean canCreateAndUpdate = isAllowedOnAllPaths(data, target, "create")
+        && isAllowedOnAllPaths(data, target, "update");
     boolean hasFullWrite = canCreateAndUpdate && isAllowedOnAllPaths(data, target, "delete")
-        && isAllowedOnAllPaths(metadata, target, "delete") && isAllowedOnAllPaths(metadata, target, "update") && (!versioned
-            || isAllowedOnAllPaths(mount + "delete/", target, "update") && isAllowedOnAllPaths(mount + "undelete/", target, "update")
+        && isAllowedOnAllPaths(metadata, target, "delete") && isAllowedOnAllPaths(metadata, target, "update")
+        && (!versioned
+            || isAllowedOnAllPaths(mount + "delete/", target, "update")
+                && isAllowedOnAllPaths(mount + "undelete/", target, "update")
                 && isAllowedOnAllPaths(mount + "destroy/", target, "update"));
     List<String> permissions = new ArrayList<>();
     if (canRead && (canList || !target.isPrefix())) {

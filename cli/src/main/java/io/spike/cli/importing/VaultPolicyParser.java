@@ -45,7 +45,8 @@ final class VaultPolicyParser {
 
   /** The top-level fields; throws {@link IllegalArgumentException} for any other syntax. */
   static List<Field> parse(String policy) {
-    VaultPolicyParser syntax = new VaultPolicyParser(policy.stripLeading().startsWith("{") ? policy : "{" + policy + "\n}");
+    VaultPolicyParser syntax = new VaultPolicyParser(
+        policy.stripLeading().startsWith("{") ? policy : "{" + policy + "\n}");
     if (syntax.parseValue(0) instanceof Block block && syntax.tokenIndex == syntax.tokens.size()) {
       return block.fields;
     }

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 final class VaultRoles {
 
   /** Fields that name the caller or the policies, or that do not restrict which holders of a SPIFFE ID can log in. */
-  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("allowed_uri_sans", "bound_subject", "certificate", "role_type",
+  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("allowed_uri_sans", "bound_subject", "certificate",
+      "role_type",
       "policies", "token_policies", "token_no_default_policy", "display_name", "alias_metadata",
       "allowed_metadata_extensions", "ttl", "max_ttl", "period", "num_uses", "token_ttl", "token_max_ttl",
       "token_explicit_max_ttl", "token_period", "token_num_uses", "token_type", "user_claim", "user_claim_json_pointer",
@@ -45,7 +46,8 @@ final class VaultRoles {
       String kind = type.equals("cert") ? "certs" : type.equals("jwt") ? "role" : "";
       String path = "auth/" + VaultApi.encodePath(method.getKey()) + kind;
       for (String name : kind.isEmpty() ? List.<String>of() : source.list(path)) {
-        Map<String, RawJson> fields = source.read(path + "/" + VaultApi.encodePath(name)).orElse(RawJson.NULL).members();
+        Map<String, RawJson> fields = source.read(path + "/" + VaultApi.encodePath(name)).orElse(RawJson.NULL)
+            .members();
         List<String> ids = strings(fields, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
@@ -84,7 +86,8 @@ final class VaultRoles {
   }
 
   private static String pattern(List<String> ids, boolean allowsWildcards) {
-    List<String> patterns = ids.stream().map(id -> escapeRegex(id)).map(id -> allowsWildcards ? id.replace("\\*", ".*") : id)
+    List<String> patterns = ids.stream().map(id -> escapeRegex(id))
+        .map(id -> allowsWildcards ? id.replace("\\*", ".*") : id)
         .toList();
     return patterns.size() == 1 ? "^" + patterns.getFirst() + "$" : "^(" + String.join("|", patterns) + ")$";
   }

@@ -58,7 +58,8 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
       switch (field.key().toLowerCase(Locale.ROOT)) {
         case "capabilities" -> capabilities.addAll(texts(field.parseValue()));
         case "policy" ->
-          texts(field.parseValue()).forEach(name -> capabilities.addAll(LEGACY_CAPABILITIES.getOrDefault(name, Set.of(DENY))));
+          texts(field.parseValue())
+              .forEach(name -> capabilities.addAll(LEGACY_CAPABILITIES.getOrDefault(name, Set.of(DENY))));
         case "comment" -> {
           // Vault ignores it.
         }

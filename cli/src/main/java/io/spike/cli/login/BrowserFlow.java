@@ -24,11 +24,15 @@ final class BrowserFlow {
     String nonce = randomToken();
     String verifier = randomToken();
     boolean needsIssuerSpecificUri = provider.isUntrusted() && !provider.supportsIssParameter();
-    String path = needsIssuerSpecificUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.DEFAULT_PATH;
+    String path = needsIssuerSpecificUri
+        ? "/" + MixUpDefense.redirectSegment(provider.issuer())
+        : CallbackServer.DEFAULT_PATH;
     try (CallbackServer callback = CallbackServer.start(port, path, state)) {
-      String url = authorizationEndpoint + (authorizationEndpoint.getRawQuery() == null ? "?" : "&") + provider.encodeForm(Map.of("response_type", "code",
-          "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce, "code_challenge",
-          Pkce.challenge(verifier), "code_challenge_method", "S256"));
+      String url = authorizationEndpoint + (authorizationEndpoint.getRawQuery() == null ? "?" : "&")
+          + provider.encodeForm(Map.of("response_type", "code",
+              "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce,
+              "code_challenge",
+              Pkce.challenge(verifier), "code_challenge_method", "S256"));
       console.err().println("To log in, open this URL in a browser on this machine"
           + (provider.isUntrusted() ? ":" : ", or run 'spike login " + Login.DEVICE + "':"));
       console.err().println("  " + url);

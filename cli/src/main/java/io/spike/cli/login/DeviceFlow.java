@@ -34,10 +34,14 @@ final class DeviceFlow {
       throw CommandException
           .usage("the identity provider does not support the device flow; omit " + Login.DEVICE + ".");
     URI tokenEndpoint = provider.endpoint("token_endpoint");
-    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope())).requireSuccess();
-    Map<String, String> pollParameters = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code", "device_code",
+    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope()))
+        .requireSuccess();
+    Map<String, String> pollParameters = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code",
+        "device_code",
         grant.require("device_code"));
-    String uriField = grant.get("verification_uri_complete").isEmpty() ? "verification_uri" : "verification_uri_complete";
+    String uriField = grant.get("verification_uri_complete").isEmpty()
+        ? "verification_uri"
+        : "verification_uri_complete";
     console.err().println(
         "To log in, open this URL on any device, and enter or confirm the code " + grant.require("user_code") + ":");
     console.err().println("  " + OidcProvider.secureUrl(uriField, grant.require(uriField)));

@@ -97,7 +97,8 @@ public final class Login implements Verb {
   }
 
   /** The selected context, changed by flags and variables with the same precedence as in other commands. */
-  private static Context resolveContext(ParsedArguments parsed, GlobalOptions options, Console console) throws CommandException {
+  private static Context resolveContext(ParsedArguments parsed, GlobalOptions options, Console console)
+      throws CommandException {
     ConfigFile config = ConfigFile.read(console);
     String name = config.selectedName(options.context(), console);
     Context stored = config.getOrNew(name.isEmpty() ? DEFAULT_CONTEXT : name);
@@ -132,7 +133,8 @@ public final class Login implements Verb {
 
   private static LoginAnswer login(Context context, ParsedArguments parsed, CallOptions options, Console console)
       throws CommandException {
-    try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of()).open("")
+    try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of())
+        .open("")
         .with(options)) {
       String jwt = parsed.has(JWT_FILE)
           ? readJwt(parsed.value(JWT_FILE, ""), console)
@@ -160,7 +162,8 @@ public final class Login implements Verb {
     return jwt;
   }
 
-  private static String idToken(LoginOptionsAnswer settings, ParsedArguments parsed, Console console) throws CommandException {
+  private static String idToken(LoginOptionsAnswer settings, ParsedArguments parsed, Console console)
+      throws CommandException {
     try (OidcProvider provider = OidcProvider.discover(settings, console)) {
       return parsed.has(DEVICE)
           ? DeviceFlow.idToken(provider, console, Thread::sleep)

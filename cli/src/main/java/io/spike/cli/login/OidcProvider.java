@@ -60,7 +60,8 @@ final class OidcProvider implements AutoCloseable {
     try {
       OAuthResponse metadata = send(client, HttpRequest.newBuilder(url)).requireSuccess();
       if (!metadata.get("issuer").equals(settings.issuer()))
-        throw providerError("its issuer is '" + metadata.get("issuer") + "', but Nexus expects '" + settings.issuer() + "'");
+        throw providerError(
+            "its issuer is '" + metadata.get("issuer") + "', but Nexus expects '" + settings.issuer() + "'");
       return new OidcProvider(client, settings, metadata);
     } catch (CommandException | InterruptedException e) {
       client.shutdownNow();

@@ -104,7 +104,8 @@ public final class OperatorImportCipherKey extends ClusterVerb {
     }
   }
 
-  private static void verifyKey(ParsedArguments parsed, Console console, CipherKeyText keyText) throws CommandException {
+  private static void verifyKey(ParsedArguments parsed, Console console, CipherKeyText keyText)
+      throws CommandException {
     if (!parsed.has(CHECK)) {
       if (keyText.combined()) {
         throw CommandException.usage("a key combined from shards must be verified; use " + CHECK

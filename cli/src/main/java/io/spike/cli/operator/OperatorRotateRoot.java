@@ -64,7 +64,8 @@ public final class OperatorRotateRoot extends ClusterVerb {
       risks.add("the recovery shards of root epoch " + key.epoch() + " were never exported, and a rotation discards "
           + "them: unless you run 'spike operator recover' first, backups of that epoch can never be restored");
     if (dropOldShards)
-      risks.add("after " + DROP_OLD_RECOVERY + ", nobody has valid recovery shards: a total outage loses all data until you run "
+      risks.add("after " + DROP_OLD_RECOVERY
+          + ", nobody has valid recovery shards: a total outage loses all data until you run "
           + "'spike operator recover'");
     return risks;
   }

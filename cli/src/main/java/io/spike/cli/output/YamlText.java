@@ -16,9 +16,10 @@ final class YamlText {
   private static final Pattern PLAIN = Pattern
       .compile("[A-Za-z0-9_./$^()+<;][A-Za-z0-9_./$^()+ @=~;<>!%&*|?\\\\:-]*+");
   /** Plain scalars that would be parsed as another type. */
-  private static final Pattern NON_STRING_SCALAR = Pattern.compile("(?i)<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|[-+]?\\.inf"
-      + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?|0b[01_]+|0o?[0-7_]+|0x[0-9a-f_]+"
-      + "|[0-9]+(:[0-5]?[0-9])+(\\.[0-9]*)?|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?");
+  private static final Pattern NON_STRING_SCALAR = Pattern
+      .compile("(?i)<<|=|null|true|false|yes|no|on|off|y|n|\\.nan|[-+]?\\.inf"
+          + "|[-+]?[0-9][0-9_]*(\\.[0-9_]*)?(e[-+]?[0-9]+)?|[-+]?\\.[0-9_]+(e[-+]?[0-9]+)?|0b[01_]+|0o?[0-7_]+|0x[0-9a-f_]+"
+          + "|[0-9]+(:[0-5]?[0-9])+(\\.[0-9]*)?|\\d{4}-\\d\\d?-\\d\\d?([Tt ].*)?");
 
   private static final int MIN_BLOCK_INDENT = 4;
 

@@ -120,7 +120,8 @@ public final class PolicyApply extends ClusterVerb {
   }
 
   /** Prints the simulation, and prompts if access would change or the simulation is incomplete. */
-  private static boolean simulateAndConfirm(SpikeClient client, ParsedArguments parsed, Console console, List<Difference> differences)
+  private static boolean simulateAndConfirm(SpikeClient client, ParsedArguments parsed, Console console,
+      List<Difference> differences)
       throws CommandException {
     return simulate(client, parsed, console, differences, new AuditGapCollector()) == ExitCode.OK
         || Confirmation.confirm(parsed, console, "Apply anyway?");
@@ -133,7 +134,8 @@ public final class PolicyApply extends ClusterVerb {
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
-    List<Effect> effects = PolicyChangeSimulator.fetchEffects(client, written, deleted, PolicyChangeSimulator.since(parsed), gaps);
+    List<Effect> effects = PolicyChangeSimulator.fetchEffects(client, written, deleted,
+        PolicyChangeSimulator.since(parsed), gaps);
     return PolicyChangeSimulator.print(console, Format.HUMAN, effects, gaps);
   }
 

@@ -45,7 +45,8 @@ final class PolicyArguments {
 
   /** The policy that the flags describe; throws with SPIKE's message if one is missing. */
   static PutPolicyRequest policy(ParsedArguments parsed) throws CommandException {
-    List<String> missing = ALL_FLAGS.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing").toList();
+    List<String> missing = ALL_FLAGS.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing")
+        .toList();
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
     return validatePolicy(parsed.value(NAME, ""), parsed.value(SPIFFE_ID_PATTERN, ""), parsed.value(PATH_PATTERN, ""),
@@ -57,7 +58,8 @@ final class PolicyArguments {
    *
    * @param errorPrefix an error prefix naming the source, ending in a colon; empty for the command line
    */
-  static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
+  static PutPolicyRequest validatePolicy(String name, String spiffeIdPattern, String pathPattern,
+      List<String> permissions,
       String errorPrefix) throws CommandException {
     List<String> distinctPermissions = new ArrayList<>();
     for (String permission : permissions) {
@@ -67,7 +69,8 @@ final class PolicyArguments {
     }
     @Nullable
     String error = Stream
-        .of(ValidationMessage.of(Validation.policyName(name)), ValidationMessage.of(Validation.spiffeIdPattern(spiffeIdPattern)),
+        .of(ValidationMessage.of(Validation.policyName(name)),
+            ValidationMessage.of(Validation.spiffeIdPattern(spiffeIdPattern)),
             ValidationMessage.of(Validation.pathPattern(pathPattern)))
         .map(ValidationMessage::text).filter(text -> !text.isEmpty()).findFirst()
         .orElse(null);

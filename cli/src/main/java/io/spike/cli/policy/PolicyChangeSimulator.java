@@ -45,7 +45,8 @@ final class PolicyChangeSimulator {
     return since == null ? Instant.now().minus(DEFAULT_WINDOW) : since;
   }
 
-  static List<Effect> fetchEffects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,
+  static List<Effect> fetchEffects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted,
+      Instant since,
       AuditGapCollector gaps) {
     Map<List<Object>, Effect> all = new LinkedHashMap<>();
     SimulateRequest request = new SimulateRequest(written, deleted, since, "");

@@ -72,7 +72,8 @@ public final class PolicyExplain extends ClusterVerb {
       out.println((response.allowed() ? "Allowed: " : "Denied: ") + response.reason()
           + (policy == null ? "" : ", written at " + policy.position()));
       response.near().forEach(closeMatch -> out.print("  policy " + closeMatch.policy().name() + " version "
-          + closeMatch.policy().version() + ", written at " + closeMatch.policy().position() + ", " + closeMatch.missing() + "\n"));
+          + closeMatch.policy().version() + ", written at " + closeMatch.policy().position() + ", "
+          + closeMatch.missing() + "\n"));
     });
   }
 }

@@ -36,7 +36,8 @@ public final class PolicySimulate extends ClusterVerb {
             Flag.value("FILE", "policy file, or directory of .yaml, .yml and .json files; repeatable", "-f", FILE)
                 .repeatable())
         .with(
-            Flag.value("NAME", "simulate deleting this policy; repeatable", PolicyChangeSimulator.WITHOUT).repeatable())));
+            Flag.value("NAME", "simulate deleting this policy; repeatable", PolicyChangeSimulator.WITHOUT)
+                .repeatable())));
   }
 
   @Override
@@ -48,12 +49,14 @@ public final class PolicySimulate extends ClusterVerb {
     List<String> deleted = parsed.values(PolicyChangeSimulator.WITHOUT);
     if (!parsed.has(FILE) && deleted.isEmpty())
       throw CommandException
-          .usage("specify changed policies with " + FILE + ", or deleted policies with " + PolicyChangeSimulator.WITHOUT + ".");
+          .usage("specify changed policies with " + FILE + ", or deleted policies with " + PolicyChangeSimulator.WITHOUT
+              + ".");
     List<PutPolicyRequest> written = parsed.has(FILE) ? read(parsed, console) : List.of();
     Instant since = PolicyChangeSimulator.since(parsed);
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
-      return PolicyChangeSimulator.print(console, format, PolicyChangeSimulator.fetchEffects(client, written, deleted, since, gaps), gaps);
+      return PolicyChangeSimulator.print(console, format,
+          PolicyChangeSimulator.fetchEffects(client, written, deleted, since, gaps), gaps);
     };
   }
 

@@ -82,7 +82,8 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
       List<String> droppedKeys = data == null ? List.of() : checkReplacement(data, cas);
       if (cas.isPresent() && cas.getAsLong() != old.version())
         throw new CommandException(ExitCode.CONFLICT, CallErrors.casFailureMessage(old.version()));
-      try (WriteTypedRequest request = new WriteTypedRequest(path, mergeAndValidate(old), data == null ? null : data.bytes(),
+      try (WriteTypedRequest request = new WriteTypedRequest(path, mergeAndValidate(old),
+          data == null ? null : data.bytes(),
           old.revision(), null, null)) {
         SecretInfo written = client.call(SecretEndpoints.WRITE_TYPED, request).secret();
         List<String> missing = flags.removalsMissingFrom(old.attributes());
@@ -94,7 +95,8 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
         return new WrittenVersion(written.version(), droppedKeys);
       } catch (SpikeException e) {
         if (e.outcomeUnknown())
-          throw FolderOperations.writeError(e, path, "The write may have been applied; check with 'spike secret metadata get'.");
+          throw FolderOperations.writeError(e, path,
+              "The write may have been applied; check with 'spike secret metadata get'.");
         if (e.kind() != SpikeException.Kind.CONFLICT || attempt == ATTEMPTS)
           throw CallErrors.of(e, false);
       }

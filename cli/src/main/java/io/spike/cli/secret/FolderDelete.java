@@ -32,7 +32,8 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
         client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.empty()));
       } catch (SpikeException e) {
         throw FolderOperations.stoppedAtError(
-            FolderOperations.writeError(e, path, path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
+            FolderOperations.writeError(e, path,
+                path + (e.outcomeUnknown() ? " may have been deleted." : " was not deleted.")),
             path, done, paths.size());
       }
       console.out().println("deleted " + path);

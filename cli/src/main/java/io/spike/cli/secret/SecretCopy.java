@@ -49,7 +49,8 @@ public final class SecretCopy extends ClusterVerb {
             "A destination that ends in a slash is a folder. Secrets that are already identical are skipped, so an",
             "interrupted command can be run again.",
             "\nExamples:\n  spike secret copy staging/db prod/db\n  spike secret copy -r staging prod --dry-run");
-    return command.with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
+    return command
+        .with(Flag.toggle(operationName() + " every secret in the folder <source>", "-r", FolderOperations.RECURSIVE))
         .with(Flag.toggle("write a new version and replace the metadata where the destination differs", OVERWRITE))
         .with(Flag.toggle("leave the destination's metadata as it is", NO_METADATA))
         .with(Flag.toggle("show what would be done and change nothing", FolderOperations.DRY_RUN));
@@ -81,7 +82,8 @@ public final class SecretCopy extends ClusterVerb {
     String to = FolderOperations.prefix(target);
     if (to.startsWith(from))
       throw CommandException.usage("cannot " + operationName() + " the folder " + from + " into itself.");
-    return client -> run(client, destinations(FolderOperations.listSecrets(client, from, _ -> false), from, to), parsed, console);
+    return client -> run(client, destinations(FolderOperations.listSecrets(client, from, _ -> false), from, to), parsed,
+        console);
   }
 
   private Map<String, String> destinations(List<String> sources, String from, String to) throws CommandException {
@@ -107,15 +109,18 @@ public final class SecretCopy extends ClusterVerb {
       transfers.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
     }
     List<String> conflicts = transfers.stream().filter(SecretCopyPlan::overwrites)
-        .map(transfer -> transfer.destination() + (transfer.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
+        .map(transfer -> transfer.destination()
+            + (transfer.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
           conflicts);
-    transfers.stream().filter(transfer -> transfer.sourceMetadata().newestVersion() > transfer.sourceMetadata().currentVersion())
+    transfers.stream()
+        .filter(transfer -> transfer.sourceMetadata().newestVersion() > transfer.sourceMetadata().currentVersion())
         .forEach(transfer -> console.notice("the newest version of " + transfer.source() + " is deleted, so version "
-            + transfer.sourceMetadata().currentVersion() + " is used; Vault clients will be able to read it at the destination"));
+            + transfer.sourceMetadata().currentVersion()
+            + " is used; Vault clients will be able to read it at the destination"));
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     for (int done = 0; done < transfers.size(); done++) {
       SecretCopyPlan transfer = transfers.get(done);
@@ -125,7 +130,9 @@ public final class SecretCopy extends ClusterVerb {
         if (!dryRun && isMove)
           transfer.deleteSource(client);
       } catch (CommandException e) {
-        throw parsed.has(FolderOperations.RECURSIVE) ? FolderOperations.stoppedAtError(e, transfer.source(), done, transfers.size()) : e;
+        throw parsed.has(FolderOperations.RECURSIVE)
+            ? FolderOperations.stoppedAtError(e, transfer.source(), done, transfers.size())
+            : e;
       }
       console.out().println(describe(transfer, dryRun));
       console.out().flush();

@@ -28,7 +28,8 @@ import java.util.OptionalLong;
  * @param withMetadata whether the destination gets the source's settings and attributes
  * @param identical whether the destination already has the values and that metadata, as after an interrupted run
  */
-record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata, ReadMetadataResponse destinationMetadata,
+record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
+    ReadMetadataResponse destinationMetadata,
     boolean withMetadata, boolean identical) {
 
   /** Changes nothing, and reads values only if the destination has some. */
@@ -37,10 +38,12 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     ReadMetadataResponse sourceMetadata = CurrentSecret.metadata(client, source);
     if (sourceMetadata.currentVersion() == 0)
       throw new CommandException(ExitCode.NOT_FOUND,
-          "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE + ".");
+          "Resource not found: " + source + " has no current version. For a folder, use " + FolderOperations.RECURSIVE
+              + ".");
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
-    SecretCopyPlan transfer = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata, false);
+    SecretCopyPlan transfer = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
+        false);
     transfer.checkAttributes();
     if (destinationMetadata.currentVersion() == 0 || transfer.changesMetadata())
       return transfer;
@@ -74,7 +77,8 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     SecretAttributes attributes = planned.secret().attributes();
     if (attributes.notBefore() == null && attributes.expirationDate() == null)
       return TypedSecret.read(client, path, planned.currentVersion());
-    try (CurrentSecret current = CurrentSecret.read(client, path).orElseThrow(() -> concurrentChangeError(path, "read"))) {
+    try (CurrentSecret current = CurrentSecret.read(client, path)
+        .orElseThrow(() -> concurrentChangeError(path, "read"))) {
       if (current.info().version() != planned.currentVersion())
         throw concurrentChangeError(path, "read");
       return new TypedSecret(path, new ReadJsonResponse(planned.currentVersion(), current.data().bytes(), null));
@@ -144,10 +148,12 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   private void writeWithAttributes(SpikeClient client, TypedSecret values) throws CommandException {
     // Copying the settings has changed the revision.
     SecretInfo latest = changesSettings() ? client.readMetadata(destination).secret() : destinationMetadata.secret();
-    if (latest.version() != destinationMetadata.currentVersion() || !latest.attributes().equals(destinationMetadata.secret().attributes()))
+    if (latest.version() != destinationMetadata.currentVersion()
+        || !latest.attributes().equals(destinationMetadata.secret().attributes()))
       throw concurrentChangeError(destination, "overwritten");
     byte[] data = values.json().isNull() ? RawJson.object(Map.of()) : values.json().bytes();
-    try (WriteTypedRequest request = new WriteTypedRequest(destination, resultingAttributes(), data, latest.revision(), null,
+    try (WriteTypedRequest request = new WriteTypedRequest(destination, resultingAttributes(), data, latest.revision(),
+        null,
         null)) {
       client.call(SecretEndpoints.WRITE_TYPED, request);
     }
@@ -171,10 +177,12 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   /** Deletes all versions, so that readers do not fall back to an older one. */
   void deleteSource(SpikeClient client) throws CommandException {
     try {
-      client.delete(new RemoveVersionsRequest(source, List.of(), true, OptionalLong.of(sourceMetadata.currentVersion())));
+      client
+          .delete(new RemoveVersionsRequest(source, List.of(), true, OptionalLong.of(sourceMetadata.currentVersion())));
     } catch (SpikeException e) {
       throw FolderOperations.writeError(e, source,
-          "Version " + sourceMetadata.currentVersion() + " of " + source + " was copied to " + destination + ", and the source "
+          "Version " + sourceMetadata.currentVersion() + " of " + source + " was copied to " + destination
+              + ", and the source "
               + (e.outcomeUnknown() ? "may have been deleted." : "was not deleted.")
               + (e.currentVersion().orElse(0) == 0 ? "" : " Use --overwrite to move its current version."));
     }

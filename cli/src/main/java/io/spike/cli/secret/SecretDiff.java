@@ -66,7 +66,8 @@ public final class SecretDiff extends ClusterVerb {
     return client -> {
       SpikeClient baselineClient = asOf == null ? client : client.with(client.options().withAsOf(asOf));
       try (TypedSecret to = TypedSecret.read(client, second, toVersion);
-          TypedSecret from = readBaseline(baselineClient, first, comparesWithPrevious ? previousVersion(client, to) : fromVersion,
+          TypedSecret from = readBaseline(baselineClient, first,
+              comparesWithPrevious ? previousVersion(client, to) : fromVersion,
               parsed.value(AS_OF, ""))) {
         List<KeyChange> changes = changes(from.members(), to.members());
         boolean showValues = parsed.has(SHOW_VALUES);

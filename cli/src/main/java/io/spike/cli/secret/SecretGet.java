@@ -77,7 +77,8 @@ public final class SecretGet extends ClusterVerb {
     String formatName = parsed.value(FORMAT, "");
     if (parsed.has(TYPED)) {
       parsed.rejectTogether(TYPED, RAW, BASE64, SecretEnvironment.ENV_NAMES);
-      return new TypedGet(paths, multiplePaths, version, key, TypedGet.format(formatName), parsed.value(OUT, ""), console);
+      return new TypedGet(paths, multiplePaths, version, key, TypedGet.format(formatName), parsed.value(OUT, ""),
+          console);
     }
     if (formatName.equals(ENV) || formatName.equals(DOTENV) || formatName.equals(DOCKER_ENV)) {
       if (parsed.has(RAW) || parsed.has(BASE64))
@@ -153,9 +154,11 @@ public final class SecretGet extends ClusterVerb {
     return parsed.has(OUT) ? OUT : parsed.has(RAW) ? RAW : BASE64;
   }
 
-  private static void checkRawOutputFlags(ParsedArguments parsed, @Nullable String key, Format format) throws CommandException {
+  private static void checkRawOutputFlags(ParsedArguments parsed, @Nullable String key, Format format)
+      throws CommandException {
     if (key == null)
-      throw CommandException.usage(rawOutputFlag(parsed) + " applies to a single value; specify its key after the path.");
+      throw CommandException
+          .usage(rawOutputFlag(parsed) + " applies to a single value; specify its key after the path.");
     if (format != Format.HUMAN)
       throw CommandException.usage(rawOutputFlag(parsed) + " cannot be used with another output format.");
   }

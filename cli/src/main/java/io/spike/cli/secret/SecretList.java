@@ -71,7 +71,8 @@ public final class SecretList extends ClusterVerb {
       return SecretSearch.of(folder, parsed, console);
     }
     boolean deleted = parsed.has(DELETED);
-    ListNamesRequest request = new ListNamesRequest(isFind ? "" : folder, recursive, isFind ? argument : "", deleted, "", 0);
+    ListNamesRequest request = new ListNamesRequest(isFind ? "" : folder, recursive, isFind ? argument : "", deleted,
+        "", 0);
     Renderer renderer = new Renderer(console.out(), Format.of(parsed));
     return client -> {
       if (!print(client, request, renderer, console) && arguments.isEmpty()) {

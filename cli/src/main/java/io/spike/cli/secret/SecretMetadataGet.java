@@ -111,7 +111,8 @@ public final class SecretMetadataGet extends ClusterVerb {
         fields.add("expiryTime", version.expiryTime());
       versions.put(version.number(), fields);
     }
-    Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion()).add("oldestVersion", oldestVersion)
+    Fields metadata = new Fields(naming).add("currentVersion", details.currentVersion())
+        .add("oldestVersion", oldestVersion)
         .add("createdTime", details.createdTime()).add("updatedTime", details.updatedTime())
         .add("maxVersions", details.maxVersions())
         .add("readTime", details.readTime());

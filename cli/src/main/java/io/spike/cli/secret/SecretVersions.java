@@ -50,7 +50,8 @@ public final class SecretVersions extends ClusterVerb {
           "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
               + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
-          .with(Flag.toggle("delete all versions of every secret in the folder <path>", "-r", FolderOperations.RECURSIVE))
+          .with(
+              Flag.toggle("delete all versions of every secret in the folder <path>", "-r", FolderOperations.RECURSIVE))
           .with(Flag.toggle("with -r, list the secrets and delete nothing", FolderOperations.DRY_RUN));
       case UNDELETE -> Command.named("undelete", "<path>", "Restore deleted versions of a secret.",
           "Without -v, restores the newest deleted version if the secret has no live version." + "\n\nExample:"

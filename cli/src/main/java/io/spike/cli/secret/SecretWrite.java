@@ -125,7 +125,8 @@ public final class SecretWrite extends ClusterVerb {
     };
   }
 
-  private static Call writeWithAttributes(String path, byte[] json, AttributeFlags flags, OptionalLong cas, Console console) {
+  private static Call writeWithAttributes(String path, byte[] json, AttributeFlags flags, OptionalLong cas,
+      Console console) {
     return client -> {
       try (RawJson data = RawJson.of(json)) {
         AttributeUpdate.WrittenVersion written = new AttributeUpdate(client, path, flags, console).writeWith(data, cas);

@@ -31,7 +31,8 @@ record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable 
   }
 
   /** The caller closes it. With {@code includePathInError}, an error names the path, because there are several. */
-  static SecretValues get(SpikeClient client, String path, long version, boolean includePathInError) throws CommandException {
+  static SecretValues get(SpikeClient client, String path, long version, boolean includePathInError)
+      throws CommandException {
     try {
       SecretValues values = client.get(path, version);
       if (values == null)
@@ -53,9 +54,10 @@ record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable 
       return new CommandException(ExitCode.DENIED, "Unauthorized access: " + path
           + ". For the reason, an administrator can run: spike why " + ShellWord.of(e.requestId()));
     CommandException failure = CallErrors.of(e, false);
-    return CallErrors.hasDenialReason(e) || e.kind() == SpikeException.Kind.CLOSED || e.kind() == SpikeException.Kind.GONE
-        ? new CommandException(failure.exitCode(), path + ": " + failure.getMessage())
-        : failure;
+    return CallErrors.hasDenialReason(e) || e.kind() == SpikeException.Kind.CLOSED
+        || e.kind() == SpikeException.Kind.GONE
+            ? new CommandException(failure.exitCode(), path + ": " + failure.getMessage())
+            : failure;
   }
 
   /** The value of a key; throws with SPIKE's message if it is missing. */

@@ -129,7 +129,8 @@ final class ValueReader {
 
   private byte[] readStdinValue(String key) throws CommandException {
     claimStdin(key);
-    Optional<byte[]> promptInput = console.readHiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
+    Optional<byte[]> promptInput = console
+        .readHiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
     if (promptInput.isPresent())
       return readText(key, raw ? promptInput.get() : withoutEmptyLines(promptInput.get()));
     if (console.isStdinTerminal())

@@ -28,7 +28,8 @@ final class AdmissionInspection {
 
   private AdmissionInspection(Kubectl kubectl, Namespaces namespaces) throws CommandException {
     this.kubectl = kubectl;
-    soleTenants = namespaces.tenantNamespaces().stream().filter(Namespace::isSoleTenant).map(Namespace::tenant).distinct()
+    soleTenants = namespaces.tenantNamespaces().stream().filter(Namespace::isSoleTenant).map(Namespace::tenant)
+        .distinct()
         .toList();
     installedTypes = kubectl.existingNames("customresourcedefinitions.apiextensions.k8s.io",
         Stream.concat(Stream.of(ASSIGN, VALIDATING_POLICIES, MUTATING_POLICIES),

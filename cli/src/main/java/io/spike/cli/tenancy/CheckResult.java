@@ -25,8 +25,9 @@ record CheckResult(String id, String category, int level, List<String> violation
   static int report(PrintStream out, Format format, List<CheckResult> results) {
     new Renderer(out, format).print(results.stream().map(CheckResult::fields).toList(), () -> {
       Table table = new Table("ID", "CATEGORY", "LEVEL", "RESULT", "FINDINGS");
-      results.forEach(result -> table.row(result.id, result.category, Integer.toString(result.level), result.statusLabel(),
-          String.join(", ", result.violations)));
+      results
+          .forEach(result -> table.row(result.id, result.category, Integer.toString(result.level), result.statusLabel(),
+              String.join(", ", result.violations)));
       table.print(out);
       results.stream().filter(result -> !result.violations.isEmpty())
           .forEach(result -> out.print("\n" + result.id + ": " + result.advice + "\n"));
@@ -42,6 +43,7 @@ record CheckResult(String id, String category, int level, List<String> violation
 
   private Fields fields() {
     return new Fields().add("id", id).add("category", category).add("level", Integer.toString(level))
-        .add("result", statusLabel()).add("what", String.join(", ", violations)).add("advice", violations.isEmpty() ? "" : advice);
+        .add("result", statusLabel()).add("what", String.join(", ", violations))
+        .add("advice", violations.isEmpty() ? "" : advice);
   }
 }

@@ -28,7 +28,8 @@ final class GatekeeperMutations {
     List<String> names = names(tenant);
     String requirement = "{key: %s, operator: In, values: [%s]}".formatted(Labels.TENANT, quoted(tenant));
     return assignManifest(names.get(0), tenant, NODE_SELECTOR_TERMS, "[{matchExpressions: [" + requirement + "]}]")
-        + assignManifest(names.get(1), tenant, NODE_SELECTOR_TERMS + "[matchExpressions: *].matchExpressions" + TENANT_KEY_SELECTOR, requirement)
+        + assignManifest(names.get(1), tenant,
+            NODE_SELECTOR_TERMS + "[matchExpressions: *].matchExpressions" + TENANT_KEY_SELECTOR, requirement)
         + assignManifest(names.get(2), tenant, "spec.tolerations" + TENANT_KEY_SELECTOR,
             "{key: %s, operator: Equal, value: %s, effect: NoSchedule}".formatted(Labels.TENANT, quoted(tenant)));
   }

@@ -28,7 +28,8 @@ final class IssuerChecks {
     checks.fetchWarnings(client, "");
     tenants.forEach(tenant -> checks.fetchWarnings(client, tenant.name()));
     return List.of(
-        new CheckResult("issuer-open-to-outsiders", CATEGORY, 1, checks.issuersWithWarning(IssuerWarning.OPEN_TO_OUTSIDERS),
+        new CheckResult("issuer-open-to-outsiders", CATEGORY, 1,
+            checks.issuersWithWarning(IssuerWarning.OPEN_TO_OUTSIDERS),
             "bind a claim that names your organization with 'spike auth issuer update'" + DETAILS_ADVICE),
         advisory("issuer-without-bound-claim", checks.issuersWithWarning(IssuerWarning.NO_BOUND_CLAIM),
             "unless only your organization uses the issuer, bind a claim" + DETAILS_ADVICE),

@@ -63,7 +63,8 @@ final class Kubectl {
     Process process = start(resource, arguments);
     CompletableFuture<Process> exit = process.onExit().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((_, _) -> kill(process));
-    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> readStderr(process), Thread::startVirtualThread);
+    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> readStderr(process),
+        Thread::startVirtualThread);
     boolean printedList = false;
     boolean valid = true;
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), process.getInputStream())) {

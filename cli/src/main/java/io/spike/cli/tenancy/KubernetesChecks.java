@@ -35,18 +35,22 @@ final class KubernetesChecks {
     NetworkInspection network = new NetworkInspection(kubectl, namespaces, addresses);
     RbacInspection rbac = new RbacInspection(kubectl, namespaces, spikePods, operators);
     List<CheckResult> results = new ArrayList<>(List.of(
-        new CheckResult("namespace-without-quota", FAIRNESS, 1, quotas.withoutCpuAndMemoryLimit(), APPLY_MANIFESTS_ADVICE),
+        new CheckResult("namespace-without-quota", FAIRNESS, 1, quotas.withoutCpuAndMemoryLimit(),
+            APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-allows-preemption", FAIRNESS, 1, quotas.allowingPreemption(),
             APPLY_MANIFESTS_ADVICE + ", and give SPIKE a priority class above those in --priority-class"),
-        new CheckResult("namespace-allows-cross-affinity", FAIRNESS, 1, quotas.allowingCrossNamespaceAffinity(), APPLY_MANIFESTS_ADVICE),
+        new CheckResult("namespace-allows-cross-affinity", FAIRNESS, 1, quotas.allowingCrossNamespaceAffinity(),
+            APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-without-limit-range", FAIRNESS, 1,
-            namespaces.tenantNamespacesWithout(kubectl, "limitranges", KubernetesChecks::setsDefaults), APPLY_MANIFESTS_ADVICE),
+            namespaces.tenantNamespacesWithout(kubectl, "limitranges", KubernetesChecks::setsDefaults),
+            APPLY_MANIFESTS_ADVICE),
         new CheckResult("namespace-without-pod-security", ISOLATION, 1,
             namespaces.tenantNamespaces().stream()
                 .filter(namespace -> !"restricted".equals(namespace.labels().get(Labels.POD_SECURITY)))
                 .map(Namespace::name).toList(),
             "kubectl label --overwrite namespace NAME " + Labels.POD_SECURITY + "=restricted"),
-        new CheckResult("namespace-without-default-deny", ISOLATION, 1, network.withoutDefaultDeny(), APPLY_MANIFESTS_ADVICE),
+        new CheckResult("namespace-without-default-deny", ISOLATION, 1, network.withoutDefaultDeny(),
+            APPLY_MANIFESTS_ADVICE),
         new CheckResult("network-policy-open-ingress", ISOLATION, 1, network.openIngress(),
             "select the namespaces that may connect, or exclude the pod network from the ipBlock"),
         new CheckResult("binding-to-everyone", ISOLATION, 1, rbac.bindingsToEveryone(),

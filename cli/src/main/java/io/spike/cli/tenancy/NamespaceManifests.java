@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  * @param priorityClasses those that pods may use
  * @param spikeNamespace where Nexus runs
  */
-record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins, List<String> viewers,
+record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins,
+    List<String> viewers,
     Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, boolean soleTenant) {
 
   private static final String RBAC = "rbac.authorization.k8s.io";

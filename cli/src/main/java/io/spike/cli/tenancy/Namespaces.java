@@ -37,7 +37,8 @@ final class Namespaces {
   }
 
   /** The names of the tenants' namespaces in which no object of the resource type is {@code sufficient}. */
-  List<String> tenantNamespacesWithout(Kubectl kubectl, String resource, Predicate<KubeObject> sufficient) throws CommandException {
+  List<String> tenantNamespacesWithout(Kubectl kubectl, String resource, Predicate<KubeObject> sufficient)
+      throws CommandException {
     Set<String> covered = new HashSet<>();
     kubectl.forEach(resource, object -> {
       if (sufficient.test(object))

@@ -61,7 +61,8 @@ final class NetworkInspection {
     if (spec.texts("policyTypes").contains("Egress")) {
       if (allPods)
         egressDenied.add(namespace.name());
-      if (spec.list("egress").stream().anyMatch(rule -> coversAllPorts(rule) && isOpen(rule.list("to"), namespace.tenant())))
+      if (spec.list("egress").stream()
+          .anyMatch(rule -> coversAllPorts(rule) && isOpen(rule.list("to"), namespace.tenant())))
         openEgress.add(policy.qualifiedName());
     }
   }

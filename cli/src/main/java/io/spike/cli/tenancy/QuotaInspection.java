@@ -63,7 +63,8 @@ final class QuotaInspection {
 
   /** A quota applies only to the pods that match all of its scopes. */
   private boolean forbidsPods(String namespace, Predicate<Scope> matches) {
-    return zeroPodQuotaScopes.getOrDefault(namespace, List.of()).stream().anyMatch(scopes -> scopes.stream().allMatch(matches));
+    return zeroPodQuotaScopes.getOrDefault(namespace, List.of()).stream()
+        .anyMatch(scopes -> scopes.stream().allMatch(matches));
   }
 
   private void inspect(KubeObject quota) {

@@ -55,7 +55,8 @@ final class RbacInspection {
         return new Subject("ServiceAccount", homeNamespace + "/" + name, homeNamespace);
       }
       String[] parts = name.split(":", -1);
-      boolean isServiceAccount = name.startsWith("system:serviceaccount:") || name.startsWith("system:serviceaccounts:");
+      boolean isServiceAccount = name.startsWith("system:serviceaccount:")
+          || name.startsWith("system:serviceaccounts:");
       return new Subject(subject.text("kind"), name, isServiceAccount ? parts[2] : "");
     }
 
@@ -84,7 +85,8 @@ final class RbacInspection {
     grants.forEach((subject, granted) -> {
       if (EVERYONE.contains(subject.name)) {
         report(bindingsToEveryone, subject, granted, _ -> true);
-      } else if (!subject.homeNamespace.isEmpty() || !(operators.contains(subject.name) || subject.name.startsWith("system:"))) {
+      } else if (!subject.homeNamespace.isEmpty()
+          || !(operators.contains(subject.name) || subject.name.startsWith("system:"))) {
         inspect(subject, granted);
       }
     });
@@ -136,12 +138,14 @@ final class RbacInspection {
       report(bindingsAcrossTenants, subject, granted,
           grant -> grant.namespace.hasTenant() && !grant.namespace.tenant().equals(homeNamespace.tenant()));
     report(bindingsOutsideTenant, subject, granted, grant -> !grant.namespace.hasTenant());
-    report(bindingsThatChangeIsolation, subject, granted, grant -> grant.namespace.hasTenant() && grant.access == Access.ISOLATION);
+    report(bindingsThatChangeIsolation, subject, granted,
+        grant -> grant.namespace.hasTenant() && grant.access == Access.ISOLATION);
     report(bindingsThatControlSpike, subject, granted,
         grant -> grant.namespace.hasTenant() && spikePods.hasPodIn(grant.namespace) && grant.access != Access.READ);
   }
 
-  private static void report(List<String> findings, Subject subject, List<Grant> granted, Predicate<Grant> isViolation) {
+  private static void report(List<String> findings, Subject subject, List<Grant> granted,
+      Predicate<Grant> isViolation) {
     List<String> bindings = granted.stream().filter(isViolation).map(Grant::binding).toList();
     if (!bindings.isEmpty())
       findings.add(subject.label() + " through " + String.join(" and ", bindings));

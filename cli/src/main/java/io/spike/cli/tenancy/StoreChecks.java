@@ -19,9 +19,11 @@ final class StoreChecks {
     // An erased tenant serves no requests and cannot be changed.
     List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))
         .toList();
-    StoreIsolationCheck.StoreState storeState = new StoreIsolationCheck.StoreState(client, trustDomain, tenants, findings(client, tenants));
+    StoreIsolationCheck.StoreState storeState = new StoreIsolationCheck.StoreState(client, trustDomain, tenants,
+        findings(client, tenants));
     Stream<CheckResult> results = Arrays.stream(StoreIsolationCheck.values()).filter(check -> check.level() <= level)
-        .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.findViolations(storeState), check.advice()));
+        .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.findViolations(storeState),
+            check.advice()));
     return Stream.concat(results, IssuerChecks.run(client, tenants).stream()).toList();
   }
 

@@ -47,9 +47,11 @@ enum StoreIsolationCheck {
       List<String> violations = new ArrayList<>();
       for (TenantDetails tenant : store.tenants) {
         List<String> paths = store.pathsToProbe(tenant);
-        for (String idPath : List.of("/tenant/" + store.otherTenantName(tenant) + "/workload/tenancy-check", "/tenancy-check")) {
+        for (String idPath : List.of("/tenant/" + store.otherTenantName(tenant) + "/workload/tenancy-check",
+            "/tenancy-check")) {
           store.describeAllowedAccess(idPath, paths, "read").ifPresent(violations::add);
-          store.describeAllowedAccess(idPath, paths, "write").or(() -> store.describeAllowedAccess(idPath, paths, "put")).ifPresent(violations::add);
+          store.describeAllowedAccess(idPath, paths, "write")
+              .or(() -> store.describeAllowedAccess(idPath, paths, "put")).ifPresent(violations::add);
         }
       }
       return violations;

@@ -43,8 +43,9 @@ public final class TenantManifests implements Verb {
 
         Example:
           spike tenant manifests acme --namespace acme-web --quota requests.cpu=4 | kubectl apply -f -""")
-        .with(Flag.value("NAME", "the default quota and permissions: " + String.join(", ", TenantProfile.ids()), PROFILE)
-            .withChoices(TenantProfile.ids()).withDefault(TenantProfile.ENTERPRISE.id()))
+        .with(
+            Flag.value("NAME", "the default quota and permissions: " + String.join(", ", TenantProfile.ids()), PROFILE)
+                .withChoices(TenantProfile.ids()).withDefault(TenantProfile.ENTERPRISE.id()))
         .with(Flag.value("NAME", "a namespace of the tenant; repeatable (default: <name>)", NAMESPACE).commaSeparated())
         .with(Flag.value("GROUP", "a Kubernetes group that manages workloads; repeatable (default: <name>-admins)",
             ADMIN_GROUP).repeatable())
@@ -84,7 +85,8 @@ public final class TenantManifests implements Verb {
     return ExitCode.OK;
   }
 
-  private static List<String> namespaces(ParsedArguments parsed, String tenant, String spikeNamespace) throws CommandException {
+  private static List<String> namespaces(ParsedArguments parsed, String tenant, String spikeNamespace)
+      throws CommandException {
     List<String> namespaces = parsed.has(NAMESPACE)
         ? parsed.values(NAMESPACE).stream().flatMap(list -> List.of(list.split(",", -1)).stream()).distinct().toList()
         : List.of(tenant);

@@ -49,7 +49,8 @@ public final class TenantAdvise implements Verb {
     return ExitCode.OK;
   }
 
-  private static boolean isYes(ParsedArguments parsed, Console console, String flag, String question) throws CommandException {
+  private static boolean isYes(ParsedArguments parsed, Console console, String flag, String question)
+      throws CommandException {
     String reply = parsed.has(flag) ? parsed.value(flag, "") : prompt(console, flag, question);
     return switch (reply) {
       case "yes", "y" -> true;

@@ -86,10 +86,12 @@ public final class TenantHoldKey extends ClusterVerb {
     return Integer.parseInt(text);
   }
 
-  private static void generateAndPrintShards(Console console, int threshold, int shardCount, SortedMap<Integer, byte[]> shardsByIndex)
+  private static void generateAndPrintShards(Console console, int threshold, int shardCount,
+      SortedMap<Integer, byte[]> shardsByIndex)
       throws CommandException {
     SecureRandom random = new SecureRandom();
-    try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.newShareSet(key, threshold, shardCount, random)) {
+    try (SecretBytes key = Shamir.newKey(random);
+        ShareSet shareSet = Shamir.newShareSet(key, threshold, shardCount, random)) {
       List<Shard> shards = shareSet.shards(key);
       for (Shard shard : shards) {
         byte[] text = ShardText.print(shard);

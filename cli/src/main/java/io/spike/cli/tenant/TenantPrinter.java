@@ -54,7 +54,9 @@ final class TenantPrinter {
 
   /** Prints usage and limits of one or all tenants. */
   static void printUsage(PrintStream out, List<TenantDetails> tenants, boolean showTenantColumn) {
-    Table table = showTenantColumn ? new Table("TENANT", "RESOURCE", "USED", "LIMIT") : new Table("RESOURCE", "USED", "LIMIT");
+    Table table = showTenantColumn
+        ? new Table("TENANT", "RESOURCE", "USED", "LIMIT")
+        : new Table("RESOURCE", "USED", "LIMIT");
     for (TenantDetails tenant : tenants) {
       for (TenantLimit limit : TenantLimit.values()) {
         String used = formatAmount(tenant.use(), limit);

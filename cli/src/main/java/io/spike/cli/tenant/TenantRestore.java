@@ -68,9 +68,11 @@ public final class TenantRestore extends ClusterVerb {
       if (parsed.has(DRY_RUN))
         return restorableCount == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
       if (restorableCount == 0 || !Confirmation.confirm(parsed, console,
-          "Roll back " + restorableCount + (restorableCount == 1 ? " secret" : " secrets") + " to " + plan.targetPosition + "?"))
+          "Roll back " + restorableCount + (restorableCount == 1 ? " secret" : " secrets") + " to "
+              + plan.targetPosition + "?"))
         return restorableCount == 0 ? ExitCode.CONFLICT : ExitCode.OK;
-      Plan result = sendPaged(client, new TenantRestoreRequest(plan.path, plan.targetPosition, plan.plannedAtPosition, "", false));
+      Plan result = sendPaged(client,
+          new TenantRestoreRequest(plan.path, plan.targetPosition, plan.plannedAtPosition, "", false));
       List<Change> conflicts = result.changes.stream().filter(change -> change.becomes() == Becomes.CONFLICT).toList();
       if (!conflicts.isEmpty())
         print(console, conflicts);

@@ -35,7 +35,8 @@ public final class TenantSeal extends ClusterVerb {
     };
   }
 
-  private static boolean isConfirmed(ParsedArguments parsed, Console console, TenantDetails tenant) throws CommandException {
+  private static boolean isConfirmed(ParsedArguments parsed, Console console, TenantDetails tenant)
+      throws CommandException {
     return tenant.shards() == 0 || tenant.state().equals("sealed") || Confirmation.warnAndConfirm(parsed, console,
         "unsealing tenant " + tenant.name() + " takes " + tenant.threshold() + " of its key holders' " + tenant.shards()
             + " shards, and its data is lost without them; if any are missing, run 'spike tenant hold-key' first");

@@ -76,7 +76,9 @@ public final class TenantShow extends ClusterVerb {
         TenantDetails tenant = client.tenants().get(names.getFirst());
         if (subcommand.equals("usage") && format == Format.HUMAN) {
           TenantPrinter.printUsage(console.out(), List.of(tenant), false);
-          List<Part> scopesWithLimits = STATES_WITH_KEYS.contains(tenant.state()) ? client.tenants().parts(tenant.name()) : List.of();
+          List<Part> scopesWithLimits = STATES_WITH_KEYS.contains(tenant.state())
+              ? client.tenants().parts(tenant.name())
+              : List.of();
           if (!scopesWithLimits.isEmpty()) {
             console.out().println();
             ScopeUsagePrinter.print(console.out(), format, scopesWithLimits);

@@ -81,15 +81,20 @@ public final class TenantSpireEntries implements Verb {
       throw CommandException.usage(PARENT_ID + ": " + e.getMessage() + ".");
     }
     PrintStream out = console.out();
-    for (RegistrationEntry entry : parsed.has(SHARED) ? sharedClusterEntries(tenant, folder) : dedicatedClusterEntries(tenant)) {
-      out.print(outputFormat.equals(YAML) ? toClusterSpiffeIdYaml(entry, namespace) : toSpireServerCommand(entry, trustDomain, parentId, namespace));
+    for (RegistrationEntry entry : parsed.has(SHARED)
+        ? sharedClusterEntries(tenant, folder)
+        : dedicatedClusterEntries(tenant)) {
+      out.print(outputFormat.equals(YAML)
+          ? toClusterSpiffeIdYaml(entry, namespace)
+          : toSpireServerCommand(entry, trustDomain, parentId, namespace));
     }
     return ExitCode.OK;
   }
 
   private static List<RegistrationEntry> dedicatedClusterEntries(String tenant) {
     String idPrefix = "/tenant/" + tenant;
-    return List.of(new RegistrationEntry(idPrefix + "/spike/nexus", "spike-nexus"), new RegistrationEntry(idPrefix + "/spike/keeper", "spike-keeper"),
+    return List.of(new RegistrationEntry(idPrefix + "/spike/nexus", "spike-nexus"),
+        new RegistrationEntry(idPrefix + "/spike/keeper", "spike-keeper"),
         new RegistrationEntry(idPrefix + "/spike/bootstrap", "spike-bootstrap"),
         new RegistrationEntry(idPrefix + "/spike/pilot/role/superuser", "spike-pilot"),
         // Separate accounts, because a command uses the first of several identities.
@@ -99,14 +104,17 @@ public final class TenantSpireEntries implements Verb {
 
   private static List<RegistrationEntry> sharedClusterEntries(String tenant, String folder) {
     String adminIdPath = "/spike/pilot/scope/tenants/" + tenant + (folder.isEmpty() ? "" : "/" + folder);
-    List<RegistrationEntry> adminAndAuditor = List.of(new RegistrationEntry(adminIdPath, "spike-pilot"), new RegistrationEntry(adminIdPath + "/role/auditor", "spike-auditor"));
+    List<RegistrationEntry> adminAndAuditor = List.of(new RegistrationEntry(adminIdPath, "spike-pilot"),
+        new RegistrationEntry(adminIdPath + "/role/auditor", "spike-auditor"));
     return folder.isEmpty()
-        ? List.of(adminAndAuditor.getFirst(), adminAndAuditor.getLast(), new RegistrationEntry("/tenant/" + tenant + "/admin", "admin"),
+        ? List.of(adminAndAuditor.getFirst(), adminAndAuditor.getLast(),
+            new RegistrationEntry("/tenant/" + tenant + "/admin", "admin"),
             new RegistrationEntry("/tenant/" + tenant + "/workload/default", "default"))
         : adminAndAuditor;
   }
 
-  private static String toSpireServerCommand(RegistrationEntry entry, String trustDomain, String parentId, String namespace) {
+  private static String toSpireServerCommand(RegistrationEntry entry, String trustDomain, String parentId,
+      String namespace) {
     return "spire-server entry create \\\n  -spiffeID " + ShellWord.of("spiffe://" + trustDomain + entry.spiffeIdPath)
         + " \\\n  -parentID " + ShellWord.of(parentId) + " \\\n  -selector " + ShellWord.of("k8s:ns:" + namespace)
         + " \\\n  -selector k8s:sa:" + entry.serviceAccount + "\n\n";
@@ -126,7 +134,8 @@ public final class TenantSpireEntries implements Verb {
               kubernetes.io/metadata.name: %s
           workloadSelectorTemplates:
             - "k8s:sa:%s"
-        """.formatted(entry.spiffeIdPath.substring(1).replaceAll("[/_]", "-").toLowerCase(java.util.Locale.ROOT), entry.spiffeIdPath,
+        """.formatted(entry.spiffeIdPath.substring(1).replaceAll("[/_]", "-").toLowerCase(java.util.Locale.ROOT),
+        entry.spiffeIdPath,
         Renderer.yaml(namespace).stripTrailing(), entry.serviceAccount);
   }
 }

@@ -60,7 +60,8 @@ public final class TenantUnseal extends ClusterVerb {
         ShardReader.readOne(console, "Shard of tenant " + name + ": "));
     while (!lastResponse.restored()) {
       Optional<RestoreRequest> next = ShardReader.promptOptional(console,
-          "Next shard (" + lastResponse.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
+          "Next shard (" + lastResponse.remaining()
+              + " still needed; press Enter to leave the rest to other key holders): ");
       if (next.isEmpty())
         break;
       lastResponse = submitShard(console, tenants, name, next.get());

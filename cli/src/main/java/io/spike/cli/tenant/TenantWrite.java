@@ -50,7 +50,8 @@ public final class TenantWrite extends ClusterVerb {
                 + "\n\nExample:"
                 + "\n  spike tenant update acme --part team-a --limit secrets=10")
             .with(
-                Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a", SCOPE_FOLDER));
+                Flag.value("FOLDER", "update the limits of this scope (a folder in the tenant), such as team-a",
+                    SCOPE_FOLDER));
     return Format.addTo(TenantArguments.addTo(command));
   }
 
@@ -79,7 +80,8 @@ public final class TenantWrite extends ClusterVerb {
       throw CommandException
           .usage(SCOPE_FOLDER + " requires at least one --limit and cannot be used with other tenant settings.");
     return client -> {
-      ScopeUsagePrinter.print(console.out(), format, List.of(client.tenants().limitPart(tenant, scope, flags.limits())));
+      ScopeUsagePrinter.print(console.out(), format,
+          List.of(client.tenants().limitPart(tenant, scope, flags.limits())));
       return ExitCode.OK;
     };
   }

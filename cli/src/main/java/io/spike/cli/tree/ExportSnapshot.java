@@ -79,10 +79,12 @@ final class ExportSnapshot {
     // A list across tenants would skip the sealed ones, whereas a list within one of them fails.
     ParallelRequests.map(tenants(), tenant -> listLiveSecrets(selection.folderOf(tenant)), found::addAll);
     if (selection.isEverything())
-      FolderOperations.listLiveSecrets(client, "").stream().filter(path -> !path.startsWith("tenants/")).forEach(found::add);
+      FolderOperations.listLiveSecrets(client, "").stream().filter(path -> !path.startsWith("tenants/"))
+          .forEach(found::add);
     List<SecretLocation> locations = found.stream().flatMap(path -> SecretTree.locate(path).stream()).toList();
     if (locations.size() < found.size())
-      console.notice("not exporting " + FolderOperations.formatSecretCount(found.size() - locations.size()) + " outside the hierarchy");
+      console.notice("not exporting " + FolderOperations.formatSecretCount(found.size() - locations.size())
+          + " outside the hierarchy");
     List<SecretLocation> selected = locations.stream().filter(selection::includes).toList();
     List<SecretTree.Secret> secrets = new ArrayList<>();
     try (Progress progress = Progress.start(console, "exporting", "secrets", selected.size())) {

@@ -47,7 +47,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     }
     try (CurrentSecret current = live.get()) {
       List<String> changedFields = differences(client, current, desired);
-      return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED, current.info(), desired, changedFields);
+      return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
+          current.info(), desired, changedFields);
     }
   }
 
@@ -108,7 +109,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
       if (e.kind() == SpikeException.Kind.NOT_FOUND && desired != null)
         throw new CommandException(ExitCode.NOT_FOUND,
             "The tenant of " + path + " does not exist; create it with 'spike tenant create'.");
-      throw FolderOperations.writeError(e, path, path + (e.outcomeUnknown() ? " may have been " : " was not ") + actionName() + ".");
+      throw FolderOperations.writeError(e, path,
+          path + (e.outcomeUnknown() ? " may have been " : " was not ") + actionName() + ".");
     }
   }
 

@@ -112,7 +112,8 @@ final class SecretReader {
       return;
     }
     // A request also nests the data one level deeper, so this finds what the server cannot parse.
-    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(json.readRawValue(field)).endObject()
+    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(json.readRawValue(field))
+        .endObject()
         .finish();
     try {
       RawJson parsed = RawJson.parse(wrapped);
@@ -126,7 +127,8 @@ final class SecretReader {
 
   private void readStringMap(Field object, Map<String, String> entries) {
     if (isSet())
-      json.readObject(object, entry -> entries.put(entry.name(), Objects.requireNonNullElse(json.readString(entry), "")));
+      json.readObject(object,
+          entry -> entries.put(entry.name(), Objects.requireNonNullElse(json.readString(entry), "")));
   }
 
   private void readTime(Field field) {

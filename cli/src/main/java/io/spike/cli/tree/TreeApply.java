@@ -80,41 +80,47 @@ public final class TreeApply extends ClusterVerb {
         progress.advance(1);
       });
       if (prune)
-        ParallelRequests.map(findUnlistedSecrets(client, tree, console), path -> PlannedSecretChange.prune(client, path), plan::add);
+        ParallelRequests.map(findUnlistedSecrets(client, tree, console),
+            path -> PlannedSecretChange.prune(client, path), plan::add);
     } catch (CommandException e) {
       throw e.withDetail("Nothing was changed.");
     }
     return plan;
   }
 
-  private static List<String> findUnlistedSecrets(SpikeClient client, SecretTree tree, Console console) throws CommandException {
+  private static List<String> findUnlistedSecrets(SpikeClient client, SecretTree tree, Console console)
+      throws CommandException {
     List<String> paths = new ArrayList<>();
     Set<String> comparedFolders = tree.secrets().stream().map(SecretTree.Secret::location)
         .flatMap(location -> Stream.of(SecretLocation.clusterFolder(location.tenant(), location.cluster()),
             namespaceFolder(location)))
         .collect(Collectors.toSet());
-    ParallelRequests.map(tree.pruneFolders(), folder -> Map.entry(folder, FolderOperations.listLiveSecrets(client, folder)), listing -> {
-      // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
-      if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
-        console.notice("nothing to prune in " + listing.getKey()
-            + ": no secrets that you may list were found; if you expected some, check your permissions and whether the tenant is sealed");
-      paths.addAll(listing.getValue());
-    });
+    ParallelRequests.map(tree.pruneFolders(),
+        folder -> Map.entry(folder, FolderOperations.listLiveSecrets(client, folder)), listing -> {
+          // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
+          if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
+            console.notice("nothing to prune in " + listing.getKey()
+                + ": no secrets that you may list were found; if you expected some, check your permissions and whether the tenant is sealed");
+          paths.addAll(listing.getValue());
+        });
     int found = paths.size();
     if (paths.removeIf(path -> SecretTree.locate(path).isEmpty()))
-      console.notice("not pruning " + FolderOperations.formatSecretCount(found - paths.size()) + " outside the hierarchy");
+      console
+          .notice("not pruning " + FolderOperations.formatSecretCount(found - paths.size()) + " outside the hierarchy");
     paths.removeAll(tree.secrets().stream().map(secret -> secret.location().path()).collect(Collectors.toSet()));
     return paths;
   }
 
   /** A file that was written for some namespaces, but is not marked as partial, would empty all others. */
-  private static boolean isConfirmed(ParsedArguments parsed, Console console, SecretTree tree, List<PlannedSecretChange> plan)
+  private static boolean isConfirmed(ParsedArguments parsed, Console console, SecretTree tree,
+      List<PlannedSecretChange> plan)
       throws CommandException {
     List<String> emptiedNamespaces = plan.stream().filter(change -> change.desired() == null)
         .flatMap(change -> SecretTree.locate(change.path()).stream()).filter(location -> !location.isGlobal())
         .map(TreeApply::namespaceFolder).filter(folder -> !tree.namespaces().contains(folder)).distinct().toList();
     return emptiedNamespaces.isEmpty() || Confirmation.warnAndConfirm(parsed, console,
-        PRUNE + " deletes all secrets in namespaces that the file does not name: " + String.join(", ", emptiedNamespaces)
+        PRUNE + " deletes all secrets in namespaces that the file does not name: "
+            + String.join(", ", emptiedNamespaces)
             + "; to keep them, add \"" + SecretTree.PARTIAL + "\": true to the cluster in the file");
   }
 
@@ -122,7 +128,8 @@ public final class TreeApply extends ClusterVerb {
     return SecretTree.namespaceFolder(location.tenant(), location.cluster(), location.namespace());
   }
 
-  private static int apply(SpikeClient client, List<PlannedSecretChange> plan, Console console) throws CommandException {
+  private static int apply(SpikeClient client, List<PlannedSecretChange> plan, Console console)
+      throws CommandException {
     List<PlannedSecretChange> done = new ArrayList<>();
     Consumer<PlannedSecretChange> report = change -> {
       done.add(change);
@@ -131,13 +138,16 @@ public final class TreeApply extends ClusterVerb {
     };
     try {
       // Prune only after all writes have succeeded, so that a renamed secret is never missing under both names.
-      ParallelRequests.map(plan.stream().filter(change -> change.desired() != null).toList(), change -> change.apply(client),
+      ParallelRequests.map(plan.stream().filter(change -> change.desired() != null).toList(),
+          change -> change.apply(client),
           report);
-      ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(), change -> change.apply(client),
+      ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(),
+          change -> change.apply(client),
           report);
     } catch (CommandException e) {
       throw e.withDetail("Stopped after " + done.stream().filter(PlannedSecretChange::isDrift).count() + " of "
-          + plan.stream().filter(PlannedSecretChange::isDrift).count() + " changes. Run the command again to continue.");
+          + plan.stream().filter(PlannedSecretChange::isDrift).count()
+          + " changes. Run the command again to continue.");
     }
     return ExitCode.OK;
   }

@@ -28,7 +28,8 @@ public final class TreeExport extends ClusterVerb {
   private static final String NAMESPACE = "--namespace";
   private static final String OUT = "--out";
   private static final String NOTHING_EXPORTED = "Nothing was exported.";
-  private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT + ", " + CLUSTER + " or "
+  private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT
+      + ", " + CLUSTER + " or "
       + NAMESPACE + ".";
 
   public TreeExport() {
@@ -64,7 +65,8 @@ public final class TreeExport extends ClusterVerb {
     String invalid = parsed.has(TENANT) ? Validation.tenantName(parsed.value(TENANT, "")) : null;
     if (invalid != null)
       throw CommandException.usage(TENANT + " " + invalid + ".");
-    ExportSelection selection = new ExportSelection(parsed.value(TENANT, ""), segment(parsed, CLUSTER), segment(parsed, NAMESPACE));
+    ExportSelection selection = new ExportSelection(parsed.value(TENANT, ""), segment(parsed, CLUSTER),
+        segment(parsed, NAMESPACE));
     String out = parsed.value(OUT, "");
     return client -> {
       byte[] file = export(client, selection, console);
@@ -98,7 +100,9 @@ public final class TreeExport extends ClusterVerb {
     } catch (SpikeException e) {
       throw CallErrors.of(e, false).withDetail(NOTHING_EXPORTED);
     } catch (CommandException e) {
-      throw e.withDetail(e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.UNAVAILABLE ? NOTHING_EXPORTED : NARROW_SELECTION_ADVICE);
+      throw e.withDetail(e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.UNAVAILABLE
+          ? NOTHING_EXPORTED
+          : NARROW_SELECTION_ADVICE);
     } finally {
       secrets.forEach(secret -> secret.data().close());
     }

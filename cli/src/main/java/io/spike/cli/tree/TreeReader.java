@@ -48,7 +48,8 @@ final class TreeReader {
     if (invalid != null) {
       json.reject(tenant, invalid);
     } else {
-      readSingleFieldObject(tenant, "clusters", all -> readPathSegments(all, cluster -> readCluster(tenant.name(), cluster)));
+      readSingleFieldObject(tenant, "clusters",
+          all -> readPathSegments(all, cluster -> readCluster(tenant.name(), cluster)));
     }
   }
 
@@ -59,7 +60,8 @@ final class TreeReader {
       switch (field.name()) {
         case "namespaces" -> readPathSegments(field, namespace -> {
           namespaceFolders.add(SecretTree.namespaceFolder(tenant, cluster.name(), namespace.name()));
-          readSingleFieldObject(namespace, "secrets", all -> readSecrets(all, tenant, cluster.name(), namespace.name()));
+          readSingleFieldObject(namespace, "secrets",
+              all -> readSecrets(all, tenant, cluster.name(), namespace.name()));
         });
         case SecretTree.PARTIAL -> {
           partial = json.isAtToken(JsonToken.VALUE_TRUE);

@@ -51,7 +51,8 @@ public final class Ui extends ClusterVerb {
       throw CommandException.usage(PORT + " must be a number from 0 to " + MAX_PORT + ".");
     return client -> {
       try (ConsoleProxy proxy = ConsoleProxy.start(Integer.parseInt(port), client)) {
-        console.notice("serving the console" + identitySuffix(client) + "; Ctrl-C ends the session. This link works once:");
+        console.notice(
+            "serving the console" + identitySuffix(client) + "; Ctrl-C ends the session. This link works once:");
         console.out().println(proxy.link());
         console.out().flush();
         if (!parsed.has(NO_BROWSER))

@@ -118,9 +118,11 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Format format, Change change) {
-    new Renderer(out, format).printRecord(RawJson.of(WatchCodecs.CHANGE.encode(change)), () -> out.println(change.position()
-        + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
-        + subject(change) + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining())));
+    new Renderer(out, format).printRecord(RawJson.of(WatchCodecs.CHANGE.encode(change)),
+        () -> out.println(change.position()
+            + "  " + change.time().truncatedTo(ChronoUnit.MILLIS) + "  " + change.kind() + "  "
+            + subject(change)
+            + change.versions().stream().map(version -> "  v" + version).collect(Collectors.joining())));
   }
 
   private static String subject(Change change) {

@@ -25,7 +25,8 @@ class AuditProofFileTest {
         (_, _) -> {
           throw new AssertionError("no connection is expected");
         });
-    assertThatThrownBy(() -> ProofFiles.write("proof", new byte[64 << 20], console)).isInstanceOf(CommandException.class)
+    assertThatThrownBy(() -> ProofFiles.write("proof", new byte[64 << 20], console))
+        .isInstanceOf(CommandException.class)
         .hasMessageContaining("'spike audit verify' reads at most 67108864");
     assertThat(directory).isEmptyDirectory();
   }

@@ -152,15 +152,16 @@ class AuditProofVerifierTest {
 
   @Test
   void proofOfEveryEntryCoveredByCheckpointVerifies() {
-    assertThat(genuine()).hasSize(9).allMatch(AuditProofVerifierTest::isProven).noneMatch(json -> json.contains("canary"));
+    assertThat(genuine()).hasSize(9).allMatch(AuditProofVerifierTest::isProven)
+        .noneMatch(json -> json.contains("canary"));
   }
 
   @Test
   void verifiedProofExposesAuditRecordAndLogPosition() throws UnprovenException {
     BundleVerifier.Proven proven = BundleVerifier.verify(log.json(SECRET).getBytes(UTF_8), key);
-    assertThat(proven.toAuditRecord()).isEqualTo(log.bundle(SECRET).record());
-    assertThat(proven.toAuditRecord().path()).isEqualTo("db/creds");
-    assertThat(proven.toAuditRecord().kind()).isEqualTo("SecretWritten");
+    assertThat(proven.record()).isEqualTo(log.bundle(SECRET).record());
+    assertThat(proven.record().path()).isEqualTo("db/creds");
+    assertThat(proven.record().kind()).isEqualTo("SecretWritten");
     assertThat(proven.sequence()).isEqualTo(SECRET);
     assertThat(proven.size()).isEqualTo(log.size());
     assertThat(proven.log()).isEqualTo(key.name());
@@ -234,7 +235,7 @@ class AuditProofVerifierTest {
     VerifierKey sampled = VerifierKey.parse(Files.readString(keyFile));
     byte[] genuine = Files.readAllBytes(SAMPLES.resolve("genuine.json"));
     byte[] forged = Files.readAllBytes(SAMPLES.resolve("forged.json"));
-    assertThat(BundleVerifier.verify(genuine, sampled).toAuditRecord().kind()).isEqualTo("SecretWritten");
+    assertThat(BundleVerifier.verify(genuine, sampled).record().kind()).isEqualTo("SecretWritten");
     assertThatThrownBy(() -> BundleVerifier.verify(forged, sampled)).isInstanceOf(UnprovenException.class)
         .hasMessage("the record does not match the entry");
     assertThat(python("@" + keyFile, List.of(genuine, forged))).containsExactly(true, false);

@@ -198,7 +198,8 @@ public final class TestAuditLog implements AutoCloseable {
     append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
     append(0, write("later"));
-    propose(store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(0, RetentionState.RecordKind.ANSWERS), List.of(sequence),
+    propose(store.expiredRecords().buildRemovalProposal(
+        new ExpiredRecords.Category(0, RetentionState.RecordKind.ANSWERS), List.of(sequence),
         SUPERUSER));
     sign();
   }
@@ -229,12 +230,15 @@ public final class TestAuditLog implements AutoCloseable {
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(
-        store.requestProposals().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN),
+        store.requestProposals().encrypt(pepsi,
+            new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN),
             "presented",
             clock + SECOND, store.state(), List.of(write("by-token"))));
-    propose(store.accessRecords().buildProposal(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
-        new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
-            "other", START, "api_not_found", 0, 2, clock, PRESENTER, LOGIN).encode())));
+    propose(store.accessRecords().buildProposal(pepsi, SUPERUSER, "nexus-3", START, 1,
+        List.of(record("tenants/pepsi/db/creds"),
+            new byte[0],
+            new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
+                "other", START, "api_not_found", 0, 2, clock, PRESENTER, LOGIN).encode())));
     sign();
   }
 
@@ -279,7 +283,8 @@ public final class TestAuditLog implements AutoCloseable {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
       pages.add(
-          new Prover(store).proveTenantHistory(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next,
+          new Prover(store).proveTenantHistory(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(),
+              size(), next,
               max));
     }
     return pages;
@@ -288,7 +293,8 @@ public final class TestAuditLog implements AutoCloseable {
   /** The proof of a span, as JSON. */
   public String span(long first, long last) {
     Prover prover = new Prover(store);
-    return new String(AuditCodecs.SPAN.encode(prover.proveSpan(first, last, prover.findSupportingEntries(first, last))), UTF_8);
+    return new String(AuditCodecs.SPAN.encode(prover.proveSpan(first, last, prover.findSupportingEntries(first, last))),
+        UTF_8);
   }
 
   public AuditBundle bundle(long sequence) {

@@ -27,7 +27,9 @@ class AuditExportBacklogTest {
       for (long next = 1; next <= ENTRIES || !backlog.pending().isEmpty();) {
         // Tenant 0 is never sealed.
         sealed[1 + random.nextInt(TENANTS - 1)] = next <= ENTRIES && random.nextBoolean();
-        SealedTenantBacklog current = random.nextInt(10) == 0 ? new SealedTenantBacklog(backlog.pending(), _ -> {}) : backlog;
+        SealedTenantBacklog current = random.nextInt(10) == 0
+            ? new SealedTenantBacklog(backlog.pending(), _ -> {})
+            : backlog;
         long end = Math.min(ENTRIES + 1, next + random.nextInt(6));
         sent.addAll(current.holdSealedEntries(page(log, sealed, next, end)));
         next = end;

@@ -31,11 +31,11 @@ public final class BundleVerifier {
    * @param head the signed tree head, which may also have other signatures
    * @param size the number of entries that the head covers
    * @param sequence the entry's sequence number
-   * @param toAuditRecord the entry in readable form, fully covered by the signature
+   * @param record the entry in readable form, fully covered by the signature
    * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer, also covered by the signature;
    *     otherwise empty
    */
-  public toAuditRecord Proven(String log, String head, long size, long sequence, AuditRecord toAuditRecord, String login) {
+  public record Proven(String log, String head, long size, long sequence, AuditRecord record, String login) {
 
     /** Creates a result without a login. */
     public Proven(String log, String head, long size, long sequence, AuditRecord record) {

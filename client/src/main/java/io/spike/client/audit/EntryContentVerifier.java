@@ -72,7 +72,9 @@ final class EntryContentVerifier {
     AuditRecord record = BundleVerifier.toAuditRecord(stored, descriptor);
     boolean hasAccessRecords = stored.kind() == ACCESS_RECORDED;
     records.add(new Numbered(stored.sequence(), hasAccessRecords ? -1 : 0, record,
-        hasText ? PolicySummary.of(BundleVerifier.verifiedContent(parts.get(1), PolicySummary.PAYLOAD_NUMBER, stored)) : "",
+        hasText
+            ? PolicySummary.of(BundleVerifier.verifiedContent(parts.get(1), PolicySummary.PAYLOAD_NUMBER, stored))
+            : "",
         descriptor == null ? "" : descriptor.login()));
     if (hasAccessRecords) {
       AccessRange found = AccessRange.of(entry.entry());
@@ -141,10 +143,12 @@ final class EntryContentVerifier {
       byte[] number = ByteBuffer.allocate(8).putLong(first + leaves.size()).array();
       byte[] salt = Sha256.of(SALT_LABEL, entry.seed(), number);
       byte[] length = ByteBuffer.allocate(4).putInt(accessRecord.length).array();
-      leaves.put((long) leaves.size(), Sha256.of(new byte[]{0}, Sha256.of(COMMITMENT_PREFIX, salt, length, accessRecord)));
+      leaves.put((long) leaves.size(),
+          Sha256.of(new byte[]{0}, Sha256.of(COMMITMENT_PREFIX, salt, length, accessRecord)));
       ProtobufFields fields = ProtobufFields.read(accessRecord);
       records.add(new Numbered(sequence, leaves.size() - 1,
-          new AuditRecord(entryRecord.time(), entryRecord.tenant(), entryRecord.kind(), 0, fields.text(1), fields.text(3),
+          new AuditRecord(entryRecord.time(), entryRecord.tenant(), entryRecord.kind(), 0, fields.text(1),
+              fields.text(3),
               fields.text(4), fields.text(8), fields.text(5),
               fields.text(2)),
           "", fields.text(13)));

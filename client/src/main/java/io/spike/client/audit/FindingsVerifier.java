@@ -74,7 +74,8 @@ public final class FindingsVerifier {
   }
 
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */
-  private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed) throws UnprovenException {
+  private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed)
+      throws UnprovenException {
     List<SpanRecord> records = new ArrayList<>();
     for (AuditSpan.Entry entry : span.entries()) {
       records.addAll(SpanRecord.of(entry));

@@ -83,13 +83,15 @@ public final class HistoryVerifier {
     if (nextSequence <= head.size()) {
       throw new UnprovenException("the history is truncated: it ends before its checkpoint");
     }
-    return new Proven(key.name(), firstPage.checkpoint(), head.size(), firstPage.tenant(), entries, contentVerifier.verifiedRemovedCount());
+    return new Proven(key.name(), firstPage.checkpoint(), head.size(), firstPage.tenant(), entries,
+        contentVerifier.verifiedRemovedCount());
   }
 
   private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryContentVerifier contentVerifier)
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
-    ByteBuffer signedBytes = ByteBuffer.allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
+    ByteBuffer signedBytes = ByteBuffer
+        .allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
         .put(SIGNATURE_LABEL).put(head.root()).putInt((int) page.tenant()).putLong(page.first()).putLong(page.last());
     List<StoredEntry> all = new ArrayList<>();
     long previousSequence = page.first() - 1;

@@ -22,9 +22,11 @@ import java.util.stream.Stream;
 public final class ProvenQuery {
 
   private static final String FLAG_NAME = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";
-  private static final Pattern FLAG = Pattern.compile(FLAG_NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
+  private static final Pattern FLAG = Pattern
+      .compile(FLAG_NAME + "(?:'((?:[^']++|'\\\\'')*+)'|([0-9T:.Z-]+))(?: |\\z)");
   /** The first format did not escape quotes. */
-  private static final Pattern LEGACY_FLAG = Pattern.compile(FLAG_NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
+  private static final Pattern LEGACY_FLAG = Pattern.compile(
+      FLAG_NAME + "(?:'(.*?)'|([0-9T:.Z-]+))(?: (?=--[a-z]+ )|\\z)",
       Pattern.DOTALL);
   private static final String ESCAPED_QUOTE = "'\\''";
   private static final String POLICY_PREFIX = "policy ";
@@ -81,7 +83,9 @@ public final class ProvenQuery {
       if (!flag.region(at, text.length()).lookingAt()) {
         throw parseError();
       }
-      String value = flag.group(2) == null ? flag.group(3) : isLegacyFormat ? flag.group(2) : flag.group(2).replace(ESCAPED_QUOTE, "'");
+      String value = flag.group(2) == null
+          ? flag.group(3)
+          : isLegacyFormat ? flag.group(2) : flag.group(2).replace(ESCAPED_QUOTE, "'");
       if (flags.put(flag.group(1), value) != null) {
         throw parseError();
       }
@@ -137,11 +141,13 @@ public final class ProvenQuery {
     Instant time = instant(record.time());
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))
-        && (matchesFlag("actor", record.actor()) || matchesFlag("actor", record.presenter())) && matchesFlag("path", path)
+        && (matchesFlag("actor", record.actor()) || matchesFlag("actor", record.presenter()))
+        && matchesFlag("path", path)
         && path.startsWith(flag("prefix")) && LoginPattern.selects(flag("login"), record.login())
         && (matchesFlag("operation", record.operation()) || record.operation().startsWith(flag("operation") + " "))
         && matchesOutcome(record.outcome()) && matchesPolicy(record.policy(), target.isEmpty() ? tenant : target)
-        && (record.requestId() == null || matchesFlag("request", record.requestId())) && matchesFlag("node", record.node())
+        && (record.requestId() == null || matchesFlag("request", record.requestId()))
+        && matchesFlag("node", record.node())
         && sequence >= from && (to == 0 || sequence <= to) && !time.isBefore(since) && !time.isAfter(until);
   }
 
@@ -165,7 +171,8 @@ public final class ProvenQuery {
 
   private boolean matchesRule(String rule) {
     String named = POLICY_PREFIX + flag("policy");
-    return matchesFlag("policy", rule) || (!isLegacyFormat && rule.equals(named)) || rule.startsWith(named + " version ");
+    return matchesFlag("policy", rule) || (!isLegacyFormat && rule.equals(named))
+        || rule.startsWith(named + " version ");
   }
 
   private static Instant instant(long nanos) {

@@ -33,7 +33,8 @@ final class RemovalTracker {
     if (entry.kind() == TENANT_ERASED) {
       erasedTenants.add(Integer.toUnsignedLong(eventData.getInt()));
     } else if (entry.kind() == RECORDS_REMOVED) {
-      lastRemovedSequence.merge(new RecordKey(entry.tenant(), eventData.get()), eventData.getLong(eventData.limit() - Long.BYTES), Math::max);
+      lastRemovedSequence.merge(new RecordKey(entry.tenant(), eventData.get()),
+          eventData.getLong(eventData.limit() - Long.BYTES), Math::max);
     }
   }
 
@@ -44,7 +45,8 @@ final class RemovalTracker {
   /** Throws unless proven entries account for all missing content. */
   void requireAccountedFor() throws UnprovenException {
     for (Map.Entry<RecordKey, Long> each : lastMissingSequence.entrySet()) {
-      if (!erasedTenants.contains(each.getKey().tenant) && lastRemovedSequence.getOrDefault(each.getKey(), 0L) < each.getValue()) {
+      if (!erasedTenants.contains(each.getKey().tenant)
+          && lastRemovedSequence.getOrDefault(each.getKey(), 0L) < each.getValue()) {
         throw new UnprovenException(
             "the records of entry " + each.getValue()
                 + " are missing, and the file has no evidence that the log removed them; the file was edited, "

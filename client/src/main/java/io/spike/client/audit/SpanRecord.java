@@ -69,7 +69,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
             target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false,
             fields.text(4),
             fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
-            lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12), fields.text(13)));
+            lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12),
+            fields.text(13)));
       }
     }
     return records;
@@ -93,8 +94,10 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
       isTenantRelative = true;
       path = path.equals("secrets") ? "spike/system/secret" : path.substring("secret/".length());
     }
-    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT_SUBJECT ? path : "",
-        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, isTenantRelative, descriptor.policy(), "", "",
+    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
+        stored.subject() == TENANT_SUBJECT ? path : "",
+        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, isTenantRelative, descriptor.policy(),
+        "", "",
         null, stored.time(),
         descriptor.presenter(), descriptor.login());
   }

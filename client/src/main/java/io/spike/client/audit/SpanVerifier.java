@@ -105,6 +105,7 @@ public final class SpanVerifier {
       }
       contentVerifier.add(entry, stored);
     }
-    return new Proven(key.name(), decoded.checkpoint(), head.size(), first, last, contentVerifier.drainRecords(), contentVerifier.verifiedRemovedCount());
+    return new Proven(key.name(), decoded.checkpoint(), head.size(), first, last, contentVerifier.drainRecords(),
+        contentVerifier.verifiedRemovedCount());
   }
 }

@@ -44,7 +44,8 @@ public record TreeHead(long size, byte[] root) {
     }
     List<byte[]> signatures = signatures(parts, key);
     if (signatures.isEmpty() || !signatures.stream()
-        .allMatch(signature -> signature.length == SIGNATURE_BYTES && key.isValidSignature(parts.group(1), signature))) {
+        .allMatch(
+            signature -> signature.length == SIGNATURE_BYTES && key.isValidSignature(parts.group(1), signature))) {
       throw new UnprovenException("the checkpoint is not signed by the log key");
     }
     return new TreeHead(Long.parseLong(parts.group(3)), base64(parts.group(4)));

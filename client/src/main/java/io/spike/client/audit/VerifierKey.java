@@ -56,7 +56,8 @@ public final class VerifierKey {
       throw new IllegalArgumentException(what + " is not of the form <name>+<hash>+<key>");
     }
     byte[] typeAndKey = Base64.getDecoder().decode(parts.group(3));
-    byte[] hash = Arrays.copyOf(Sha256.of(parts.group(1).getBytes(UTF_8), new byte[]{'\n'}, typeAndKey), KEY_HASH_BYTES);
+    byte[] hash = Arrays.copyOf(Sha256.of(parts.group(1).getBytes(UTF_8), new byte[]{'\n'}, typeAndKey),
+        KEY_HASH_BYTES);
     if (typeAndKey.length != 1 + RAW_KEY_BYTES || !parts.group(2).equals(HexFormat.of().formatHex(hash))) {
       throw new IllegalArgumentException(what + " is corrupt: its hash does not match its name and key");
     }

@@ -181,7 +181,8 @@ public final class DevAuthority {
   /** Runs {@code renewal} once after half a lifetime, up to a tenth earlier. */
   ScheduledFuture<?> scheduleAtHalfLife(Runnable renewal) {
     long half = svidLife.toMillis() / 2;
-    return scheduler.schedule(renewal, half - ThreadLocalRandom.current().nextLong(half / 10 + 1), TimeUnit.MILLISECONDS);
+    return scheduler.schedule(renewal, half - ThreadLocalRandom.current().nextLong(half / 10 + 1),
+        TimeUnit.MILLISECONDS);
   }
 
   /** The renewal thread. */

@@ -105,7 +105,8 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
 
   // Jitter, constant per connection, so that connections opened together do not all close together.
   private static long jitter(EndPoint endPoint, long allowed) {
-    return Math.floorMod(System.identityHashCode(endPoint) * 0x9E3779B97F4A7C15L, Math.max(1, allowed / JITTER_DIVISOR));
+    return Math.floorMod(System.identityHashCode(endPoint) * 0x9E3779B97F4A7C15L,
+        Math.max(1, allowed / JITTER_DIVISOR));
   }
 
   private static long notAfter(SSLSession session) {

@@ -256,7 +256,8 @@ public enum Operation {
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE && requiredPermissions.permission() != Permission.PUT;
+    return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE
+        && requiredPermissions.permission() != Permission.PUT;
   }
 
   boolean targetsOneSecret() {

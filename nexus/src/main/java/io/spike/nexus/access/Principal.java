@@ -48,7 +48,9 @@ public final class Principal {
    * root.
    */
   private static String tenantInPath(String path) {
-    int start = path.startsWith(WORKLOAD_ID_PREFIX) ? WORKLOAD_ID_PREFIX.length() : path.startsWith(SCOPED_PILOT_ID_PREFIX) ? SCOPED_PILOT_ID_PREFIX.length() : 0;
+    int start = path.startsWith(WORKLOAD_ID_PREFIX)
+        ? WORKLOAD_ID_PREFIX.length()
+        : path.startsWith(SCOPED_PILOT_ID_PREFIX) ? SCOPED_PILOT_ID_PREFIX.length() : 0;
     int end = path.indexOf('/', start);
     return start == 0 ? "" : path.substring(start, end < 0 ? path.length() : end);
   }
@@ -67,7 +69,8 @@ public final class Principal {
     Credential.Login login = credential.login();
     return login == null
         ? ""
-        : (restrictedTenant().isEmpty() ? "" : "tenants/" + restrictedTenant() + "/") + login.issuer() + ":" + login.subject();
+        : (restrictedTenant().isEmpty() ? "" : "tenants/" + restrictedTenant() + "/") + login.issuer() + ":"
+            + login.subject();
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */

@@ -62,7 +62,8 @@ public record Scope(String path, boolean auditor) {
 
   /** Whether it contains {@code secret}, a path as sent. */
   public boolean covers(String secret) {
-    return hasValidTenant() && secret.startsWith(pathPrefix()) && secret.length() > TENANT_PATH_PREFIX.length() + tenant().length() + 1;
+    return hasValidTenant() && secret.startsWith(pathPrefix())
+        && secret.length() > TENANT_PATH_PREFIX.length() + tenant().length() + 1;
   }
 
   /** The form used in the audit trail. */

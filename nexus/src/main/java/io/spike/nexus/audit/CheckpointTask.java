@@ -53,7 +53,8 @@ public final class CheckpointTask implements AutoCloseable {
     if (!CheckpointDecider.hasOtherEntries(head.treeSize(), state.sequence(), this::isLogMaintenance)) {
       return TICK;
     }
-    long remaining = head.time() + CheckpointDecider.MIN_INTERVAL_NANOS - Math.max(Clocks.nanos(clock), state.logTime());
+    long remaining = head.time() + CheckpointDecider.MIN_INTERVAL_NANOS
+        - Math.max(Clocks.nanos(clock), state.logTime());
     if (head.treeSize() > 0 && remaining > 0) {
       return Duration.ofNanos(Math.min(remaining, CheckpointDecider.MIN_INTERVAL_NANOS));
     }

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param firstTimeNanos the time of the first, nanoseconds since 1970
  * @param lastTimeNanos the time of the last
  */
-record Denial(String recordId, Caller caller, String operation, String resource, int count, long firstTimeNanos, long lastTimeNanos) {
+record Denial(String recordId, Caller caller, String operation, String resource, int count, long firstTimeNanos,
+    long lastTimeNanos) {
 
   /** The operation of a record that counts denials without naming them. No request has it. */
   static final String OVERFLOW = IndexedRecord.OVERFLOW;
@@ -70,7 +71,8 @@ record Denial(String recordId, Caller caller, String operation, String resource,
 
   /** The same count and times without operation, path and request ID; {@code tenantPrefix} is a {@link #tenantPathPrefix}. */
   Denial toOverflow(Caller actor, String tenantPrefix) {
-    return new Denial(isOverflow() ? recordId : randomId() + " ", actor, OVERFLOW, tenantPrefix, count, firstTimeNanos, lastTimeNanos);
+    return new Denial(isOverflow() ? recordId : randomId() + " ", actor, OVERFLOW, tenantPrefix, count, firstTimeNanos,
+        lastTimeNanos);
   }
 
   /** Merges two denials with the same {@link #key} under a new ID. */

@@ -88,13 +88,16 @@ final class DenialAggregator {
   /** Null if there is no room for another caller. */
   private @Nullable CallerWindow window(Denial denial) {
     CallerKey caller = CallerKey.of(denial.caller());
-    return windows.size() < MAX_CALLERS ? windows.computeIfAbsent(caller, _ -> new CallerWindow()) : windows.get(caller);
+    return windows.size() < MAX_CALLERS
+        ? windows.computeIfAbsent(caller, _ -> new CallerWindow())
+        : windows.get(caller);
   }
 
   private void aggregate(Denial denial) {
     CallerWindow window = denial.caller().equals(untrackedCallers) ? null : window(denial);
     if (window == null) {
-      add(windows.computeIfAbsent(CallerKey.of(untrackedCallers), _ -> new CallerWindow()).pathlessOverflows, denial.toOverflow(untrackedCallers, ""));
+      add(windows.computeIfAbsent(CallerKey.of(untrackedCallers), _ -> new CallerWindow()).pathlessOverflows,
+          denial.toOverflow(untrackedCallers, ""));
     } else if (denial.isOverflow() || !tryAdd(window.aggregates, denial, MAX_AGGREGATES)) {
       addToOverflow(window, denial);
     }
@@ -107,7 +110,8 @@ final class DenialAggregator {
       // An overflow record that is put back keeps its kind.
       add(window.pathlessOverflows,
           denial.isOverflow() ? denial : denial.toOverflow(caller(denial, DenialOverflows.OUTSIDE_TENANTS), ""));
-    } else if (!tryAdd(window.tenantOverflows, denial.toOverflow(caller(denial, DenialOverflows.IN_TENANT), tenantPrefix), MAX_TENANTS)) {
+    } else if (!tryAdd(window.tenantOverflows,
+        denial.toOverflow(caller(denial, DenialOverflows.IN_TENANT), tenantPrefix), MAX_TENANTS)) {
       add(window.pathlessOverflows, denial.toOverflow(caller(denial, DenialOverflows.ANY_TENANT), ""));
     }
   }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes denials to the log. A caller's first ten in a second are each committed before the response. {@link
- * DenialWindows} aggregates the rest into a bounded number of entries per caller and second, so that no identity can
+ * DenialAggregator} aggregates the rest into a bounded number of entries per caller and second, so that no identity can
  * flood the log. Thread-safe.
  *
  * <p>While there is no key to encrypt them, all denials are aggregated within the same bounds, saved to this node's
@@ -56,7 +56,8 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
    * @param nodeSpiffeId its SPIFFE ID, the actor of aggregates for callers beyond the tracking limit
    * @param directory where denials are kept while there is no key
    */
-  public DenialRecorder(EventStore store, LogWriter writer, InstantSource clock, String node, String nodeSpiffeId, Path directory)
+  public DenialRecorder(EventStore store, LogWriter writer, InstantSource clock, String node, String nodeSpiffeId,
+      Path directory)
       throws IOException {
     this.store = store;
     this.writer = writer;
@@ -71,7 +72,8 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
   @Override
   public void record(DeniedException denial, String request, Instant deadline) throws Exception {
     long now = Clocks.nanos(clock);
-    Denial one = Denial.of(denial.caller(), denial.access().operation().auditName(), truncate(denial.access().resource()),
+    Denial one = Denial.of(denial.caller(), denial.access().operation().auditName(),
+        truncate(denial.access().resource()),
         request,
         now);
     if (!aggregator.admit(one)) {
@@ -117,7 +119,8 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
     Mutation mutation = new DenialMutation(destination.path, denial.operation(), denial.deniedRequestId(),
         new AuditEvent.AccessDenied(node, denial.count(), denial.firstTimeNanos(), denial.lastTimeNanos()));
     Caller caller = denial.caller();
-    writer.write(denial.recordId(), List.of(mutation), deadline, _ -> new LogWriter.Authorized(destination.tenant, caller));
+    writer.write(denial.recordId(), List.of(mutation), deadline,
+        _ -> new LogWriter.Authorized(destination.tenant, caller));
     LOG.info("denied {} to {}: {}, {} times", denial.operation(), caller.spiffeId(), caller.policy(),
         denial.count());
   }

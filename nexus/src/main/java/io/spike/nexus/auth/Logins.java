@@ -107,7 +107,9 @@ public final class Logins {
             new Credential.Login(issuer.name(), 0, cause.subject())),
         resource,
         cause.getMessage()
-            + (unrecordedRejections.orElse(0) == 0 ? "" : "; " + unrecordedRejections.getAsLong() + " earlier rejections were not recorded"),
+            + (unrecordedRejections.orElse(0) == 0
+                ? ""
+                : "; " + unrecordedRejections.getAsLong() + " earlier rejections were not recorded"),
         Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + cause.getMessage()));
     return unrecordedRejections.isPresent() ? rejection : rejection.unrecorded();
   }

@@ -107,9 +107,11 @@ public final class BackupRequests {
   /** A node on an older version would reject what the others accept, and diverge. */
   private void requireAllNodesSupportRestore(Instant deadline) throws Exception {
     List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline);
-    boolean allSupportRestore = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
+    boolean allSupportRestore = reports.stream().map(PeerReport::id).collect(Collectors.toSet())
+        .containsAll(raft.members())
         && reports.stream().allMatch(
-            peer -> peer.reachable() && NodeStatus.decode(peer.status()).maxFeatureLevel() >= FeatureLevel.CLUSTER_EPOCHS);
+            peer -> peer.reachable()
+                && NodeStatus.decode(peer.status()).maxFeatureLevel() >= FeatureLevel.CLUSTER_EPOCHS);
     if (!allSupportRestore) {
       throw Failure.notReady(Reason.UNINITIALIZED,
           "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);

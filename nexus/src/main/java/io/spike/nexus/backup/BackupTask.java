@@ -64,7 +64,8 @@ public final class BackupTask implements AutoCloseable {
     this.listingInterval = atMost(MAX_LISTING_INTERVAL, settings.interval());
     this.retries = new RetrySchedule(listingInterval, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
     Duration initialDelay = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL_INTERVAL, listingInterval);
-    this.running = PeriodicTask.of("backups", initialDelay, this::tick).onlyWhen(RunCondition.unsealed(store)).afterFailure(listingInterval)
+    this.running = PeriodicTask.of("backups", initialDelay, this::tick).onlyWhen(RunCondition.unsealed(store))
+        .afterFailure(listingInterval)
         .onPlatformThread()
         .start();
   }
@@ -141,9 +142,11 @@ public final class BackupTask implements AutoCloseable {
 
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
   private boolean isBackupNode() throws Exception {
-    List<PeerReport> unsealed = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+    List<PeerReport> unsealed = Await
+        .on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
         .stream()
-        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).sealState() == SealState.UNSEALED).toList();
+        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).sealState() == SealState.UNSEALED)
+        .toList();
     return unsealed.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
   }

@@ -100,7 +100,9 @@ final class BucketClient {
         : BucketHttp.builderTrusting(caFile);
     S3ClientBuilder builder = S3Client.builder().region(Region.of(address.region()))
         .forcePathStyle(!address.virtualHost())
-        .credentialsProvider(credentialsFile == null ? DefaultCredentialsProvider.builder().build() : () -> readCredentials(credentialsFile))
+        .credentialsProvider(credentialsFile == null
+            ? DefaultCredentialsProvider.builder().build()
+            : () -> readCredentials(credentialsFile))
         .httpClientBuilder(http.connectionTimeout(CONNECT_TIMEOUT).socketTimeout(readTimeout))
         .overrideConfiguration(all -> all.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
         // Many S3-compatible stores reject the SDK's trailing CRC checksums. All accept Content-MD5, which satisfies Object Lock.

@@ -163,7 +163,8 @@ final class BucketTarget implements BackupTarget {
     }
     List<String> failures = new ArrayList<>();
     try {
-      for (Map.Entry<String, List<String>> object : client.call("list versions", s3 -> listVersionsOfDeleted(s3, prefix))
+      for (Map.Entry<String, List<String>> object : client
+          .call("list versions", s3 -> listVersionsOfDeleted(s3, prefix))
           .entrySet()) {
         try {
           for (String version : object.getValue()) {

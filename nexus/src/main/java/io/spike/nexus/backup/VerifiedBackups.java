@@ -30,7 +30,8 @@ record VerifiedBackups(List<Entry> entries) {
       return Optional.empty();
     }
     Rotation rotation = cluster.rotation();
-    return takenSince(cluster, rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(Entry::time).findFirst();
+    return takenSince(cluster, rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(Entry::time)
+        .findFirst();
   }
 
   /** The summary that {@code spike status} shows. */
@@ -38,7 +39,8 @@ record VerifiedBackups(List<Entry> entries) {
     if (cluster == null || entries.isEmpty()) {
       return "no verified backup";
     }
-    long olderKeyCount = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().startSequence()).count();
+    long olderKeyCount = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().startSequence())
+        .count();
     List<Entry> currentKeyBackups = takenSince(cluster, cluster.root());
     if (currentKeyBackups.isEmpty()) {
       return olderKeyCount == 0

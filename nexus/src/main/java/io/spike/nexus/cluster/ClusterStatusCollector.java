@@ -59,12 +59,14 @@ public final class ClusterStatusCollector {
   }
 
   public ClusterAnswer collect() throws Exception {
-    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+        Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     Optional<String> leader = node.leaderName();
     long highestTerm = peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
     Optional<PeerReport> leaderReport = peers.stream().filter(peer -> peer.reachable() && peer.role() == Role.LEADER)
         .filter(peer -> peer.term() == highestTerm).findFirst();
-    long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterStatusCollector::peerClockNanos).sorted().toArray();
+    long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterStatusCollector::peerClockNanos)
+        .sorted().toArray();
     long median = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
     Cluster cluster = node.logState().cluster();
     HistoryStatus history = raft.historyStatus();
@@ -95,7 +97,8 @@ public final class ClusterStatusCollector {
         .orElse("");
   }
 
-  private ClusterNode describeNode(PeerReport peer, Optional<PeerReport> leaderReport, long medianClock, String advice) {
+  private ClusterNode describeNode(PeerReport peer, Optional<PeerReport> leaderReport, long medianClock,
+      String advice) {
     NodeStatus status = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
     String address = status.clientAddress().isEmpty()
         ? node.address(peer.id()).map(URI::toString).orElse("")
@@ -105,7 +108,8 @@ public final class ClusterStatusCollector {
           unreachableReason(peer));
     }
     long lag = leaderReport.map(l -> Math.max(0, l.appliedIndex() - peer.appliedIndex())).orElse(-1L);
-    return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(), Math.max(0, peer.appliedIndex()),
+    return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(),
+        Math.max(0, peer.appliedIndex()),
         lag, status.sealState(), status.version(), TimeUnit.NANOSECONDS.toMillis(peerClockNanos(peer) - medianClock),
         reason(peer, status.sealState() == SealState.UNINITIALIZED ? advice : status.problems()));
   }
@@ -128,7 +132,8 @@ public final class ClusterStatusCollector {
 
   /** Prefers the leader's view of the Keepers, and falls back to a sealed node that is querying them. */
   private static List<KeeperState> reportedKeepers(List<PeerReport> peers, Optional<PeerReport> leaderReport) {
-    List<KeeperState> states = leaderReport.map(peer -> NodeStatus.decode(peer.status()).keeperStates()).orElse(List.of());
+    List<KeeperState> states = leaderReport.map(peer -> NodeStatus.decode(peer.status()).keeperStates())
+        .orElse(List.of());
     for (PeerReport peer : peers) {
       if (states.isEmpty() && peer.reachable()) {
         states = NodeStatus.decode(peer.status()).keeperStates();

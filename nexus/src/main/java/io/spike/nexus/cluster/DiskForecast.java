@@ -92,6 +92,8 @@ final class DiskForecast {
     }
     return "will be full in about " + (days >= 2 * DAYS_PER_YEAR
         ? days / DAYS_PER_YEAR + " years"
-        : days >= 2 ? days + " days" : timeLeft.toHours() >= 2 ? timeLeft.toHours() + " hours" : timeLeft.toMinutes() + " min");
+        : days >= 2
+            ? days + " days"
+            : timeLeft.toHours() >= 2 ? timeLeft.toHours() + " hours" : timeLeft.toMinutes() + " min");
   }
 }

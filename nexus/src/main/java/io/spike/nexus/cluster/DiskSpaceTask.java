@@ -82,7 +82,8 @@ public final class DiskSpaceTask implements AutoCloseable {
   /** Transfers leadership to a node with no warnings. */
   private void transferLeadership() throws Exception {
     String self = raft.status().self();
-    List<PeerReport> healthy = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+    List<PeerReport> healthy = Await
+        .on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
         .stream()
         .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(peer -> {
           NodeStatus status = NodeStatus.decode(peer.status());

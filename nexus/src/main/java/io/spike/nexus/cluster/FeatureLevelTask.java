@@ -54,14 +54,16 @@ public final class FeatureLevelTask implements AutoCloseable {
   }
 
   private boolean allMembersSupport(int level) throws Exception {
-    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+        Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     return reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream()
             .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.status()).maxFeatureLevel() >= level);
   }
 
   private void raiseFeatureLevel(Instant deadline) throws Exception {
-    switch (Outcome.decode(Await.on(raft.submit(store.controlProposals().raiseFeatureLevel(self), deadline), deadline))) {
+    switch (Outcome
+        .decode(Await.on(raft.submit(store.controlProposals().raiseFeatureLevel(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.log().await(accepted.sequence()), deadline);
         LOG.info("raised the feature level at position {}.{}", accepted.clusterEpoch(), accepted.sequence());

@@ -89,7 +89,8 @@ public final class Membership {
     }
     // It was queried last, so it may appear ahead of the others.
     return newcomer.admitted()
-        ? "catching up: " + Math.clamp(report.appliedIndex(), 0, highestAppliedIndex) + " of " + highestAppliedIndex + " entries applied"
+        ? "catching up: " + Math.clamp(report.appliedIndex(), 0, highestAppliedIndex) + " of " + highestAppliedIndex
+            + " entries applied"
         : "waiting for approval: run 'spike operator members add " + report.id() + "'";
   }
 
@@ -109,13 +110,15 @@ public final class Membership {
    * Adds a node that is waiting to join. It becomes a voter once it has caught up; until then the call may be repeated.
    */
   public Result<MembersAnswer> add(Call call, String name) throws Exception {
-    Optional<Newcomer> newcomer = queryJoiningNodes().stream().filter(one -> one.member().id().equals(name)).findFirst();
+    Optional<Newcomer> newcomer = queryJoiningNodes().stream().filter(one -> one.member().id().equals(name))
+        .findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
       int supportedLevel = NodeStatus.decode(newcomer.get().report().status()).maxFeatureLevel();
       int level = store.state().requireCluster().featureLevel();
       if (supportedLevel < level) {
         throw conflict(
-            "upgrade node " + name + " first: it supports feature level " + supportedLevel + ", but the cluster is at level "
+            "upgrade node " + name + " first: it supports feature level " + supportedLevel
+                + ", but the cluster is at level "
                 + level);
       }
     }
@@ -134,13 +137,16 @@ public final class Membership {
       throw notReady;
     }
     submit(call, request.withDryRun(true));
-    String warning = request.kind() == MembershipRequest.Kind.REMOVE && !journalDrain.drain(request.node(), call.deadline())
-        ? "node " + request.node() + " could not commit its pending access records; audit results that reach back to "
-            + "this time are marked as incomplete"
-        : "";
+    String warning = request.kind() == MembershipRequest.Kind.REMOVE
+        && !journalDrain.drain(request.node(), call.deadline())
+            ? "node " + request.node()
+                + " could not commit its pending access records; audit results that reach back to "
+                + "this time are marked as incomplete"
+            : "";
     Caller caller = call.permissions().authorize(store.state());
     Outcome outcome = writer.submitControlEntry(
-        () -> store.controlProposals().recordMemberChange(caller, request.kind() == MembershipRequest.Kind.ADD, request.node()),
+        () -> store.controlProposals().recordMemberChange(caller, request.kind() == MembershipRequest.Kind.ADD,
+            request.node()),
         call.deadline());
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,

@@ -66,9 +66,11 @@ public final class NodeState {
    * @param voterCount the number of voters in the Raft configuration; 0 if unknown
    */
   public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> sealedReason,
-      Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason, Supplier<Optional<String>> warnings,
+      Supplier<Optional<String>> restoreProgress, Supplier<Optional<String>> pendingErasureReason,
+      Supplier<Optional<String>> warnings,
       Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
-      LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets, IntSupplier voterCount) {}
+      LongSupplier droppedAuditLines, LongSupplier freeDiskBytes, Supplier<Map<String, Duration>> clockOffsets,
+      IntSupplier voterCount) {}
 
   /**
    * Creates the state of node {@code self}.
@@ -204,8 +206,9 @@ public final class NodeState {
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
           + components.restoreProgress.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN -> store.state().cluster() == null
-          ? "waiting for a leader to bring this node's store up to date"
-          : components.restoreProgress.get().or(components.sealedReason).orElse("collecting root key shards from the Keepers");
+          ? "waiting for a leader to bring this node's store up to date; if this persists, run 'spike status'"
+          : components.restoreProgress.get().or(components.sealedReason)
+              .orElse("collecting root key shards from the Keepers");
     };
   }
 

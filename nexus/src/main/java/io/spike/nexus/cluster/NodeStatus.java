@@ -25,7 +25,8 @@ import java.util.List;
  * @param freeDiskBytes usable disk space in bytes; -1 if not reported
  * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
  */
-public record NodeStatus(SealState sealState, String clientAddress, String version, String problems, List<KeeperState> keeperStates,
+public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
+    List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull) {
 
   /** The status of a node whose report is missing or unreadable. */
@@ -36,9 +37,11 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
   }
 
   /** Without a disk forecast. */
-  public NodeStatus(SealState sealState, String clientAddress, String version, String problems, List<KeeperState> keeperStates,
+  public NodeStatus(SealState sealState, String clientAddress, String version, String problems,
+      List<KeeperState> keeperStates,
       boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes) {
-    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes, -1);
+    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
+        -1);
   }
 
   /**
@@ -90,7 +93,8 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       for (int n = in.readUnsignedByte(); n > 0; n--) {
         keeperStates.add(KeeperState.fromWire(in.readUTF()));
       }
-      return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, in.available() > 0 && in.readBoolean(),
+      return new NodeStatus(sealState, clientAddress, version, problems, keeperStates,
+          in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
           in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1);
     } catch (IOException _) {

@@ -38,7 +38,8 @@ public final class PeerStatusCache implements AutoCloseable {
   }
 
   private Duration tick() throws Exception {
-    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+        Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     for (PeerReport peer : peers) {
       NodeStatus status = NodeStatus.decode(peer.status());
       if (peer.reachable() && !status.clientAddress().isEmpty()) {
@@ -47,7 +48,9 @@ public final class PeerStatusCache implements AutoCloseable {
       }
     }
     addresses = peers.stream().map(peer -> statuses.get(peer.id())).filter(Objects::nonNull)
-        .map(status -> status.zone().isEmpty() ? status.clientAddress() : status.clientAddress() + ";zone=" + status.zone())
+        .map(status -> status.zone().isEmpty()
+            ? status.clientAddress()
+            : status.clientAddress() + ";zone=" + status.zone())
         .collect(Collectors.joining(","));
     return INTERVAL;
   }

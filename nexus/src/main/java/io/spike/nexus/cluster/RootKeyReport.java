@@ -31,7 +31,8 @@ public final class RootKeyReport {
           + validityNote;
     }
     if (rotation.remainingKeyRows() > 0) {
-      return "rewrapping the keys of " + rotation.remainingKeyRows() + " remaining entries, then closing epoch " + oldEpoch + validityNote;
+      return "rewrapping the keys of " + rotation.remainingKeyRows() + " remaining entries, then closing epoch "
+          + oldEpoch + validityNote;
     }
     return rotation.skipsRecoveryShards() || cluster.recoveryShardsEpoch() == cluster.rootEpoch()
         ? "closing epoch " + oldEpoch + validityNote

@@ -35,7 +35,8 @@ record StoreGrowth(long bytes, long bytesPerDay) {
       long windowStartNanos = sequenceBeforeWindow == 0 ? log.requireEntry(1).header().logTime() : begin;
       // A new store keeps all its data in memory and in its write-ahead log.
       return log.load().filter(load -> load.bytes() > 0)
-          .map(load -> of(load.bytes(), state.sequence(), state.sequence() - sequenceBeforeWindow, end - windowStartNanos));
+          .map(load -> of(load.bytes(), state.sequence(), state.sequence() - sequenceBeforeWindow,
+              end - windowStartNanos));
     } catch (IllegalStateException _) {
       // The files are being replaced by those of another node.
       return Optional.empty();
@@ -49,12 +50,16 @@ record StoreGrowth(long bytes, long bytesPerDay) {
    */
   static StoreGrowth of(long bytes, long entries, long recentEntries, long periodNanos) {
     return new StoreGrowth(bytes,
-        periodNanos < MIN_WINDOW.toNanos() ? 0 : (long) ((double) bytes / entries * recentEntries / (periodNanos / NANOS_PER_DAY)));
+        periodNanos < MIN_WINDOW.toNanos()
+            ? 0
+            : (long) ((double) bytes / entries * recentEntries / (periodNanos / NANOS_PER_DAY)));
   }
 
   /** A human-readable clause. */
   String describe() {
-    return bytesPerDay == 0 ? formatBytes(bytes) : formatBytes(bytes) + ", growing by " + formatBytes(bytesPerDay) + " per day";
+    return bytesPerDay == 0
+        ? formatBytes(bytes)
+        : formatBytes(bytes) + ", growing by " + formatBytes(bytesPerDay) + " per day";
   }
 
   private static String formatBytes(long size) {

@@ -61,7 +61,8 @@ public final class ZoneTask implements AutoCloseable {
     if (!isUnsealedLeader.isMet()) {
       return;
     }
-    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+    List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+        Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     if (peers.stream().allMatch(PeerReport::reachable)) {
       // An unreachable zone cannot report, so keep the previous finding.
       warning = Stream
@@ -74,7 +75,8 @@ public final class ZoneTask implements AutoCloseable {
     if (!zones.preferredLeaderZone().isEmpty() && !zones.preferredLeaderZone().equals(zones.own())) {
       Optional<PeerReport> candidate = findTransferCandidate(peers);
       if (candidate.isPresent()) {
-        LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.preferredLeaderZone());
+        LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(),
+            zones.preferredLeaderZone());
         Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
             Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
       }
@@ -83,10 +85,12 @@ public final class ZoneTask implements AutoCloseable {
 
   private Optional<PeerReport> findTransferCandidate(List<PeerReport> peers) {
     long applied = raft.status().appliedIndex();
-    return peers.stream().filter(PeerReport::reachable).filter(peer -> peer.appliedIndex() + MAX_CANDIDATE_LAG >= applied)
+    return peers.stream().filter(PeerReport::reachable)
+        .filter(peer -> peer.appliedIndex() + MAX_CANDIDATE_LAG >= applied)
         .filter(peer -> {
           NodeStatus status = NodeStatus.decode(peer.status());
-          return status.zone().equals(zones.preferredLeaderZone()) && status.sealState() == SealState.UNSEALED && status.problems().isEmpty();
+          return status.zone().equals(zones.preferredLeaderZone()) && status.sealState() == SealState.UNSEALED
+              && status.problems().isEmpty();
         }).max(Comparator.comparingLong(PeerReport::appliedIndex));
   }
 

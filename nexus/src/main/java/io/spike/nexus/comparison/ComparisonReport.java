@@ -76,7 +76,8 @@ record ComparisonReport(String node, long incarnation, long appliedIndex, List<C
       require(count <= MAX_FINDINGS);
       List<ComparisonFinding> findings = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        findings.add(new ComparisonFinding(in.readLong(), readVote(in).orElseThrow(ComparisonReport::malformed), readVote(in)));
+        findings.add(
+            new ComparisonFinding(in.readLong(), readVote(in).orElseThrow(ComparisonReport::malformed), readVote(in)));
       }
       return new ComparisonReport(node, incarnation, appliedIndex, findings);
     } catch (IOException _) {

@@ -56,7 +56,8 @@ sealed interface ComparisonVerdict {
     return new Undecided();
   }
 
-  private static ComparisonVerdict majority(Set<String> group, Map<String, Set<String>> groups, Set<String> unreadableNodes, String self) {
+  private static ComparisonVerdict majority(Set<String> group, Map<String, Set<String>> groups,
+      Set<String> unreadableNodes, String self) {
     Set<String> dissenters = new HashSet<>(unreadableNodes);
     groups.values().stream().filter(other -> other != group).forEach(dissenters::addAll);
     return dissenters.contains(self) ? new Outvoted(group.size()) : new Agreed(Set.copyOf(dissenters));

@@ -73,7 +73,8 @@ public final class ReplicaComparisonTask implements AutoCloseable {
     raft.setBroadcastHandler(comparisons::handleRequest);
     this.isLeader = RunCondition.leader(store, raft);
     this.comparisonLoop = PeriodicTask.of("comparison", TICK, this::compare).afterFailure(RETRY_DELAY).start();
-    this.scrubLoop = PeriodicTask.of("scrub", TICK, this::scrubRows).afterFailure(RETRY_DELAY).onPlatformThread().start();
+    this.scrubLoop = PeriodicTask.of("scrub", TICK, this::scrubRows).afterFailure(RETRY_DELAY).onPlatformThread()
+        .start();
   }
 
   // ---- comparing
@@ -123,11 +124,13 @@ public final class ReplicaComparisonTask implements AutoCloseable {
     if (lastProposedRange.isEmpty()) {
       return Optional.of(ScrubRange.first(limit));
     }
-    Optional<ScrubProgress> ownProgress = comparisons.scrubProgress().filter(scrubbed -> scrubbed.hasSameStart(lastProposedRange.get()));
+    Optional<ScrubProgress> ownProgress = comparisons.scrubProgress()
+        .filter(scrubbed -> scrubbed.hasSameStart(lastProposedRange.get()));
     if (ownProgress.isEmpty()) {
       return Optional.of(new ScrubRange(lastProposedRange.get().family(), lastProposedRange.get().from(), limit));
     }
-    boolean isNewPassDue = ownProgress.get().isLastRange() && now - head.scrubStartTime() >= settings.scrubInterval.toNanos();
+    boolean isNewPassDue = ownProgress.get().isLastRange()
+        && now - head.scrubStartTime() >= settings.scrubInterval.toNanos();
     return isNewPassDue ? Optional.of(ScrubRange.first(limit)) : ownProgress.get().nextRangeToScrub(limit);
   }
 
@@ -137,7 +140,8 @@ public final class ReplicaComparisonTask implements AutoCloseable {
 
   private void propose(Optional<ScrubRange> range) throws Exception {
     Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
-    switch (Outcome.decode(Await.on(raft.submit(store.controlProposals().requestStateComparison(range), deadline), deadline))) {
+    switch (Outcome
+        .decode(Await.on(raft.submit(store.controlProposals().requestStateComparison(range), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.log().await(accepted.sequence()), deadline);
         LOG.debug("started a consistency check at position {}.{}", accepted.clusterEpoch(), accepted.sequence());

@@ -54,7 +54,8 @@ public final class ReplicaComparisons {
    * @param incarnation a number unique to this start of the process
    * @param appliedIndexSupplier the store's applied Raft index
    */
-  public ReplicaComparisons(String self, Supplier<Set<String>> members, long incarnation, LongSupplier appliedIndexSupplier) {
+  public ReplicaComparisons(String self, Supplier<Set<String>> members, long incarnation,
+      LongSupplier appliedIndexSupplier) {
     this.self = self;
     this.members = members;
     this.incarnation = incarnation;
@@ -134,8 +135,11 @@ public final class ReplicaComparisons {
 
   /** The query to send to peers; empty if all findings are known. */
   synchronized Optional<ComparisonReport> buildPeerRequest() {
-    List<ComparisonFinding> open = points.values().stream().filter(point -> !point.isClosed()).map(ComparisonPointState::finding).toList();
-    return open.isEmpty() ? Optional.empty() : Optional.of(new ComparisonReport(self, incarnation, appliedIndexSupplier.getAsLong(), open));
+    List<ComparisonFinding> open = points.values().stream().filter(point -> !point.isClosed())
+        .map(ComparisonPointState::finding).toList();
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ComparisonReport(self, incarnation, appliedIndexSupplier.getAsLong(), open));
   }
 
   /** Records a peer's findings, and returns this node's findings at the same points. */
@@ -220,11 +224,15 @@ public final class ReplicaComparisons {
     }
   }
 
-  private Optional<String> applyVerdict(ComparisonPointState point, String comparedItem, Map<String, ComparisonVote> votes, int voters) {
+  private Optional<String> applyVerdict(ComparisonPointState point, String comparedItem,
+      Map<String, ComparisonVote> votes, int voters) {
     return switch (ComparisonVerdict.of(voters, self, votes)) {
-      case ComparisonVerdict.Outvoted(int size) -> Optional.of("its " + comparedItem + " at position " + point.position()
-          + (votes.get(self) instanceof ComparisonVote.DataUnreadable ? " cannot be read" : differVerb(comparedItem)) + ", while " + size + " of "
-          + voters + " members agree with each other" + (comparedItem.equals(IN_MEMORY_STATE) ? "" : point.faultSuffix()));
+      case ComparisonVerdict.Outvoted(int size) ->
+        Optional.of("its " + comparedItem + " at position " + point.position()
+            + (votes.get(self) instanceof ComparisonVote.DataUnreadable ? " cannot be read" : differVerb(comparedItem))
+            + ", while " + size + " of "
+            + voters + " members agree with each other"
+            + (comparedItem.equals(IN_MEMORY_STATE) ? "" : point.faultSuffix()));
       case ComparisonVerdict.Agreed(Set<String> dissenters) -> {
         recordAgreement(point, comparedItem, votes, dissenters);
         yield Optional.empty();
@@ -239,12 +247,16 @@ public final class ReplicaComparisons {
     };
   }
 
-  private void recordAgreement(ComparisonPointState point, String comparedItem, Map<String, ComparisonVote> votes, Set<String> dissenters) {
+  private void recordAgreement(ComparisonPointState point, String comparedItem, Map<String, ComparisonVote> votes,
+      Set<String> dissenters) {
     // A complete pass covers all earlier rows, whichever range they were in.
-    long agreedPassStart = comparedItem.equals(IN_MEMORY_STATE) ? 0 : passes.recordAgreement(point.index(), comparedItem);
+    long agreedPassStart = comparedItem.equals(IN_MEMORY_STATE)
+        ? 0
+        : passes.recordAgreement(point.index(), comparedItem);
     disputes.entrySet().removeIf(dispute -> {
       String disputedItem = dispute.getKey();
-      boolean isResolved = disputedItem.equals(comparedItem) || !disputedItem.equals(IN_MEMORY_STATE) && dispute.getValue().index < agreedPassStart;
+      boolean isResolved = disputedItem.equals(comparedItem)
+          || !disputedItem.equals(IN_MEMORY_STATE) && dispute.getValue().index < agreedPassStart;
       if (isResolved) {
         LOG.info("nodes agree on {} again at position {}", disputedItem, point.position());
       }
@@ -271,7 +283,8 @@ public final class ReplicaComparisons {
 
   private void dispute(ComparisonPointState point, String comparedItem, List<Set<String>> sides) {
     List<String> named = sides.stream().map(side -> String.join(" and ", new TreeSet<>(side))).sorted().toList();
-    String message = "nodes disagree on " + comparedItem + " at position " + point.position() + " and there is no majority: "
+    String message = "nodes disagree on " + comparedItem + " at position " + point.position()
+        + " and there is no majority: "
         + String.join(" versus ", named);
     Dispute before = disputes.get(comparedItem);
     disputes.put(comparedItem, new Dispute(point.index(), before == null ? message : before.message));

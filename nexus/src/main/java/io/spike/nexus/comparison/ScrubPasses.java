@@ -45,7 +45,8 @@ final class ScrubPasses {
       unagreedRanges.subMap(passStartIndex, true, index, true).values().removeIf(rangeKey::equals);
     }
     return endIndexByStartIndex.descendingMap().entrySet().stream()
-        .filter(pass -> pass.getValue() != 0 && unagreedRanges.subMap(pass.getKey(), true, pass.getValue(), true).isEmpty())
+        .filter(
+            pass -> pass.getValue() != 0 && unagreedRanges.subMap(pass.getKey(), true, pass.getValue(), true).isEmpty())
         .mapToLong(Map.Entry::getKey).findFirst().orElse(0);
   }
 }

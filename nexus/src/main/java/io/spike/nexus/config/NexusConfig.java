@@ -378,7 +378,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return sources.get(setting) == null ? Duration.ZERO : sources.duration(setting, MAX_ROTATION_INTERVAL);
   }
 
-  private static Duration durationOfAtLeastOneSecond(Sources sources, ServerSetting setting, Duration max) throws ConfigException {
+  private static Duration durationOfAtLeastOneSecond(Sources sources, ServerSetting setting, Duration max)
+      throws ConfigException {
     Duration value = sources.duration(setting, max);
     if (value.compareTo(Duration.ofSeconds(1)) < 0) {
       throw new ConfigException(sources.nameOf(setting) + " must be at least 1s");

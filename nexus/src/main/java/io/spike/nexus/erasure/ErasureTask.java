@@ -83,7 +83,8 @@ public final class ErasureTask implements AutoCloseable {
     this.nodeName = nodeName;
     this.interval = interval;
     this.padding = new LogPaddingSchedule(nodeName);
-    this.running = PeriodicTask.of("erasure", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).onPlatformThread().start();
+    this.running = PeriodicTask.of("erasure", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).onPlatformThread()
+        .start();
   }
 
   /**
@@ -137,7 +138,8 @@ public final class ErasureTask implements AutoCloseable {
   /** Checks once, on a state that includes every acknowledged destroy; returns false if there is no such state yet. */
   private boolean catchUp() throws IOException, InterruptedException {
     try {
-      Await.on(raft.confirmRead(Instant.now().plus(CATCH_UP_TIMEOUT)), Instant.now().plus(CATCH_UP_TIMEOUT).plus(CATCH_UP_TIMEOUT));
+      Await.on(raft.confirmRead(Instant.now().plus(CATCH_UP_TIMEOUT)),
+          Instant.now().plus(CATCH_UP_TIMEOUT).plus(CATCH_UP_TIMEOUT));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -173,7 +175,8 @@ public final class ErasureTask implements AutoCloseable {
 
   private boolean isBehind(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
     return erasedUpToByNode.getOrDefault(nodeName, 0L) < lastRemovalSequence && raft.members().stream()
-        .filter(member -> !member.equals(nodeName)).anyMatch(member -> erasedUpToByNode.getOrDefault(member, 0L) >= lastRemovalSequence);
+        .filter(member -> !member.equals(nodeName))
+        .anyMatch(member -> erasedUpToByNode.getOrDefault(member, 0L) >= lastRemovalSequence);
   }
 
   private boolean isDue(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
@@ -210,7 +213,8 @@ public final class ErasureTask implements AutoCloseable {
   /** This node and the peers that respond. */
   private Set<String> reachableNodes() throws InterruptedException {
     try {
-      return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
+      return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+          .stream()
           .filter(PeerReport::reachable).map(PeerReport::id).collect(Collectors.toSet());
     } catch (InterruptedException e) {
       throw e;
@@ -241,7 +245,8 @@ public final class ErasureTask implements AutoCloseable {
     Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     try {
       Outcome outcome = Outcome
-          .decode(Await.on(raft.submit(store.controlProposals().recordNodeErasure(nodeName, target), deadline), deadline));
+          .decode(
+              Await.on(raft.submit(store.controlProposals().recordNodeErasure(nodeName, target), deadline), deadline));
       LOG.debug("erasure up to entry {}: {}", target,
           outcome instanceof Outcome.Accepted ? "recorded" : "already recorded");
       return true;

@@ -50,9 +50,11 @@ final class LogPaddingSchedule {
       target = upTo;
     }
     for (String node : laggingNodes) {
-      nextPaddingByNode.putIfAbsent(node, new NextPadding(node.equals(leaderName) ? now : now + CATCH_UP_GRACE.toNanos(), 0));
+      nextPaddingByNode.putIfAbsent(node,
+          new NextPadding(node.equals(leaderName) ? now : now + CATCH_UP_GRACE.toNanos(), 0));
     }
-    return laggingNodes.stream().anyMatch(node -> now - Objects.requireNonNull(nextPaddingByNode.get(node)).dueNanos >= 0);
+    return laggingNodes.stream()
+        .anyMatch(node -> now - Objects.requireNonNull(nextPaddingByNode.get(node)).dueNanos >= 0);
   }
 
   /** Records that the log was padded for these nodes, previously passed to {@link #isDue}. */

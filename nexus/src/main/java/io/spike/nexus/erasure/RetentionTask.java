@@ -89,10 +89,12 @@ public final class RetentionTask implements AutoCloseable {
     long end = scan.getValue();
     long from = scannedUpToByDays.getOrDefault(days, 0L);
     long upTo = Math.min(end, from + ENTRIES_PER_STEP);
-    for (Map.Entry<Category, List<Long>> found : store.expiredRecords().find(retentionDays, days, from, upTo).entrySet()) {
+    for (Map.Entry<Category, List<Long>> found : store.expiredRecords().find(retentionDays, days, from, upTo)
+        .entrySet()) {
       for (int at = 0; at < found.getValue().size(); at += RetentionState.MAX_ENTRIES_PER_REMOVAL) {
         remove(found.getKey(),
-            found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionState.MAX_ENTRIES_PER_REMOVAL)));
+            found.getValue().subList(at,
+                Math.min(found.getValue().size(), at + RetentionState.MAX_ENTRIES_PER_REMOVAL)));
       }
     }
     scannedUpToByDays.put(days, upTo);
@@ -123,7 +125,8 @@ public final class RetentionTask implements AutoCloseable {
   }
 
   private void remove(Category category, List<Long> entries) throws Exception {
-    Outcome outcome = writer.submitControlEntry(() -> store.expiredRecords().buildRemovalProposal(category, entries, self),
+    Outcome outcome = writer.submitControlEntry(
+        () -> store.expiredRecords().buildRemovalProposal(category, entries, self),
         Instant.now().plus(WRITE_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
       throw new IOException(

@@ -45,8 +45,9 @@ public final class AuditFeature {
             new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
-        ReportRoutes.of(new Reports(new ChangeReport(store, reader), new DenialExplainer(store, trail, authorizer, bindings),
-            new PolicySimulation(store, trail, authorizer, bindings))));
+        ReportRoutes
+            .of(new Reports(new ChangeReport(store, reader), new DenialExplainer(store, trail, authorizer, bindings),
+                new PolicySimulation(store, trail, authorizer, bindings))));
     return routes;
   }
 }

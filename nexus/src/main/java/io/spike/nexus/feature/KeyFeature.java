@@ -26,7 +26,8 @@ public final class KeyFeature {
   private KeyFeature() {}
 
   public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
-      RootKeyRestorer restoration, RootRotations rootRotations, TenantRotations tenantRotations, TenantFeature tenants) {
+      RootKeyRestorer restoration, RootRotations rootRotations, TenantRotations tenantRotations,
+      TenantFeature tenants) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     LogWriter writer = node.writer();

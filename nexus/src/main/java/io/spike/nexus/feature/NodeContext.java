@@ -14,7 +14,8 @@ import java.time.InstantSource;
  *
  * @param id the node's SPIFFE ID, which is the actor of the entries that it writes itself
  */
-public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, LogReader reader, LogWriter writer,
+public record NodeContext(NexusConfig config, String id, EventStore store, RaftNode raft, LogReader reader,
+    LogWriter writer,
     InstantSource clock, Tenants tenants) {
 
   /** A reader with its own cache, so that its scans do not evict the metadata that requests have cached. */

@@ -42,7 +42,8 @@ final class PathPattern {
         if (pathSegment.isEmpty()) {
           return Optional.empty();
         }
-        variables.put(segment.substring(1, segment.length() - (matchesRest ? REST_VARIABLE_SUFFIX.length() : 1)), percentDecode(pathSegment));
+        variables.put(segment.substring(1, segment.length() - (matchesRest ? REST_VARIABLE_SUFFIX.length() : 1)),
+            percentDecode(pathSegment));
       } else if (!pathSegment.equals(segment)) {
         return Optional.empty();
       }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a route of any API: parse the request, authenticate, authorize, validate, execute. A few routes also authorize
- * before parsing. {@link Failures} maps every error to a {@link Failure}. {@link Audit} records every denial, and every
+ * before parsing. {@link CallErrors} maps every error to a {@link Failure}. {@link Audit} records every denial, and every
  * response whose operation or service requires it.
  *
  * <p>As in SPIKE, malformed JSON is therefore 400 even for an unauthorized caller, and an unauthorized caller gets 401
@@ -57,7 +57,8 @@ final class Pipeline {
     return RequestScope.run(() -> dispatch(api, match, httpRequest, id, deadline, context));
   }
 
-  private <Q> HttpResponse dispatch(Api api, RouteMatch<Q> match, HttpRequest httpRequest, RequestId id, Instant deadline,
+  private <Q> HttpResponse dispatch(Api api, RouteMatch<Q> match, HttpRequest httpRequest, RequestId id,
+      Instant deadline,
       RequestContext context) {
     RouteMatch.Resolver resolver = match.resolver();
     if (resolver != null) {
@@ -68,7 +69,8 @@ final class Pipeline {
   }
 
   /** Authenticates first, so that the response tells an unauthenticated caller nothing about the state that selects the route. */
-  private HttpResponse resolveAndDispatch(Api api, Route<?> provisional, RouteMatch.Resolver resolver, HttpRequest httpRequest, RequestId id,
+  private HttpResponse resolveAndDispatch(Api api, Route<?> provisional, RouteMatch.Resolver resolver,
+      HttpRequest httpRequest, RequestId id,
       Instant deadline, RequestContext context) {
     context.setOperation(provisional.operation());
     RouteMatch<?> match;
@@ -103,7 +105,8 @@ final class Pipeline {
     }
   }
 
-  private <Q> HttpResponse execute(Api api, RouteMatch<Q> match, HttpRequest httpRequest, RequestId id, Instant deadline,
+  private <Q> HttpResponse execute(Api api, RouteMatch<Q> match, HttpRequest httpRequest, RequestId id,
+      Instant deadline,
       RequestContext context) {
     Route<Q> route = match.route();
     context.setOperation(route.operation());
@@ -136,12 +139,15 @@ final class Pipeline {
       DeniedException denial = permissions(e.caller(), route, e.resource(), httpRequest, context)
           .denial(String.valueOf(e.getMessage()));
       context.setDenialReason(String.valueOf(denial.getMessage()));
-      return e.isRecorded() ? recordDenial(api, route, denial, e.response(), id, deadline) : renderFailure(api, route, e.response());
+      return e.isRecorded()
+          ? recordDenial(api, route, denial, e.response(), id, deadline)
+          : renderFailure(api, route, e.response());
     }
     return renderFailure(api, route, thrown);
   }
 
-  private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest httpRequest, Instant deadline, RequestContext context)
+  private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest httpRequest, Instant deadline,
+      RequestContext context)
       throws Exception {
     String resource = route.resourceAuthorizedBeforeBody();
     if (resource == null) {
@@ -149,7 +155,8 @@ final class Pipeline {
     }
     context.setSubject(resource);
     try {
-      authorize(permissions(authenticate(api, route, resource, httpRequest), route, resource, httpRequest, context), deadline);
+      authorize(permissions(authenticate(api, route, resource, httpRequest), route, resource, httpRequest, context),
+          deadline);
     } catch (Exception e) {
       RequestBodies.discard(httpRequest);
       throw e;
@@ -158,7 +165,8 @@ final class Pipeline {
 
   private Credential authenticate(Api api, Route<?> route, String resource, HttpRequest httpRequest) throws Exception {
     try {
-      return (api.acceptsTokens() ? authenticator : Authenticator.CERTIFICATES).authenticate(httpRequest, route.operation());
+      return (api.acceptsTokens() ? authenticator : Authenticator.CERTIFICATES).authenticate(httpRequest,
+          route.operation());
     } catch (RejectedCredentialException e) {
       throw e.withResource(resource);
     }
@@ -183,7 +191,8 @@ final class Pipeline {
     Function<Q, Optional<Credential>> credentialFromRequest = route.credential();
     Credential credential = credentialFromRequest == null
         ? authenticate(api, route, resource, httpRequest)
-        : credentialFromRequest.apply(request).or(() -> Authenticator.certificate(httpRequest)).orElse(Credential.ANONYMOUS);
+        : credentialFromRequest.apply(request).or(() -> Authenticator.certificate(httpRequest))
+            .orElse(Credential.ANONYMOUS);
     Permissions permissions = permissions(credential, route, resource, httpRequest, context);
     try {
       context.setAllowed(permissions, authorize(permissions, deadline));

@@ -112,7 +112,9 @@ final class RequestContext {
   /** The audit stream line for a response; uses SPIKE's wording if no operation matched. */
   AuditLine auditLine(String node, HttpRequest in, String target, HttpResponse response) {
     boolean failed = response.status() >= MIN_ERROR_STATUS;
-    String action = operation != null ? operation.auditName() : response.status() == BAD_REQUEST ? FALLBACK_ACTION : BLOCKED_ACTION;
+    String action = operation != null
+        ? operation.auditName()
+        : response.status() == BAD_REQUEST ? FALLBACK_ACTION : BLOCKED_ACTION;
     LogPosition position = response.position();
     return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in),
         in.address(),

@@ -13,4 +13,5 @@ import java.util.Optional;
  * @param requestId the request's idempotency key
  * @param position the position that the response reflects, or else the node's position
  */
-public record ResponseContext(String node, Optional<URI> leader, String members, String requestId, LogPosition position) {}
+public record ResponseContext(String node, Optional<URI> leader, String members, String requestId,
+    LogPosition position) {}

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param streamed whether the handler streams the body instead of buffering it
  * @param credential for a route that needs no prior authentication: the credential in the request itself, if any
  */
-public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q, String> resource, Function<Q, String> subject,
-    Function<Q, @Nullable String> validator, Handler<Q> handler, @Nullable Function<Failure, HttpResponse> failureRenderer,
+public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q, String> resource,
+    Function<Q, String> subject,
+    Function<Q, @Nullable String> validator, Handler<Q> handler,
+    @Nullable Function<Failure, HttpResponse> failureRenderer,
     boolean isServedIfNotReady, @Nullable String resourceAuthorizedBeforeBody, boolean streamed,
     @Nullable Function<Q, Optional<Credential>> credential) {
 
@@ -37,40 +39,47 @@ public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q,
 
   /** A route whose handler streams the body, after the caller is authorized for {@code resource}. */
   public static Route<StreamingBody> streamed(Operation operation, String resource, Handler<StreamingBody> handler) {
-    return new Route<>(operation, (request, _) -> request.bodyStream(), _ -> resource, _ -> resource, _ -> null, handler,
+    return new Route<>(operation, (request, _) -> request.bodyStream(), _ -> resource, _ -> resource, _ -> null,
+        handler,
         null, false, resource, true, null);
   }
 
   /** Returns a copy that is authorized on, and audited with, the resource that {@code resourceOf} selects. */
   public Route<Q> authorizedOn(Function<Q, String> resourceOf) {
-    return new Route<>(operation, source, resourceOf, resourceOf, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed,
+    return new Route<>(operation, source, resourceOf, resourceOf, validator, handler, failureRenderer,
+        isServedIfNotReady, resourceAuthorizedBeforeBody, streamed,
         credential);
   }
 
   /** Returns a copy with a separate audit subject, for a resource that only stands for the operation. */
   public Route<Q> auditedAs(Function<Q, String> subjectOf) {
-    return new Route<>(operation, source, resource, subjectOf, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
+    return new Route<>(operation, source, resource, subjectOf, validator, handler, failureRenderer, isServedIfNotReady,
+        resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
   public Route<Q> validatedBy(Function<Q, @Nullable String> newValidator) {
-    return new Route<>(operation, source, resource, subject, newValidator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody, streamed,
+    return new Route<>(operation, source, resource, subject, newValidator, handler, failureRenderer, isServedIfNotReady,
+        resourceAuthorizedBeforeBody, streamed,
         credential);
   }
 
   public Route<Q> withFailureRenderer(Function<Failure, HttpResponse> renderer) {
-    return new Route<>(operation, source, resource, subject, validator, handler, renderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
+    return new Route<>(operation, source, resource, subject, validator, handler, renderer, isServedIfNotReady,
+        resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
   public Route<Q> servedEvenIfNotReady() {
-    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, true, resourceAuthorizedBeforeBody,
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, true,
+        resourceAuthorizedBeforeBody,
         streamed, credential);
   }
 
   /** Returns a copy that authorizes {@code fixedResource} before reading the body. */
   public Route<Q> authorizedBeforeBodyOn(String fixedResource) {
-    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady, fixedResource, streamed,
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady,
+        fixedResource, streamed,
         credential);
   }
 
@@ -79,7 +88,8 @@ public record Route<Q>(Operation operation, RequestReader<Q> source, Function<Q,
    * the client certificate, or anonymous.
    */
   public Route<Q> authenticatedBy(Function<Q, Optional<Credential>> verified) {
-    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady, resourceAuthorizedBeforeBody,
+    return new Route<>(operation, source, resource, subject, validator, handler, failureRenderer, isServedIfNotReady,
+        resourceAuthorizedBeforeBody,
         streamed, verified);
   }
 

@@ -85,7 +85,8 @@ public final class Router extends Handler.Abstract.NonBlocking {
     try {
       RouteMatch<?> match = exchange.findRoute();
       AdmissionControl.Ticket ticket = admission
-          .admit(match.route().streamed() || METHODS_WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
+          .admit(
+              match.route().streamed() || METHODS_WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
       Callback onResponse = Callback.from(ticket::close, callback);
       try {
         MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, onResponse));

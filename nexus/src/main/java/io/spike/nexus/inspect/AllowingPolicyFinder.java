@@ -47,15 +47,19 @@ public final class AllowingPolicyFinder {
   }
 
   private int findOwningTenant(IndexedRecord record) {
-    int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenants().number(record.targetTenant()).orElse(SYSTEM);
+    int tenant = record.tenant() != SYSTEM
+        ? record.tenant()
+        : store.tenants().number(record.targetTenant()).orElse(SYSTEM);
     Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : singlePolicy(SYSTEM, record);
     if (system.isEmpty()) {
       return tenant;
     }
-    boolean allowedByTenantPolicy = singlePolicy(tenant, record).filter(own -> allows(own, record.access())).isPresent();
-    return allowedByTenantPolicy && !(allows(system.get(), record.access()) && wasSystemPolicyInEffect(system.get().all().getFirst(), tenant, record))
-        ? tenant
-        : SYSTEM;
+    boolean allowedByTenantPolicy = singlePolicy(tenant, record).filter(own -> allows(own, record.access()))
+        .isPresent();
+    return allowedByTenantPolicy && !(allows(system.get(), record.access())
+        && wasSystemPolicyInEffect(system.get().all().getFirst(), tenant, record))
+            ? tenant
+            : SYSTEM;
   }
 
   /** The system tenant's policies are checked first, except in a tenant that is closed to operators. */

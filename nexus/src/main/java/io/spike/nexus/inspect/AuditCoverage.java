@@ -49,7 +49,8 @@ final class AuditCoverage {
    * gets only that tenant's gaps.
    */
   List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader) {
-    boolean filtersOnDetails = Stream.of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
+    boolean filtersOnDetails = Stream
+        .of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
         .anyMatch(detail -> !detail.isEmpty()) || filter.login() != null;
     return gaps(filter, indexReader, filtersOnDetails && !filter.operation().startsWith("denial"));
   }
@@ -109,13 +110,15 @@ final class AuditCoverage {
     return filter.path().isEmpty()
         ? ofSecrets && !"tenants/".startsWith(pathOrPrefix) && !pathOrPrefix.startsWith("tenants/")
         : ofSecrets
-            || (filter.operation().isEmpty() && pathOrPrefix.contains("/") && store.secrets().find(SYSTEM, pathOrPrefix).isPresent());
+            || (filter.operation().isEmpty() && pathOrPrefix.contains("/")
+                && store.secrets().find(SYSTEM, pathOrPrefix).isPresent());
   }
 
   private boolean existedDuring(Tenant tenant, AuditFilter filter) {
     long erased = tenant.lifecycle().erasureSequence();
     return (filter.until() == 0 || tenant.created() < filter.until())
-        && (filter.to() == 0 || tenant.firstSequence() <= filter.to()) && (erased == 0 || reachesBackTo(erased, filter));
+        && (filter.to() == 0 || tenant.firstSequence() <= filter.to())
+        && (erased == 0 || reachesBackTo(erased, filter));
   }
 
   private boolean reachesBackTo(long sequence, AuditFilter filter) {
@@ -138,7 +141,8 @@ final class AuditCoverage {
 
   private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter) {
     RetentionState head = store.log().retention(tenant);
-    long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category)).mapToLong(head::removedUpTo).max()
+    long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category))
+        .mapToLong(head::removedUpTo).max()
         .orElse(0);
     return newest == 0 || !reachesBackTo(newest, filter)
         ? Optional.empty()

@@ -35,15 +35,18 @@ public final class AuditQueryValidator {
 
   /** Why a query is rejected; null if it is valid. */
   public static @Nullable String validationError(AuditQuery query) {
-    return firstError(pagingError(query), rangeError(query.from(), query.to()), timeRangeError(query.since(), query.until()),
-        actorError(query.actor()), loginError(query.login()), outcomeError(query.outcome()), operationError(query.operation()),
+    return firstError(pagingError(query), rangeError(query.from(), query.to()),
+        timeRangeError(query.since(), query.until()),
+        actorError(query.actor()), loginError(query.login()), outcomeError(query.outcome()),
+        operationError(query.operation()),
         pathAndTenantError(query),
         query.request().isEmpty() ? null : Validation.requestId(query.request()));
   }
 
   /** The same for a usage query. */
   public static @Nullable String validationError(SecretUsesRequest request) {
-    return firstError(request.path().isEmpty() ? null : SecretPaths.validationError(request.path()), actorError(request.actor()),
+    return firstError(request.path().isEmpty() ? null : SecretPaths.validationError(request.path()),
+        actorError(request.actor()),
         timeRangeError(request.since(), request.until()));
   }
 

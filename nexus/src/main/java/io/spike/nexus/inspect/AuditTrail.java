@@ -191,7 +191,8 @@ public final class AuditTrail {
       records.add(toAuditRecord(record));
       return records.size() < limit;
     });
-    return new AuditPage(records, List.of(), encodeCursor(last), firstSequence(filter, state), lastSequence(filter, state), null,
+    return new AuditPage(records, List.of(), encodeCursor(last), firstSequence(filter, state),
+        lastSequence(filter, state), null,
         gaps(filter, indexReader), query.login());
   }
 

@@ -45,9 +45,11 @@ public final class ChangeReport {
   /** Changes per page. */
   private static final int MAX_CHANGES = 1000;
   /** Maintenance entries with no visible effect. */
-  private static final Set<EntryKind> MAINTENANCE_KINDS = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
+  private static final Set<EntryKind> MAINTENANCE_KINDS = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW,
+      EntryKind.KEYS_REWRAPPED,
       EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
-  private static final Set<Subject> REPORTED_SUBJECTS = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET, Subject.POLICY,
+  private static final Set<Subject> REPORTED_SUBJECTS = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET,
+      Subject.POLICY,
       Subject.SCOPE, Subject.NOTE, Subject.ISSUER);
 
   /** Shown in place of the earlier state. */
@@ -120,7 +122,8 @@ public final class ChangeReport {
         byte[] stored = store.log().entryBytes(at).orElseThrow();
         Entry entry = EntryCodec.decode(stored);
         EntryKind kind = entry.header().kind();
-        if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind) && isVisibleToCaller.test(entry)) {
+        if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
+            && isVisibleToCaller.test(entry)) {
           add(entry, describer.describe(entry, stored));
           coverage.gapIfUnavailable(entry.header().tenant()).ifPresent(gaps::add);
         }
@@ -157,7 +160,8 @@ public final class ChangeReport {
       boolean hasState = subject == Subject.SECRET || subject == Subject.POLICY;
       differences.put(item, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
           hasState ? known.after() : logEntry.facts(), appendDistinct(known.kinds(), logEntry.kind()),
-          appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1, logEntry.position(),
+          appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1,
+          logEntry.position(),
           logEntry.time()));
     }
   }

@@ -79,7 +79,8 @@ public final class DenialExplainer {
     List<WhyAnswer.Near> near = new ArrayList<>();
     WhyAnswer.@Nullable Lost lostPermission = null;
     boolean allowedNow = false;
-    Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant()).flatMap(new AuditCoverage(store)::gapIfUnavailable);
+    Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
+        .flatMap(new AuditCoverage(store)::gapIfUnavailable);
     if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
       store.history().asOf(sequence).explain(access.actor(), access.path(), permission.get()).nearMisses().stream()
           .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(near::add);
@@ -93,7 +94,8 @@ public final class DenialExplainer {
     }
     return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
         access.path(),
-        access.policy(), access.count(), near, lostPermission, allowedNow, null, unavailableTenantGap.stream().toList(), access.login());
+        access.policy(), access.count(), near, lostPermission, allowedNow, null, unavailableTenantGap.stream().toList(),
+        access.login());
   }
 
   private boolean maySee(Call call, long sequence) {
@@ -117,7 +119,8 @@ public final class DenialExplainer {
       case TenantEvent _ -> "shut out";
       default -> "replaced";
     };
-    return new WhyAnswer.Lost(revoked.policy().name(), revoked.policy().version(), change, author(revoked.revokedAtSequence()),
+    return new WhyAnswer.Lost(revoked.policy().name(), revoked.policy().version(), change,
+        author(revoked.revokedAtSequence()),
         position(revoked.revokedAtSequence()), Clocks.instant(entry.header().logTime()));
   }
 

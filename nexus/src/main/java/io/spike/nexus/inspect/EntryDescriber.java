@@ -85,7 +85,8 @@ final class EntryDescriber {
         header.version(), header.generation(),
         header.previousSequence(), header.ordinal(), header.commandCount(), stored.length,
         HexFormat.of().formatHex(TreeHash.leaf(stored)), summarize(entry.event()), hex(header.stream()),
-        hex(header.actor()), hex(header.request()), describePayloads(header), descriptor(header.sequence()), accesses(entry));
+        hex(header.actor()), hex(header.request()), describePayloads(header), descriptor(header.sequence()),
+        accesses(entry));
   }
 
   private List<LogEntry.Part> describePayloads(Header header) {
@@ -203,7 +204,8 @@ final class EntryDescriber {
         "tenant " + Integer.toUnsignedString(e.tenant()) + ", up to " + e.upTo();
       case TenantEvent.TenantErasureCertified e ->
         "tenant " + Integer.toUnsignedString(e.tenant()) + ", up to " + e.upTo();
-      case TenantEvent.TenantChanged e -> "tenant " + Integer.toUnsignedString(e.tenant()) + formatSettings(e.changes());
+      case TenantEvent.TenantChanged e ->
+        "tenant " + Integer.toUnsignedString(e.tenant()) + formatSettings(e.changes());
       case TenantEvent.CipherKeyRotated e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", cipher epoch "
           + Integer.toUnsignedString(e.epoch());
     };

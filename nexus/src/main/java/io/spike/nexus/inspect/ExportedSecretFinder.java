@@ -43,8 +43,9 @@ final class ExportedSecretFinder {
   /** Each version of a secret that one of these actors exported. */
   Collection<SecretUseSummary> of(String path, Predicate<String> actors) {
     return TenantPath.find(path)
-        .map(secretPath -> exportedVersions(secretPath, exportsByTenant.computeIfAbsent(secretPath.tenant(), this::findExportRecords)
-            .stream().filter(export -> actors.test(export.access().actor())).toList()))
+        .map(secretPath -> exportedVersions(secretPath,
+            exportsByTenant.computeIfAbsent(secretPath.tenant(), this::findExportRecords)
+                .stream().filter(export -> actors.test(export.access().actor())).toList()))
         .orElse(List.of());
   }
 
@@ -72,14 +73,16 @@ final class ExportedSecretFinder {
       AccessRecord access = export.access();
       long sequence = export.position().sequence();
       // Most secrets do not change between two exports.
-      if (sequence > loadedAtSequence || secretAtExport.filter(secret -> secret.lastSequence() > sequence).isPresent()) {
+      if (sequence > loadedAtSequence
+          || secretAtExport.filter(secret -> secret.lastSequence() > sequence).isPresent()) {
         secretAtExport = store.history().asOf(sequence).secret(tenant.get(), secretPath.path());
         loadedAtSequence = sequence;
       }
       secretAtExport.map(Secret::versions).orElse(List.of())
           .stream().filter(Secret.Version::hasValue).map(Secret.Version::number)
           .forEach(version -> exported.merge(new ActorAndVersion(access.actor(), version),
-              new SecretUseSummary(of(export, secretPath.fullPath(), version), access.count(), access.time()), SecretUseSummary::plus));
+              new SecretUseSummary(of(export, secretPath.fullPath(), version), access.count(), access.time()),
+              SecretUseSummary::plus));
     }
     return exported.values();
   }

@@ -94,10 +94,12 @@ public final class PolicySimulation {
           .orElse(SYSTEM);
       Optional<ActivePolicy> system = isClosedToOperators(tenant)
           ? Optional.empty()
-          : (callerTenant == SYSTEM ? proposedPolicies : store.policies().activePolicies(SYSTEM)).findAllowingPolicy(caller, path, permission);
+          : (callerTenant == SYSTEM ? proposedPolicies : store.policies().activePolicies(SYSTEM))
+              .findAllowingPolicy(caller, path, permission);
       return system.isPresent() || tenant == SYSTEM
           ? system
-          : (callerTenant == tenant ? proposedPolicies : store.policies().activePolicies(tenant)).findAllowingPolicy(caller, path, permission);
+          : (callerTenant == tenant ? proposedPolicies : store.policies().activePolicies(tenant))
+              .findAllowingPolicy(caller, path, permission);
     };
   }
 
@@ -144,7 +146,8 @@ public final class PolicySimulation {
       }
       var principal = authorizer.principal(SpiffeId.parse(access.actor()));
       String path = AllowingPolicyFinder.authorizedPath(access);
-      AuthorizationDecision currentDecision = authorizer.authorize(principal, path, permission, store.policies()::findAllowingPolicy);
+      AuthorizationDecision currentDecision = authorizer.authorize(principal, path, permission,
+          store.policies()::findAllowingPolicy);
       AuthorizationDecision proposedDecision = authorizer.authorize(principal, path, permission, proposedPolicies);
       if (currentDecision instanceof AuthorizationDecision.Allowed == proposedDecision instanceof AuthorizationDecision.Allowed
           || (!access.operation().equals(Operation.SECRET_METADATA.auditName())
@@ -152,7 +155,9 @@ public final class PolicySimulation {
         return Optional.empty();
       }
       boolean gains = proposedDecision instanceof AuthorizationDecision.Allowed;
-      String rule = (gains ? proposedDecision : currentDecision) instanceof AuthorizationDecision.Allowed(String by) ? by : "";
+      String rule = (gains ? proposedDecision : currentDecision) instanceof AuthorizationDecision.Allowed(String by)
+          ? by
+          : "";
       return Optional
           .of(new Effect(gains, access.actor(), access.operation(), access.path(), rule, access.count(), last));
     }

@@ -78,7 +78,8 @@ public final class SecretUsageReport {
     void forEach(byte[] stored, BiConsumer<String, byte[]> each);
   }
 
-  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings, ValueSplitter values) {
+  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings,
+      ValueSplitter values) {
     this.values = values;
     this.store = store;
     this.trail = trail;
@@ -93,7 +94,9 @@ public final class SecretUsageReport {
     }
     return trail.run(call, (indexReader, view) -> {
       Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
-      return request.path().isEmpty() && request.actor().isEmpty() ? query.findSecretsNeedingRotation(view) : query.findUses();
+      return request.path().isEmpty() && request.actor().isEmpty()
+          ? query.findSecretsNeedingRotation(view)
+          : query.findUses();
     });
   }
 
@@ -179,7 +182,8 @@ public final class SecretUsageReport {
     private State worstExportedState(String pathPrefix, String actor) {
       Set<State> states = EnumSet.of(State.GONE);
       store.secrets().hasMatchingPath(pathPrefix, path -> {
-        exposure.checkVersions(path, versions(exports.of(path, actor::equals))).values().forEach(each -> states.add(each.state()));
+        exposure.checkVersions(path, versions(exports.of(path, actor::equals))).values()
+            .forEach(each -> states.add(each.state()));
         return states.contains(State.CURRENT);
       });
       return Collections.min(states);
@@ -191,12 +195,17 @@ public final class SecretUsageReport {
       SecretUse.Carried reusedValues = exposed.carried();
       // Key names are part of a secret's content, which auditors do not get.
       if (reusedValues != null && !mayRead(call.principal().toString(), newest.path())) {
-        reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(), reusedValues.assumed());
+        reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
+            reusedValues.assumed());
       }
       return new SecretUse(newest.path(), use.identity(), exported || use.newestRecord().isRead(), exported,
-          newest.version(), use.count(), Clocks.instant(use.firstTime()), Clocks.instant(use.newestRecord().position().time()),
-          newest.policy(), policyFinder.findPolicy(use.newestRecord()).map(SecretUsageReport.this::position).orElse(NO_POSITION), exposed.state(),
-          mayRead(use.identity(), isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path()),
+          newest.version(), use.count(), Clocks.instant(use.firstTime()),
+          Clocks.instant(use.newestRecord().position().time()),
+          newest.policy(),
+          policyFinder.findPolicy(use.newestRecord()).map(SecretUsageReport.this::position).orElse(NO_POSITION),
+          exposed.state(),
+          mayRead(use.identity(),
+              isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path()),
           reusedValues, use.tokenOwner());
     }
   }
@@ -216,7 +225,8 @@ public final class SecretUsageReport {
   }
 
   /** The rule that allows it; empty when none does. */
-  private Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, String actor, String path, Permission permission,
+  private Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, String actor, String path,
+      Permission permission,
       Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
     try {
       Principal caller = authorizer.principal(SpiffeId.parse(actor));
@@ -254,7 +264,8 @@ public final class SecretUsageReport {
                 Clocks.instant(each.getValue()))));
       }
       List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
-      applicablePolicies.forEach((owner, set) -> set.all().stream().filter(policy -> grantsOnPath(policy, path, permission))
+      applicablePolicies.forEach((owner, set) -> set.all().stream()
+          .filter(policy -> grantsOnPath(policy, path, permission))
           .filter(policy -> boundSpiffeId.isEmpty() || policy.matchesCaller(boundSpiffeId))
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
@@ -262,7 +273,8 @@ public final class SecretUsageReport {
           .forEach(patterns::add));
       // The patterns define who has access; the identities are only examples. So only unreadable policies make the
       // result incomplete.
-      return new WhoCanAnswer(allowedIdentities, patterns, null, new AuditCoverage(store).gapIfUnavailable(tenant).stream().toList());
+      return new WhoCanAnswer(allowedIdentities, patterns, null,
+          new AuditCoverage(store).gapIfUnavailable(tenant).stream().toList());
     });
   }
 

@@ -55,9 +55,11 @@ public final class UnusedItemReport {
     });
   }
 
-  private static Optional<UnusedAnswer.Unused> findIfUnused(IndexReader indexReader, ReadView view, String path, long since) {
+  private static Optional<UnusedAnswer.Unused> findIfUnused(IndexReader indexReader, ReadView view, String path,
+      long since) {
     TenantPath secretPath = TenantPath.parse(path);
-    Optional<Secret> secret = view.tenantNumber(secretPath.tenant()).flatMap(tenant -> view.secret(tenant, secretPath.path()))
+    Optional<Secret> secret = view.tenantNumber(secretPath.tenant())
+        .flatMap(tenant -> view.secret(tenant, secretPath.path()))
         .filter(Secret::isLive);
     long lastReadTime = indexReader.usesOf(path).stream().filter(use -> use.newestRecord().isRead())
         .mapToLong(use -> use.newestRecord().position().time()).max().orElse(0);
@@ -65,15 +67,21 @@ public final class UnusedItemReport {
         .map(head -> new UnusedAnswer.Unused(path, Clocks.instant(head.updated()), instant(lastReadTime)));
   }
 
-  private List<UnusedAnswer.Unused> findUnusedPolicies(@Nullable Integer visibleTenant, IndexReader indexReader, ReadView view,
+  private List<UnusedAnswer.Unused> findUnusedPolicies(@Nullable Integer visibleTenant, IndexReader indexReader,
+      ReadView view,
       long since) {
     List<UnusedAnswer.Unused> unused = new ArrayList<>();
-    for (int tenant : visibleTenant == null ? new TreeSet<>(store.state().tenants().keySet()) : List.of(visibleTenant)) {
+    for (int tenant : visibleTenant == null
+        ? new TreeSet<>(store.state().tenants().keySet())
+        : List.of(visibleTenant)) {
       String owner = store.tenants().name(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
-      for (ActivePolicy policy : store.keys().isTenantLoaded(tenant) ? view.policies(tenant) : List.<ActivePolicy>of()) {
+      for (ActivePolicy policy : store.keys().isTenantLoaded(tenant)
+          ? view.policies(tenant)
+          : List.<ActivePolicy>of()) {
         long lastUsedTime = indexReader.lastGrantTime(tenant, policy.toString());
         if (isUnused(policy.updated(), lastUsedTime, since)) {
-          unused.add(new UnusedAnswer.Unused(owner + policy.name(), Clocks.instant(policy.updated()), instant(lastUsedTime)));
+          unused.add(
+              new UnusedAnswer.Unused(owner + policy.name(), Clocks.instant(policy.updated()), instant(lastUsedTime)));
         }
       }
     }

@@ -87,7 +87,8 @@ final class ValueExposureCheck {
       }
       Set<ByteBuffer> known = new HashSet<>();
       exposedDigests.get().byKey.values().forEach(known::addAll);
-      Optional<VersionExposure> current = secret.live(0).flatMap(served -> findReusedValues(served, known, State.CURRENT));
+      Optional<VersionExposure> current = secret.live(0)
+          .flatMap(served -> findReusedValues(served, known, State.CURRENT));
       if (current.isPresent() || secret.live(version).isPresent()) {
         return current.orElse(new VersionExposure(State.LIVE, null));
       }
@@ -101,7 +102,8 @@ final class ValueExposureCheck {
         // Destroyed since the head was read.
         return Optional.of(assumeStillCurrent());
       }
-      List<String> keys = liveDigests.get().keysWithAny(known).stream().filter(key -> !ignoredKeys.contains(key)).toList();
+      List<String> keys = liveDigests.get().keysWithAny(known).stream().filter(key -> !ignoredKeys.contains(key))
+          .toList();
       return keys.isEmpty()
           ? Optional.empty()
           : Optional.of(new VersionExposure(state, new Carried(served.number(), keys.size(), keys, false)));

@@ -20,7 +20,8 @@ final class IdentityTemplate {
 
   private static final String SCHEME = "spiffe://";
   private static final int MAX_LENGTH = 512;
-  private static final Pattern TEMPLATE_SEGMENT = Pattern.compile("/(?:\\{([^{}|]+)(?:\\|([a-z]+))?}|([^/{}]+))(?=/|$)");
+  private static final Pattern TEMPLATE_SEGMENT = Pattern
+      .compile("/(?:\\{([^{}|]+)(?:\\|([a-z]+))?}|([^/{}]+))(?=/|$)");
   private static final Pattern VALID_SEGMENT = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,255}");
 
   private final SpiffeId prefix;
@@ -55,7 +56,8 @@ final class IdentityTemplate {
             "each segment must be one {claim}, or consist of letters, digits, '.', '_' and '-'");
       }
       if (segmentMatcher.group(3) == null) {
-        remainingSegments.add(new Segment(segmentMatcher.group(1), filter(segmentMatcher.group(2)), "basename".equals(segmentMatcher.group(2))));
+        remainingSegments.add(new Segment(segmentMatcher.group(1), filter(segmentMatcher.group(2)),
+            "basename".equals(segmentMatcher.group(2))));
       } else if (remainingSegments.isEmpty()) {
         literal.append(segmentMatcher.group());
       } else {
@@ -114,7 +116,8 @@ final class IdentityTemplate {
   }
 
   private Stream<Segment> segmentsOf(String claim) {
-    return remainingSegments.stream().filter(segment -> segment.filter != null && JwtClaims.claimName(segment.text).equals(claim));
+    return remainingSegments.stream()
+        .filter(segment -> segment.filter != null && JwtClaims.claimName(segment.text).equals(claim));
   }
 
   /** An ID that the template could yield. */

@@ -111,7 +111,8 @@ final class IssuerRoleBinding {
     }
     return template.hasClaims() || hasRestrictiveClaim(issuerClaims)
         ? null
-        : "every JWT of the issuer would get this identity; bind a claim, or use one in the SPIFFE ID";
+        : "every JWT of the issuer would get this identity; bind a claim to a value other than '*', "
+            + "or use a claim in the SPIFFE ID";
   }
 
   private @Nullable String privilegedError(String tenant) {

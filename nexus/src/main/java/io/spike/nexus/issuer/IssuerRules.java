@@ -95,7 +95,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(error == null, errorPrefix + error);
     require(TOKEN_TYPES.contains(role.tokenType()), errorPrefix + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
-        errorPrefix + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
+        errorPrefix + "the TTL must be at most " + maxTtl.toSeconds()
+            + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
     require(role.maxTtlSeconds() == 0
         || (role.maxTtlSeconds() >= Math.max(1, role.ttlSeconds()) && role.maxTtlSeconds() <= maxRenewal.toSeconds()),
         errorPrefix + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
@@ -128,7 +129,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     }
     boolean sameTrust = old != null && old.with(List.of(), 0).equals(requested.with(List.of(), 0));
     for (IssuerRole role : requested.roles()) {
-      if (new IssuerRoleBinding(role, trustRoots).isPrivileged() && !(sameTrust && old != null && old.roles().contains(role))) {
+      if (new IssuerRoleBinding(role, trustRoots).isPrivileged()
+          && !(sameTrust && old != null && old.roles().contains(role))) {
         return Optional.of("role '" + role.name() + "' grants a pilot or auditor role, so only a superuser can change"
             + " it or the issuer's own settings");
       }

@@ -14,18 +14,22 @@ final class IssuerWarnings {
   private IssuerWarnings() {}
 
   static List<IssuerWarning> ofRoles(Issuer issuer, Roles trustRoots) {
-    List<IssuerRoleBinding> bindings = issuer.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
+    List<IssuerRoleBinding> bindings = issuer.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots))
+        .toList();
     List<IssuerWarning> warnings = new ArrayList<>();
     List<IssuerRoleBinding> remainingBindings = new ArrayList<>();
     for (IssuerRoleBinding binding : bindings) {
       PublicIdentityProvider.findIfAdmitsOutsiders(issuer, binding.role()).ifPresentOrElse(
           service -> warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.OPEN_TO_OUTSIDERS,
               "role '" + binding.role().name()
-                  + (PublicIdentityProvider.isRoleDisabled(issuer, binding) ? "' is disabled: " : "' admits outsiders: ")
+                  + (PublicIdentityProvider.isRoleDisabled(issuer, binding)
+                      ? "' is disabled: "
+                      : "' admits outsiders: ")
                   + service.advice())),
           () -> remainingBindings.add(binding));
     }
-    warnings.addAll(warningForRoles(issuer, remainingBindings, binding -> !binding.hasRestrictiveClaim(issuer.boundClaims()),
+    warnings.addAll(warningForRoles(issuer, remainingBindings,
+        binding -> !binding.hasRestrictiveClaim(issuer.boundClaims()),
         IssuerWarning.NO_BOUND_CLAIM,
         "no claim is bound, so everyone who can get a JWT from this issuer can log in; unless only your organization"
             + " uses it, add --bound-claim"));
@@ -36,7 +40,8 @@ final class IssuerWarnings {
     return warnings;
   }
 
-  private static List<IssuerWarning> warningForRoles(Issuer issuer, List<IssuerRoleBinding> bindings, Predicate<IssuerRoleBinding> affected,
+  private static List<IssuerWarning> warningForRoles(Issuer issuer, List<IssuerRoleBinding> bindings,
+      Predicate<IssuerRoleBinding> affected,
       String rule, String text) {
     List<String> roles = bindings.stream().filter(affected).map(binding -> "'" + binding.role().name() + "'").toList();
     return roles.isEmpty()

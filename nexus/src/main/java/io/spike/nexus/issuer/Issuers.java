@@ -211,12 +211,14 @@ public final class Issuers {
     for (String tenant : List.of(namespace, "")) {
       // A tenant's pilot is authorized for the system's path too, which then stands for its own tenant.
       if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
-          && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""), store.state())) {
+          && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""),
+              store.state())) {
         registry.list(requireTenantWithKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
       }
     }
     Credential callerCredential = call.principal().credential();
-    if (callerCredential.login() != null && (callerCredential.tenant().isEmpty() || callerCredential.tenant().equals(namespace))) {
+    if (callerCredential.login() != null
+        && (callerCredential.tenant().isEmpty() || callerCredential.tenant().equals(namespace))) {
       names.add(callerCredential.login().issuer());
     }
     return names;
@@ -225,7 +227,9 @@ public final class Issuers {
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
     reader.catchUp(call.deadline());
     try {
-      return writer.write(call, requireTenantWithKeys(tenantOf(call, tenant)), Mutation.of(name, new IssuerCommand.DeleteIssuer()))
+      return writer
+          .write(call, requireTenantWithKeys(tenantOf(call, tenant)),
+              Mutation.of(name, new IssuerCommand.DeleteIssuer()))
           .position();
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.VersionConflict ? issuerNotFound() : e;

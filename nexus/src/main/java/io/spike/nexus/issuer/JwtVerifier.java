@@ -35,7 +35,8 @@ final class JwtVerifier {
       if (!(JWTParser.parse(text) instanceof SignedJWT jwt) || !isSupported(jwt.getHeader().getAlgorithm())) {
         throw new InvalidJwtException("the JWT must be signed with an RSA or ECDSA algorithm");
       }
-      if (!isSignedByAny(jwt, keys.currentKeys()) && (hasNamedKey(jwt, keys.currentKeys()) || !isSignedByAny(jwt, keys.refetchKeys()))) {
+      if (!isSignedByAny(jwt, keys.currentKeys())
+          && (hasNamedKey(jwt, keys.currentKeys()) || !isSignedByAny(jwt, keys.refetchKeys()))) {
         throw new InvalidJwtException("the JWT is not signed by a key of the issuer");
       }
       return jwt.getJWTClaimsSet();

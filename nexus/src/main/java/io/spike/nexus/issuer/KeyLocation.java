@@ -71,6 +71,7 @@ record KeyLocation(String issuer, String discoveryUrl, String jwksUrl, String ca
     if (!jwksUrl.isEmpty()) {
       return parseUrl(jwksUrl);
     }
-    return parseUrl(discoveryUrl.endsWith(WELL_KNOWN) ? discoveryUrl : discoveryUrl.replaceFirst("/$", "") + WELL_KNOWN);
+    return parseUrl(
+        discoveryUrl.endsWith(WELL_KNOWN) ? discoveryUrl : discoveryUrl.replaceFirst("/$", "") + WELL_KNOWN);
   }
 }

@@ -48,7 +48,8 @@ public final class OidcCodeFlow {
   }
 
   /** The provider's sign-in page. The challenge is also the nonce, which binds the ID token to the verifier. */
-  public String authorizationUrl(Issuer issuer, boolean needsMixUpDefense, String state, String challenge) throws Failure {
+  public String authorizationUrl(Issuer issuer, boolean needsMixUpDefense, String state, String challenge)
+      throws Failure {
     return withProvider(issuer, (provider, console) -> {
       String redirect = redirectUri(console, issuer,
           needsMixUpDefense && !Boolean.TRUE.equals(provider.metadata().get(MixUpDefense.ISS_SUPPORTED)));

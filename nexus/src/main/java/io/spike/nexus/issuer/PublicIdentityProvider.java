@@ -20,7 +20,8 @@ record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<St
   private static final Pattern FIRST_SEGMENT = Pattern.compile("[^*/]+/");
   private static final Pattern FIRST_FIELD = Pattern.compile("(organization|account):[^*:]+:");
   private static final Pattern NO_PREFIX = Pattern.compile("(?!)");
-  private static final Set<String> PUBLIC_MAIL_DOMAINS = Set.of("gmail.com", "googlemail.com", "outlook.com", "hotmail.com",
+  private static final Set<String> PUBLIC_MAIL_DOMAINS = Set.of("gmail.com", "googlemail.com", "outlook.com",
+      "hotmail.com",
       "live.com", "developer.gserviceaccount.com", "appspot.gserviceaccount.com");
 
   private static final List<PublicIdentityProvider> ALL = List.of(
@@ -58,7 +59,8 @@ record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<St
    * its users, or one that has permissions by default.
    */
   static boolean isRoleDisabled(Issuer issuer, IssuerRoleBinding binding) {
-    return findIfAdmitsOutsiders(issuer, binding.role()).filter(service -> !binding.givesDistinctIdentitiesPer(service.ownerClaims))
+    return findIfAdmitsOutsiders(issuer, binding.role())
+        .filter(service -> !binding.givesDistinctIdentitiesPer(service.ownerClaims))
         .isPresent();
   }
 

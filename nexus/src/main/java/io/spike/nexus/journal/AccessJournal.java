@@ -46,7 +46,8 @@ public final class AccessJournal implements Audit.AccessLog {
     long time = Clocks.nanos(event.time());
     AccessRecordCrypto.EncryptedRecord record = store.accessRecords().encrypt(owningTenant(event),
         new AccessRecord(event.caller().spiffeId(), event.permissions().access().operation().auditName(),
-            subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject, event.caller().policy(),
+            subject.length() > MAX_PATH_LENGTH ? subject.substring(0, MAX_PATH_LENGTH) : subject,
+            event.caller().policy(),
             event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
             event.caller().presenter(), event.caller().login()));
     PendingRecord pendingRecord = journal.append(record.tenant(), record.encrypted());

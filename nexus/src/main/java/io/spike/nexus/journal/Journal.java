@@ -90,7 +90,8 @@ public final class Journal implements AutoCloseable {
     public static final Backlog NONE = new Backlog(0, Duration.ZERO);
   }
 
-  private Journal(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId, long maxBytes) throws IOException {
+  private Journal(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId, long maxBytes)
+      throws IOException {
     this.directory = directory;
     this.clock = clock;
     this.lastCommittedRunId = lastCommittedRunId;
@@ -119,7 +120,8 @@ public final class Journal implements AutoCloseable {
    * @param lastCommittedRunId for a tenant, this node's latest start that has records in the log, or 0. Called once per tenant,
    *     at its first record, when the node is up to date
    */
-  public static Journal open(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId) throws IOException {
+  public static Journal open(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId)
+      throws IOException {
     return open(directory, clock, lastCommittedRunId, MAX_BYTES);
   }
 

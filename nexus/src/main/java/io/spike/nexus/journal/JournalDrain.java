@@ -50,7 +50,8 @@ public final class JournalDrain {
       throw e;
     } catch (Exception e) {
       LOG.warn("node {} cannot commit its pending access records before its removal: {}", node, e.toString());
-      task.awaitCommit(task.reportPossibleLoss(LostJournal.of(store, node), "it could not commit them before its removal"),
+      task.awaitCommit(
+          task.reportPossibleLoss(LostJournal.of(store, node), "it could not commit them before its removal"),
           deadline);
       return false;
     }

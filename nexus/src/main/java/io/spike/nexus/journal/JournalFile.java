@@ -154,7 +154,8 @@ final class JournalFile {
     while (in.remaining() >= FRAME_HEADER_BYTES + RECORD_HEADER_BYTES) {
       int length = in.getInt();
       int checksum = in.getInt();
-      if (length < RECORD_HEADER_BYTES || length > in.remaining() || checksum(in.array(), in.position(), length) != checksum) {
+      if (length < RECORD_HEADER_BYTES || length > in.remaining()
+          || checksum(in.array(), in.position(), length) != checksum) {
         break;
       }
       int tenant = in.getInt();

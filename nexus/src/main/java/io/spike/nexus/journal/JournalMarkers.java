@@ -69,7 +69,8 @@ public final class JournalMarkers implements AutoCloseable {
   }
 
   Optional<LossCause> findUnreportedCause() {
-    return Arrays.stream(LossCause.values()).filter(lossCause -> Files.exists(directory.resolve(lossCause.file))).findFirst();
+    return Arrays.stream(LossCause.values()).filter(lossCause -> Files.exists(directory.resolve(lossCause.file)))
+        .findFirst();
   }
 
   void clear(LossCause lossCause) throws IOException {

@@ -202,8 +202,9 @@ public final class JournalTask implements AutoCloseable {
         next++;
         continue;
       }
-      Outcome outcome = writer.submitControlEntry(() -> store.accessRecords().buildProposal(first.tenant(), self, node, first.runId(),
-          first.number(), batch), deadline.get());
+      Outcome outcome = writer
+          .submitControlEntry(() -> store.accessRecords().buildProposal(first.tenant(), self, node, first.runId(),
+              first.number(), batch), deadline.get());
       if (firstPending(records, next) > next) {
         continue;
       }

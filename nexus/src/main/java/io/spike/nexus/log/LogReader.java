@@ -170,12 +170,14 @@ public final class LogReader {
   private @Nullable PointInTimeView requestedPastState(LogState view, ReadMode mode) throws PositionException {
     return switch (mode.asOf()) {
       case null -> null;
-      case AsOf.At(Position position) -> stateAtPosition(view, position, mode.consistency() instanceof Consistency.Linearizable);
+      case AsOf.At(Position position) ->
+        stateAtPosition(view, position, mode.consistency() instanceof Consistency.Linearizable);
       case AsOf.When(Instant instant) -> stateAtTime(view, instant);
     };
   }
 
-  private PointInTimeView stateAtPosition(LogState view, Position position, boolean isCaughtUp) throws PositionException {
+  private PointInTimeView stateAtPosition(LogState view, Position position, boolean isCaughtUp)
+      throws PositionException {
     if (!isInCurrentHistory(view, position)) {
       throw positionLost(position);
     }

@@ -96,7 +96,8 @@ public final class LogWriter {
       WriteAuthorizer authorizer)
       throws Exception {
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
-    awaitFeatureLevel(mutations.stream().mapToInt(mutation -> mutation.command().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
+    awaitFeatureLevel(
+        mutations.stream().mapToInt(mutation -> mutation.command().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
         deadline);
     while (true) {
       LogState view = store.state();
@@ -104,10 +105,12 @@ public final class LogWriter {
       long attemptValidUntil = validUntil;
       Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? tenantNumbers.createWithNextNumber(number -> submission.apply(
-              store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view, number, mutations),
+              store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view,
+                  number, mutations),
               deadline))
           : submit(authorized.tenant, mutations,
-              store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view, mutations),
+              store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view,
+                  mutations),
               deadline);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
@@ -138,7 +141,8 @@ public final class LogWriter {
         Await.on(store.log().await(view.sequence() + 1), deadline.minus(GRACE));
       } catch (TimeoutException _) {
         throw Failure.notReady(Reason.LAGGING,
-            "all nodes must be upgraded and reachable first: the cluster is at feature level " + featureLevel(store.state())
+            "all nodes must be upgraded and reachable first: the cluster is at feature level "
+                + featureLevel(store.state())
                 + ", but this operation requires level " + needed);
       }
     }

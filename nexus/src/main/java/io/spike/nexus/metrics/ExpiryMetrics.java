@@ -55,7 +55,8 @@ public final class ExpiryMetrics implements MultiCollector {
         .forEach(summary -> expired.dataPoint(point(summary, summary.expiredCount())));
     GaugeSnapshot.Builder next = GaugeSnapshot.builder().name("spike_secret_next_expiration_time_seconds")
         .help("Earliest future expiration date among a tenant's secrets. Reported by the leader.");
-    all.stream().filter(summary -> summary.nextExpiration() != null).sorted(Comparator.comparing(ExpiryMetrics::nextExpiration))
+    all.stream().filter(summary -> summary.nextExpiration() != null)
+        .sorted(Comparator.comparing(ExpiryMetrics::nextExpiration))
         .limit(RequestMetrics.MAX_TENANTS)
         .forEach(summary -> next.dataPoint(point(summary, (double) nextExpiration(summary).getEpochSecond())));
     return new MetricSnapshots(expired.build(), next.build());

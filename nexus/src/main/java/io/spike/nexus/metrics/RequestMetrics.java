@@ -18,7 +18,8 @@ final class RequestMetrics {
   private static final String SYSTEM = "";
   private static final double NANOS_PER_SECOND = 1e9;
   /** Histogram buckets in seconds, from an in-memory read to the request timeout. */
-  private static final double[] LATENCY_BUCKETS = {0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5,
+  private static final double[] LATENCY_BUCKETS = {0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1,
+      2.5, 5,
       10};
 
   private final Histogram durations;
@@ -51,7 +52,9 @@ final class RequestMetrics {
     if (labeledTenants.contains(tenant)) {
       return tenant;
     }
-    return status < 400 && labeledTenants.size() < MAX_TENANTS && labeledTenants.add(tenant) ? tenant : OTHER_TENANTS_LABEL;
+    return status < 400 && labeledTenants.size() < MAX_TENANTS && labeledTenants.add(tenant)
+        ? tenant
+        : OTHER_TENANTS_LABEL;
   }
 
   private static String outcome(int status) {

@@ -93,7 +93,9 @@ final class StateMetrics implements MultiCollector {
     all.add(SummarySnapshot.builder().name("spike_raft_sync_seconds")
         .help("Raft log fsync latency over the last 1000 syncs.")
         .dataPoint(SummaryDataPointSnapshot.builder().count(raft.syncs())
-            .quantiles(Quantiles.of(new Quantile(0.5, raft.medianSyncSeconds()), new Quantile(0.99, raft.p99SyncSeconds()))).build())
+            .quantiles(
+                Quantiles.of(new Quantile(0.5, raft.medianSyncSeconds()), new Quantile(0.99, raft.p99SyncSeconds())))
+            .build())
         .build());
     GaugeSnapshot.Builder followers = GaugeSnapshot.builder().name("spike_raft_follower_index")
         .help("Highest Raft index known to be replicated to each follower. Reported by the leader.");
@@ -138,7 +140,8 @@ final class StateMetrics implements MultiCollector {
         .dataPoint(CounterDataPointSnapshot.builder().value(value).build()).build();
   }
 
-  private static <E extends Enum<E>> StateSetDataPointSnapshot stateSet(E[] values, Function<E, String> name, E currentValue,
+  private static <E extends Enum<E>> StateSetDataPointSnapshot stateSet(E[] values, Function<E, String> name,
+      E currentValue,
       Labels labels) {
     StateSetDataPointSnapshot.Builder states = StateSetDataPointSnapshot.builder().labels(labels);
     for (E value : values) {

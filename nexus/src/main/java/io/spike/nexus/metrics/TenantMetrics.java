@@ -37,7 +37,8 @@ final class TenantMetrics implements MultiCollector {
   }
 
   /** The lookups take a tenant's number. */
-  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Usage> usageOf, IntFunction<Optional<String>> nameOf) {
+  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Usage> usageOf,
+      IntFunction<Optional<String>> nameOf) {
     this.tenants = tenants;
     this.usageOf = usageOf;
     this.nameOf = nameOf;
@@ -47,8 +48,10 @@ final class TenantMetrics implements MultiCollector {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double usedRatio() {
-      return DoubleStream.of(ratioOf(use.bytes(), TenantSetting.MAX_BYTES), ratioOf(use.secrets(), TenantSetting.MAX_SECRETS),
-          ratioOf(use.versions(), TenantSetting.MAX_VERSIONS), ratioOf(use.policies(), TenantSetting.MAX_POLICIES)).max()
+      return DoubleStream
+          .of(ratioOf(use.bytes(), TenantSetting.MAX_BYTES), ratioOf(use.secrets(), TenantSetting.MAX_SECRETS),
+              ratioOf(use.versions(), TenantSetting.MAX_VERSIONS), ratioOf(use.policies(), TenantSetting.MAX_POLICIES))
+          .max()
           .orElse(0);
     }
 
@@ -68,8 +71,10 @@ final class TenantMetrics implements MultiCollector {
             fullest, TenantFillLevel::usedRatio),
         gauge("spike_tenant_bytes", "Encrypted size of a tenant's secret versions.", fullest,
             usage -> usage.use.bytes()),
-        gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.", withLimit(fullest,
-            TenantSetting.MAX_BYTES), usage -> usage.tenant.settings().get(TenantSetting.MAX_BYTES)),
+        gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.",
+            withLimit(fullest,
+                TenantSetting.MAX_BYTES),
+            usage -> usage.tenant.settings().get(TenantSetting.MAX_BYTES)),
         gauge("spike_tenant_secrets", "Number of a tenant's secrets that have a value.", fullest,
             usage -> usage.use.secrets()),
         gauge("spike_tenant_limit_secrets", "Limit on the number of a tenant's secrets.",
@@ -91,14 +96,16 @@ final class TenantMetrics implements MultiCollector {
   }
 
   private Stream<TenantFillLevel> usage(Tenant tenant) {
-    return nameOf.apply(tenant.number()).map(name -> new TenantFillLevel(name, tenant, usageOf.apply(tenant.number()))).stream();
+    return nameOf.apply(tenant.number()).map(name -> new TenantFillLevel(name, tenant, usageOf.apply(tenant.number())))
+        .stream();
   }
 
   private static List<TenantFillLevel> withLimit(List<TenantFillLevel> all, TenantSetting limit) {
     return all.stream().filter(usage -> usage.tenant.settings().get(limit) != 0).toList();
   }
 
-  private static GaugeSnapshot gauge(String name, String help, List<TenantFillLevel> levels, ToDoubleFunction<TenantFillLevel> value) {
+  private static GaugeSnapshot gauge(String name, String help, List<TenantFillLevel> levels,
+      ToDoubleFunction<TenantFillLevel> value) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
     levels.forEach(usage -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", usage.name))
         .value(value.applyAsDouble(usage)).build()));

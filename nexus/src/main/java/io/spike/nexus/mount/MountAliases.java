@@ -46,7 +46,8 @@ public final class MountAliases {
   }
 
   public Result<MountTable> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> StoredMounts.of(store, requireTenantKeys(tenants.requireNumber(effectiveTenant(call, tenant)))).table());
+    return reader.read(call,
+        _ -> StoredMounts.of(store, requireTenantKeys(tenants.requireNumber(effectiveTenant(call, tenant)))).table());
   }
 
   /**
@@ -73,7 +74,9 @@ public final class MountAliases {
     catchUp(call);
     if (dryRun) {
       Optional<Integer> number = tenants.findNumberForDryRun(name);
-      MountTable table = number.isEmpty() ? MountTable.EMPTY : StoredMounts.of(store, requireTenantKeys(number.get())).table();
+      MountTable table = number.isEmpty()
+          ? MountTable.EMPTY
+          : StoredMounts.of(store, requireTenantKeys(number.get())).table();
       return new Result<>(!edit.apply(table).equals(table), store.state().position());
     }
     return change(call, tenants.getOrCreate(call, name), "put " + path + " -> /" + folder, edit);

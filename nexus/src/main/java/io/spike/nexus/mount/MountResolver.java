@@ -96,7 +96,8 @@ public final class MountResolver {
           .anyMatch(permission -> store.policies().allowsAnyPathUnder(caller.toString(), prefix, permission));
     }
     return caller.scope()
-        .map(scope -> !tenant.isEmpty() && (prefix.startsWith(scope.pathPrefix()) || scope.pathPrefix().startsWith(prefix)))
+        .map(scope -> !tenant.isEmpty()
+            && (prefix.startsWith(scope.pathPrefix()) || scope.pathPrefix().startsWith(prefix)))
         .orElse(caller.has(Role.SUPERUSER) || caller.has(Role.AUDITOR));
   }
 }

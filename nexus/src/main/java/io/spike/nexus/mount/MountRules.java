@@ -21,7 +21,8 @@ public final class MountRules {
   static final int MAX_FOLDER_BYTES = 256;
 
   /** The first segments of the native API's routes, which take precedence over the Vault API. */
-  private static final Set<String> NATIVE_API_SEGMENTS = Set.of("acl", "audit", "bootstrap", "cipher", "cluster", "keys", "operator",
+  private static final Set<String> NATIVE_API_SEGMENTS = Set.of("acl", "audit", "bootstrap", "cipher", "cluster",
+      "keys", "operator",
       "secrets", "store", "tenants", "watch");
   /** Characters that no client percent-encodes, so that a request's path can be matched as sent. */
   private static final Pattern SEGMENT = Pattern.compile("[A-Za-z0-9_.-]+");

@@ -175,7 +175,8 @@ public final class TenantExport {
 
     @Override
     public String toString() {
-      return HexFormat.of().formatHex(exportId) + "." + chunkNumber + "." + sequence + "." + stage + "." + version + "." + name;
+      return HexFormat.of().formatHex(exportId) + "." + chunkNumber + "." + sequence + "." + stage + "." + version + "."
+          + name;
     }
   }
 
@@ -205,7 +206,8 @@ public final class TenantExport {
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
     Optional<Cursor> fill() {
       if (cursor.stage == Stage.HISTORY) {
-        AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence, cursor.version + 1,
+        AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence,
+            cursor.version + 1,
             MAX_ENTRIES);
         history = historyEncoder.apply(page);
         return page.last() == cursor.sequence ? Optional.empty() : nextCursor(Stage.HISTORY, page.last(), "");

@@ -109,7 +109,8 @@ public final class TenantImport {
    * @param history a page of the tenant's history in the source cluster, empty for none; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record ChunkResult(ExportSource origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
+  public record ChunkResult(ExportSource origin, long number, boolean last, Count versions, Count policies,
+      List<Loss> losses,
       List<String> warnings, byte[] history) {}
 
   /** How many items were imported, and how many already existed. */
@@ -135,8 +136,9 @@ public final class TenantImport {
       }
       ChunkImport chunkImport = new ChunkImport(call, chunk, dryRun);
       chunkImport.run();
-      return new Result<>(new ChunkResult(chunk.source(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
-          chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()),
+      return new Result<>(
+          new ChunkResult(chunk.source(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
+              chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()),
           chunkImport.position());
     }
   }
@@ -196,8 +198,10 @@ public final class TenantImport {
       String name = chunk.source().tenant();
       Optional<Integer> tenantNumber = store.tenants().number(name);
       if (tenantNumber.isEmpty() && !dryRun) {
-        lastWritePosition = tenants.create(call, name, new TenantChange(TenantSettings.NONE, chunk.description().tenantClass(),
-            chunk.description().labels())).position();
+        lastWritePosition = tenants
+            .create(call, name, new TenantChange(TenantSettings.NONE, chunk.description().tenantClass(),
+                chunk.description().labels()))
+            .position();
         tenantNumber = store.tenants().number(name);
       }
       Tenant record = tenantNumber.map(store.state().tenants()::get).orElse(null);
@@ -260,7 +264,8 @@ public final class TenantImport {
     }
 
     /** Neither the imported nor the existing values may come under the other side's type or binding. */
-    private boolean hasDifferentTypeOrBinding(int tenant, String path, SecretAttributes imported) throws DecryptionException {
+    private boolean hasDifferentTypeOrBinding(int tenant, String path, SecretAttributes imported)
+        throws DecryptionException {
       long sequence = store.metadata().sequence(tenant, MetadataFields.recordName(path));
       if (sequence == 0) {
         return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
@@ -269,7 +274,8 @@ public final class TenantImport {
       return !local.hasConsumerOf(imported);
     }
 
-    private boolean importVersion(Optional<Integer> tenant, MovedSecret secret, String fullPath, MovedSecret.Version version)
+    private boolean importVersion(Optional<Integer> tenant, MovedSecret secret, String fullPath,
+        MovedSecret.Version version)
         throws Exception {
       byte[] json = version.value().orElse(NO_VALUES);
       if (json.length > Limits.MAX_VALUE_BYTES || !isValidValuesJson.test(json)) {
@@ -285,7 +291,8 @@ public final class TenantImport {
         return tenant.isEmpty() || !versions.isImported(tenant.get(), imported);
       }
       try {
-        Result<Boolean> result = versions.importVersion(call, stepRequestId(fullPath + "/" + version.number()), tenant.get(),
+        Result<Boolean> result = versions.importVersion(call, stepRequestId(fullPath + "/" + version.number()),
+            tenant.get(),
             imported);
         lastWritePosition = result.position();
         return result.value();
@@ -326,7 +333,8 @@ public final class TenantImport {
     }
 
     private void importPolicy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
-      Optional<ActivePolicy> local = tenant.flatMap(number -> store.policies().activePolicies(number).policy(policy.name()));
+      Optional<ActivePolicy> local = tenant
+          .flatMap(number -> store.policies().activePolicies(number).policy(policy.name()));
       PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
           policy.text().permissions().stream().map(Permission::wireName).toList());
       String error = tenant.filter(number -> OperatorLockout.isClosedToOperators(store.state(), number)).isPresent()
@@ -398,8 +406,10 @@ public final class TenantImport {
                 "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike "
                     + "audit retention'"));
       } else if (!dryRun) {
-        lastWritePosition = writer.write(call, stepRequestId("retention"), tenant, List.of(Mutation.of(chunk.source().tenant(),
-            new AuditEvent.RetentionChanged(exported.accessDays(), exported.denialDays())))).position();
+        lastWritePosition = writer
+            .write(call, stepRequestId("retention"), tenant, List.of(Mutation.of(chunk.source().tenant(),
+                new AuditEvent.RetentionChanged(exported.accessDays(), exported.denialDays()))))
+            .position();
       }
     }
 
@@ -416,10 +426,13 @@ public final class TenantImport {
     /** Existing settings are kept. */
     private void importSettings(int tenant) throws Exception {
       Tenant record = store.state().tenants().get(tenant);
-      TenantSettings missing = missingSettings(record == null ? chunk.settings() : record.settings(), chunk.settings(), "");
+      TenantSettings missing = missingSettings(record == null ? chunk.settings() : record.settings(), chunk.settings(),
+          "");
       if (!dryRun && !missing.values().isEmpty()) {
-        lastWritePosition = writer.write(call, stepRequestId("settings"), SYSTEM, List.of(Mutation.of(chunk.source().tenant(),
-            new TenantEvent.TenantChanged(tenant, missing)))).position();
+        lastWritePosition = writer
+            .write(call, stepRequestId("settings"), SYSTEM, List.of(Mutation.of(chunk.source().tenant(),
+                new TenantEvent.TenantChanged(tenant, missing))))
+            .position();
       }
     }
 
@@ -428,7 +441,8 @@ public final class TenantImport {
       if (chunk.scopes().isEmpty()) {
         return;
       }
-      Map<String, TenantSettings> local = ScopeLimits.limitsByFolder(tenant.map(store.scopes()::list).orElse(List.of()));
+      Map<String, TenantSettings> local = ScopeLimits
+          .limitsByFolder(tenant.map(store.scopes()::list).orElse(List.of()));
       for (Map.Entry<String, TenantSettings> scope : chunk.scopes().entrySet()) {
         String folder = scope.getKey();
         TenantSettings old = local.getOrDefault(folder, TenantSettings.NONE);
@@ -436,17 +450,20 @@ public final class TenantImport {
         if (missing.values().isEmpty()) {
           continue;
         }
-        String error = ("/" + folder + "/").contains("//") || SecretPaths.validationError(tenantPrefix + folder + "/-") != null
-            ? "it is not a valid secret path prefix"
-            : old.values().isEmpty() ? ScopeLimits.capacityError(local.keySet(), "") : null;
+        String error = ("/" + folder + "/").contains("//")
+            || SecretPaths.validationError(tenantPrefix + folder + "/-") != null
+                ? "it is not a valid secret path prefix"
+                : old.values().isEmpty() ? ScopeLimits.capacityError(local.keySet(), "") : null;
         if (error != null) {
           losses.add(new Loss("limits of scope " + folder, error));
           continue;
         }
         local.put(folder, missing);
         if (tenant.isPresent() && !dryRun) {
-          lastWritePosition = writer.write(call, stepRequestId("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
-              new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, missing)))).position();
+          lastWritePosition = writer
+              .write(call, stepRequestId("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
+                  new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, missing))))
+              .position();
         }
       }
     }

@@ -58,7 +58,8 @@ public final class TenantRestore {
   private final InstantSource clock;
   private final MetadataReader metadata;
 
-  public TenantRestore(EventStore store, LogReader reader, LogWriter writer, MetadataReader metadata, InstantSource clock) {
+  public TenantRestore(EventStore store, LogReader reader, LogWriter writer, MetadataReader metadata,
+      InstantSource clock) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -96,7 +97,9 @@ public final class TenantRestore {
       TenantClosedException.requireKeys(record.state());
     }
     PointInTimeView target = reader.asOf(view, request.to);
-    PointInTimeView concurrencyBaseline = request.concurrencyBaseline.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, request.concurrencyBaseline.get());
+    PointInTimeView concurrencyBaseline = request.concurrencyBaseline.isEmpty()
+        ? store.history().asOf(view.sequence())
+        : reader.asOf(view, request.concurrencyBaseline.get());
     RestoreRun run = new RestoreRun(call, tenant, target, request.to, concurrencyBaseline, request.dryRun);
     List<Change> changes = new ArrayList<>();
     String last = request.after;
@@ -115,8 +118,10 @@ public final class TenantRestore {
     }
     Await.on(store.log().await(run.lastSequence), call.deadline());
     long epoch = view.position().clusterEpoch();
-    return new Result<>(new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, concurrencyBaseline.sequence()),
-        changes, last), store.state().position());
+    return new Result<>(
+        new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, concurrencyBaseline.sequence()),
+            changes, last),
+        store.state().position());
   }
 
   /** A representative secret path for authorizing a restore of {@code path}. */
@@ -145,7 +150,8 @@ public final class TenantRestore {
     private final MetadataReader.Snapshot targetMetadata;
     private long lastSequence;
 
-    RestoreRun(Call call, int tenant, PointInTimeView target, AsOf to, PointInTimeView concurrencyBaseline, boolean dryRun) {
+    RestoreRun(Call call, int tenant, PointInTimeView target, AsOf to, PointInTimeView concurrencyBaseline,
+        boolean dryRun) {
       this.call = call;
       this.tenant = tenant;
       this.target = target;
@@ -210,7 +216,8 @@ public final class TenantRestore {
         Mutation mutation)
         throws Exception {
       Becomes action = targetVersion.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
-      if (concurrencyBaseline.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
+      if (concurrencyBaseline.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head
+          .current()) {
         return conflict(fullPath, currentVersion, targetVersion);
       }
       if (dryRun) {

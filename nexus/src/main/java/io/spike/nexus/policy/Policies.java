@@ -100,7 +100,8 @@ public final class Policies {
 
   /** Deletes a policy; {@code cas} is the version that must be current. */
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
-    return write(call, tenants.requireNumberAfterCatchUp(call, tenantOf(call)), Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
+    return write(call, tenants.requireNumberAfterCatchUp(call, tenantOf(call)),
+        Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
         policyNotFound());
   }
 
@@ -125,7 +126,8 @@ public final class Policies {
   /** Reads any version of a policy; 0 means the active one. */
   public Result<ActivePolicy> get(Call call, String name, long version) throws Exception {
     return reader.read(call, view -> find(view, tenant(call, view), name, version)
-        .filter(policy -> ScopedPolicyFilter.isOwnedByCaller(call, policy.text())).orElseThrow(Policies::policyNotFound));
+        .filter(policy -> ScopedPolicyFilter.isOwnedByCaller(call, policy.text()))
+        .orElseThrow(Policies::policyNotFound));
   }
 
   private Optional<ActivePolicy> find(ReadView view, int tenant, String name, long version) {
@@ -164,7 +166,8 @@ public final class Policies {
               : "entry " + from + " of the log is not a change to this policy"));
       List<Change> changes = page.changes().stream()
           .filter(change -> call.principal().scope().filter(Scope::isNested).isEmpty()
-              || find(view, tenant, name, change.version()).filter(previous -> ScopedPolicyFilter.isOwnedByCaller(call, previous.text()))
+              || find(view, tenant, name, change.version())
+                  .filter(previous -> ScopedPolicyFilter.isOwnedByCaller(call, previous.text()))
                   .isPresent())
           .map(this::withActor).toList();
       return new History(changes, page.next());

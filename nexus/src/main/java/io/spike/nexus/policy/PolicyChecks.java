@@ -40,7 +40,8 @@ public final class PolicyChecks {
   private final Authorizer authorizer;
   private final SecretBindingLookup bindings;
 
-  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer, SecretBindingLookup bindings) {
+  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer,
+      SecretBindingLookup bindings) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
@@ -57,14 +58,16 @@ public final class PolicyChecks {
   public record ExplainedDecision(AuthorizationDecision decision, Explanation explanation) {}
 
   /** Explains an access by {@code caller}; {@code path} must be in the caller's scope. */
-  public Result<ExplainedDecision> explain(Call call, SpiffeId caller, String path, Permission permission) throws Exception {
+  public Result<ExplainedDecision> explain(Call call, SpiffeId caller, String path, Permission permission)
+      throws Exception {
     call.permissions().requireWithinScope(path);
     return reader.read(call, view -> {
       Explanation explanation = filterToCallerScope(call, view.explain(caller.toString(), path, permission));
       Principal principal = authorizer.principal(caller);
       AuthorizationDecision decision = authorizer.authorize(principal, path, permission,
           (_, _, _) -> explanation.allowing());
-      return new ExplainedDecision(WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
+      return new ExplainedDecision(
+          WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
           explanation);
     });
   }
@@ -105,7 +108,8 @@ public final class PolicyChecks {
   }
 
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view) throws Failure {
-    PolicySet active = PolicySet.of(tenant, ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(tenants.requireNumber(tenant)).all()));
+    PolicySet active = PolicySet.of(tenant,
+        ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(tenants.requireNumber(tenant)).all()));
     TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
       proposed.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
@@ -113,7 +117,8 @@ public final class PolicyChecks {
     }
     Collection<ActivePolicy> linted = proposed.isEmpty() ? active.all() : proposed.values();
     MatchesAnyResource matchesAnyResource = new MatchesAnyResource(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
-    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(linted, active.with(proposed.values()), matchesAnyResource));
+    List<PolicyLint.Finding> findings = new ArrayList<>(
+        PolicyLint.of(linted, active.with(proposed.values()), matchesAnyResource));
     if (proposed.isEmpty() && OperatorLockout.isClosedToOperators(view, tenants.requireNumber(tenant))) {
       linted.stream().filter(policy -> OperatorLockout.isWrittenByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,

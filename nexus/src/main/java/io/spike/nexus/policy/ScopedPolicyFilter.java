@@ -49,7 +49,8 @@ final class ScopedPolicyFilter {
   }
 
   private static PatternReach patternReach(Scope scope, PolicyText text) {
-    return PatternReach.of(text.pathPattern(), text.form() == PatternForm.FULL ? scope.pathPrefix() : scope.prefixInTenant(),
+    return PatternReach.of(text.pathPattern(),
+        text.form() == PatternForm.FULL ? scope.pathPrefix() : scope.prefixInTenant(),
         text.form());
   }
 

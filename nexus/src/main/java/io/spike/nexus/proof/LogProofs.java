@@ -55,7 +55,8 @@ public final class LogProofs {
 
   public Result<String> logPublicKey() throws Failure {
     LogState state = store.state();
-    return new Result<>(Prover.logPublicKey(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitializedFailure),
+    return new Result<>(
+        Prover.logPublicKey(Optional.ofNullable(state.cluster())).orElseThrow(LogProofs::uninitializedFailure),
         state.position());
   }
 

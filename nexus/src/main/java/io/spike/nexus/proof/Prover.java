@@ -131,7 +131,8 @@ public final class Prover {
       leaves.add(at - 1);
     }
     List<AuditSpan.Support> supportProofs = support.stream().map(at -> new AuditSpan.Support(storedBytes(at),
-        store.log().tree().inclusionProof(at - 1, head.treeSize()), discloseEntry(store.log().requireEntry(at), false).parts()))
+        store.log().tree().inclusionProof(at - 1, head.treeSize()),
+        discloseEntry(store.log().requireEntry(at), false).parts()))
         .toList();
     return new AuditSpan(supportProofs.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
         LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),

@@ -44,7 +44,8 @@ public final class BootstrapVerifier {
    * @param shares its number of shares, n
    * @param nodeSpiffeId this node's SPIFFE ID
    */
-  public BootstrapVerifier(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector, UnsealLoop unsealing,
+  public BootstrapVerifier(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector,
+      UnsealLoop unsealing,
       int threshold, int shares, String nodeSpiffeId) {
     this.store = store;
     this.initialization = new ClusterInitializer(store, raft, reader, collector, threshold, shares);

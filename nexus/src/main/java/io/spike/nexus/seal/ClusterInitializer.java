@@ -47,7 +47,8 @@ final class ClusterInitializer {
   private final int shares;
   private final SecureRandom random = new SecureRandom();
 
-  ClusterInitializer(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector, int threshold, int shares) {
+  ClusterInitializer(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector, int threshold,
+      int shares) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;

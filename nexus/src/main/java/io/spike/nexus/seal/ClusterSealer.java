@@ -65,7 +65,8 @@ public final class ClusterSealer {
                 + "recovery shards");
       }
       try (SecretBytes key = found.get()) {
-        requireRecorded(writer.submitControlEntry(() -> store.controlProposals().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
+        requireRecorded(writer.submitControlEntry(
+            () -> store.controlProposals().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
         call.audit().setRecordedByEntry();
         LOG.warn("the cluster was unsealed by {}", caller.spiffeId());
         store.unsealing().unseal(key.duplicate());

@@ -20,7 +20,8 @@ sealed interface KeyPeerRequest {
    *
    * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    */
-  record SubmitShard(int tenant, int index, SecretBytes shard, Caller caller, long timeoutMillis) implements KeyPeerRequest {}
+  record SubmitShard(int tenant, int index, SecretBytes shard, Caller caller,
+      long timeoutMillis) implements KeyPeerRequest {}
 
   /**
    * The root key for a sealed node, to use once its view includes {@code sequence}. The response is one byte, 1 if it
@@ -95,7 +96,8 @@ sealed interface KeyPeerRequest {
         long timeoutMillis = in.readLong();
         byte[] shard = in.readNBytes(KEY_BYTES);
         try {
-          Caller caller = new Caller(readText(in), readText(in), readText(in), readOptionalText(in), readOptionalText(in));
+          Caller caller = new Caller(readText(in), readText(in), readText(in), readOptionalText(in),
+              readOptionalText(in));
           return new SubmitShard(tenant, index, secret(shard), caller, timeoutMillis);
         } finally {
           Arrays.fill(shard, (byte) 0);

@@ -23,7 +23,8 @@ public final class KeyRotations {
   private final RootRotations rootRotations;
   private final TenantRotations tenantRotations;
 
-  public KeyRotations(EventStore store, LogReader reader, RootRotations rootRotations, TenantRotations tenantRotations) {
+  public KeyRotations(EventStore store, LogReader reader, RootRotations rootRotations,
+      TenantRotations tenantRotations) {
     this.store = store;
     this.reader = reader;
     this.rootRotations = rootRotations;
@@ -76,7 +77,8 @@ public final class KeyRotations {
     call.audit().setRecordedByEntry();
     LogState after = store.state();
     Cluster cluster = after.requireCluster();
-    return new Result<>(new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster)),
+    return new Result<>(
+        new RootKeyState(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.describeRotation(cluster)),
         after.position());
   }
 

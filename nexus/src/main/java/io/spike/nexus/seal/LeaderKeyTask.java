@@ -93,7 +93,8 @@ public final class LeaderKeyTask implements AutoCloseable {
 
   /** Describes the Keepers that returned an invalid shard to this node; empty for none. Never blocks. */
   public Optional<String> describeWrongShards() {
-    return Optional.ofNullable(reconciler).map(ShardReconciler::describeWrongShards).filter(reports -> !reports.isEmpty())
+    return Optional.ofNullable(reconciler).map(ShardReconciler::describeWrongShards)
+        .filter(reports -> !reports.isEmpty())
         .map(reports -> String.join("; ", reports));
   }
 
@@ -144,9 +145,12 @@ public final class LeaderKeyTask implements AutoCloseable {
     Rotation rotation = cluster.rotation();
     ShardReconciler.Distribution currentDistribution = distribution(cluster, cluster.root());
     // A cluster restored from a backup may have different Keepers than the old share set was made for.
-    ShardReconciler replacement = rotation == null || now.distributed() || rotation.previousEpoch().shares() != keepers.size()
-        ? new ShardReconciler(keepers, List.of(currentDistribution), rotation == null ? 0 : rotation.previousEpoch().number(), resendInterval)
-        : new ShardReconciler(keepers, List.of(distribution(cluster, rotation.previousEpoch()), currentDistribution), 0, resendInterval);
+    ShardReconciler replacement = rotation == null || now.distributed()
+        || rotation.previousEpoch().shares() != keepers.size()
+            ? new ShardReconciler(keepers, List.of(currentDistribution),
+                rotation == null ? 0 : rotation.previousEpoch().number(), resendInterval)
+            : new ShardReconciler(keepers,
+                List.of(distribution(cluster, rotation.previousEpoch()), currentDistribution), 0, resendInterval);
     if (current != null) {
       replacement.carryOverCounts(current);
     }
@@ -177,7 +181,8 @@ public final class LeaderKeyTask implements AutoCloseable {
     Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     try {
       Outcome outcome = Outcome
-          .decode(Await.on(raft.submit(store.controlProposals().recordShardsDistributed(self, rootEpoch), deadline), deadline));
+          .decode(Await.on(raft.submit(store.controlProposals().recordShardsDistributed(self, rootEpoch), deadline),
+              deadline));
       switch (outcome) {
         case Outcome.Accepted accepted -> {
           LOG.info("all Keepers hold their shard as of position {}.{}", accepted.clusterEpoch(), accepted.sequence());

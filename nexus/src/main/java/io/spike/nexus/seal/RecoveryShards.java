@@ -39,7 +39,8 @@ public final class RecoveryShards {
    * @param restoration still owned by the caller
    * @param maxIndex the largest accepted shard index, at most 65535
    */
-  public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restoration, int maxIndex) {
+  public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restoration,
+      int maxIndex) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
@@ -68,7 +69,8 @@ public final class RecoveryShards {
     if (cluster == null || !cluster.shardsDistributed()) {
       throw Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
     }
-    Outcome outcome = writer.submitControlEntry(() -> store.controlProposals().recordRecoveryShardsIssued(caller), call.deadline());
+    Outcome outcome = writer.submitControlEntry(() -> store.controlProposals().recordRecoveryShardsIssued(caller),
+        call.deadline());
     if (!(outcome instanceof Outcome.Accepted accepted)) {
       throw new IllegalStateException("cannot record the export of recovery shards: " + outcome);
     }

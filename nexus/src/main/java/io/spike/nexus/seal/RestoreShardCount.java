@@ -36,7 +36,8 @@ final class RestoreShardCount {
     KeyPeerRequest.ShardsHeld currentCount = new KeyPeerRequest.ShardsHeld(term, shards);
     boolean knownFromOtherTerm = isFromOtherTerm(lastCount.getAndSet(currentCount), term);
     try {
-      for (PeerReport peer : Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
+      for (PeerReport peer : Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+          Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
         if (peer.reachable() && !peer.id().equals(raft.status().self())) {
           knownFromOtherTerm |= isFromOtherTerm(publish(peer.id(), currentCount), term);
         }
@@ -49,7 +50,8 @@ final class RestoreShardCount {
     return knownFromOtherTerm;
   }
 
-  private KeyPeerRequest.ShardsHeld publish(String peer, KeyPeerRequest.ShardsHeld currentCount) throws InterruptedException {
+  private KeyPeerRequest.ShardsHeld publish(String peer, KeyPeerRequest.ShardsHeld currentCount)
+      throws InterruptedException {
     try {
       byte[] before = Await.on(raft.runTask(peer, currentCount.encode(), PEER_TIMEOUT),
           Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));

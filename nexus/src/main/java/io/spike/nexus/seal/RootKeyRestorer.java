@@ -67,7 +67,8 @@ public final class RootKeyRestorer implements AutoCloseable {
   private long transferUntil = System.nanoTime();
 
   /** Starts immediately; {@code tenantKeyShards} is still owned by the caller. */
-  public RootKeyRestorer(EventStore store, RaftNode raft, LogReader reader, LogWriter writer, TenantKeyShards tenantKeyShards) {
+  public RootKeyRestorer(EventStore store, RaftNode raft, LogReader reader, LogWriter writer,
+      TenantKeyShards tenantKeyShards) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
@@ -196,7 +197,8 @@ public final class RootKeyRestorer implements AutoCloseable {
           : startsOver
               ? "the leader changed, so the restore started over; submit the earlier shards again"
               : "";
-      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collectedCount(), current.remainingCount(), false, message);
+      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collectedCount(), current.remainingCount(), false,
+          message);
     }
     restore(current, caller, deadline);
     discardShards();
@@ -222,7 +224,8 @@ public final class RootKeyRestorer implements AutoCloseable {
         throw new IllegalStateException("the shards match their commitments but do not reconstruct the root key");
       }
       Outcome outcome = writer.submitControlEntry(
-          () -> store.controlProposals().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.submitters()), deadline);
+          () -> store.controlProposals().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.submitters()),
+          deadline);
       if (outcome instanceof Outcome.Refused refused) {
         throw new IllegalStateException("the restore was rejected: " + refused.refusal());
       }

@@ -40,7 +40,8 @@ final class RootKeyTransfer {
    */
   boolean sendToAll() throws InterruptedException {
     try {
-      List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+      List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT),
+          Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
       boolean allHaveKey = true;
       for (PeerReport peer : peers) {
         boolean hasKey = peer.id().equals(raft.status().self())
@@ -65,7 +66,8 @@ final class RootKeyTransfer {
       task = new KeyPeerRequest.InstallKey(store.state().sequence(), key).encode();
     }
     try {
-      byte[] response = Await.on(raft.runTask(peer, task, INSTALL_TIMEOUT), Instant.now().plus(INSTALL_TIMEOUT).plus(PEER_TIMEOUT));
+      byte[] response = Await.on(raft.runTask(peer, task, INSTALL_TIMEOUT),
+          Instant.now().plus(INSTALL_TIMEOUT).plus(PEER_TIMEOUT));
       boolean accepted = response.length == 1 && response[0] == 1;
       LOG.info("node {} {} the root key", peer, accepted ? "has" : "did not accept");
       return accepted;

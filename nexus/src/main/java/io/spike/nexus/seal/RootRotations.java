@@ -121,8 +121,9 @@ public final class RootRotations {
       try {
         List<byte[]> commitments = ShareCommitments.of(cluster.clusterId(), nextEpoch, threshold,
             shards.stream().map(Shard::value).toList()).stored();
-        outcome = writer.submitControlEntry(() -> store.rootRotation().proposeStart(nextEpoch, key, threshold, commitments,
-            shareSet.coefficients(), caller, dropsOldRecovery, requestId), deadline);
+        outcome = writer
+            .submitControlEntry(() -> store.rootRotation().proposeStart(nextEpoch, key, threshold, commitments,
+                shareSet.coefficients(), caller, dropsOldRecovery, requestId), deadline);
       } finally {
         shards.forEach(Shard::close);
       }
@@ -153,7 +154,8 @@ public final class RootRotations {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "the root key rotation to epoch " + formatEpoch(cluster.rootEpoch())
           + " has not finished yet; check its progress with 'spike status'");
     }
-    Outcome outcome = writer.submitControlEntry(() -> store.rootRotation().proposeClose(caller, true, requestId), deadline);
+    Outcome outcome = writer.submitControlEntry(() -> store.rootRotation().proposeClose(caller, true, requestId),
+        deadline);
     if (outcome instanceof Outcome.Refused(Refusal refusal, long _, long _)
         && !(refusal instanceof Refusal.NothingNew)) {
       throw new IllegalStateException("refused: " + refusal);
@@ -190,7 +192,8 @@ public final class RootRotations {
   }
 
   private void startWhenDue() throws Exception {
-    if (!interval.isZero() && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()) {
+    if (!interval.isZero()
+        && Clocks.nanos(clock) - store.rootRotation().currentKeyCreationTime() >= interval.toNanos()) {
       start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     }
   }

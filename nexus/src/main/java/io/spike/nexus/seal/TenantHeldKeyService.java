@@ -126,7 +126,8 @@ public final class TenantHeldKeyService {
   public void switchToRootKey(Call call, String name) throws Exception {
     int number = requireOwnTenant(call, name);
     if (tenantRecord(number).hasTenantHeldKey()) {
-      write(call, number, () -> !tenantRecord(number).hasTenantHeldKey(), tenant -> store.tenantHeldKeys().switchToRootKey(tenant, name));
+      write(call, number, () -> !tenantRecord(number).hasTenantHeldKey(),
+          tenant -> store.tenantHeldKeys().switchToRootKey(tenant, name));
       LOG.warn("tenant {} no longer uses a tenant-held key; only the root key protects its keys", number);
     }
   }
@@ -182,7 +183,8 @@ public final class TenantHeldKeyService {
   /**
    * While the mutation is in flight, the tenant may get new keys, or another request may make the same change first.
    */
-  private void write(Call call, int number, Callable<Boolean> isDone, MutationFactory mutationFactory) throws Exception {
+  private void write(Call call, int number, Callable<Boolean> isDone, MutationFactory mutationFactory)
+      throws Exception {
     while (!isDone.call()) {
       if (store.state().requireCluster().rotation() != null) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation is in progress; retry when it has finished");

@@ -185,12 +185,14 @@ public final class TenantKeyShards implements AutoCloseable {
     List<Tenant> tenantsMissingKey = store.tenantHeldKeys().tenantsMissingKeys();
     keyMissingSince.keySet().retainAll(tenantsMissingKey.stream().map(Tenant::number).toList());
     if (!tenantsMissingKey.isEmpty()) {
-      List<PeerReport> peers = Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+      List<PeerReport> peers = Await
+          .on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
           .stream()
           .filter(peer -> !peer.id().equals(raft.status().self())).toList();
       for (Tenant tenant : tenantsMissingKey) {
         long since = keyMissingSince.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
-        if (!tryFetchFromPeers(tenant.number(), peers) || System.nanoTime() - since > UNRESPONSIVE_PEER_TIMEOUT.toNanos()) {
+        if (!tryFetchFromPeers(tenant.number(), peers)
+            || System.nanoTime() - since > UNRESPONSIVE_PEER_TIMEOUT.toNanos()) {
           sealIfKeyIsLost(tenant.number());
         }
       }

@@ -153,7 +153,8 @@ public final class TenantRotations {
   }
 
   /** The epoch that this mutation made current, in this node's view; a retried request gets the original epoch. */
-  private long rotate(Mutation mutation, String requestId, Instant deadline, ViewAuthorizer permissions) throws Exception {
+  private long rotate(Mutation mutation, String requestId, Instant deadline, ViewAuthorizer permissions)
+      throws Exception {
     long sequence = writer.write(requestId, List.of(mutation), deadline,
         view -> new LogWriter.Authorized(SYSTEM, permissions.authorize(view))).sequence();
     store.log().await(sequence).get();
@@ -184,7 +185,8 @@ public final class TenantRotations {
     }
     for (Tenant tenant : store.tenantRotation().tenantsWithUnusedKeys()) {
       attempt("removing the old key of tenant " + tenant.number(),
-          () -> writer.submitControlEntry(() -> store.tenantRotation().proposeRetirement(tenant.number(), self).orElseThrow(),
+          () -> writer.submitControlEntry(
+              () -> store.tenantRotation().proposeRetirement(tenant.number(), self).orElseThrow(),
               Instant.now().plus(STEP_TIMEOUT)));
     }
     if (!advanced) {
@@ -220,9 +222,10 @@ public final class TenantRotations {
     if (store.state().sequence() - Math.max(tenant.rotationSequence(), tenant.firstSequence()) >= maxEntries) {
       return Optional.of("has been in use for " + maxEntries + " log entries");
     }
-    return !interval.isZero() && Clocks.nanos(clock) - store.tenantRotation().currentKeyCreationTime(tenant) >= interval.toNanos()
-        ? Optional.of("is older than " + interval)
-        : Optional.empty();
+    return !interval.isZero()
+        && Clocks.nanos(clock) - store.tenantRotation().currentKeyCreationTime(tenant) >= interval.toNanos()
+            ? Optional.of("is older than " + interval)
+            : Optional.empty();
   }
 
   private static boolean predatesTenantHeldKey(Tenant tenant) {

@@ -129,7 +129,8 @@ public final class UnsealLoop implements AutoCloseable {
     String remedy = keepers.size() - keepersWithoutShard >= needed
         ? "start the unreachable Keepers, or run 'spike operator restore' with the recovery shards"
         : "unless another node is still unsealed, run 'spike operator restore' with the recovery shards";
-    return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed" + wrongShardDetails + "; "
+    return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed"
+        + wrongShardDetails + "; "
         + remedy;
   }
 

@@ -37,7 +37,8 @@ public final class ExpirationScanner {
     List<Summary> summaries = new ArrayList<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        store.tenants().name(tenant).filter(_ -> store.keys().isTenantLoaded(tenant)).flatMap(name -> scan(tenant, name))
+        store.tenants().name(tenant).filter(_ -> store.keys().isTenantLoaded(tenant))
+            .flatMap(name -> scan(tenant, name))
             .ifPresent(summaries::add);
       } catch (SealedException e) {
         LOG.debug("tenant {} was sealed while its expiration dates were read", tenant, e);
@@ -67,6 +68,8 @@ public final class ExpirationScanner {
         LOG.warn("cannot read an expiration date in tenant {}: {}", tenant, e.getMessage());
       }
     }
-    return expiredCount == 0 && nextExpiration == null ? Optional.empty() : Optional.of(new Summary(name, expiredCount, nextExpiration));
+    return expiredCount == 0 && nextExpiration == null
+        ? Optional.empty()
+        : Optional.of(new Summary(name, expiredCount, nextExpiration));
   }
 }

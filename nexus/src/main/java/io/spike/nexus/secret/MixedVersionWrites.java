@@ -119,7 +119,8 @@ final class MixedVersionWrites {
       Mutation mutation = firstMutation(request, context, plan);
       return earlier.matchesFirstMutation(mutation)
           || (store.metadata().sequence(request.tenant(), mutation.path(), first) == first
-              && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.metadataAt(first)));
+              && mutation.command() instanceof MetadataCommand
+              && isApplied(request.write(), metadata.metadataAt(first)));
     } catch (Failure _) {
       // The earlier request succeeded in this state, so it was a different one.
       return false;

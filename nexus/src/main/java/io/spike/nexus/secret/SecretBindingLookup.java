@@ -27,7 +27,8 @@ public final class SecretBindingLookup {
 
   /** The same at the point in time of {@code view}. */
   public SecretAttributes attributesOf(ReadView view, String path, Permission permission) {
-    return attributesOf(view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(),
+    return attributesOf(
+        view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(),
         path,
         permission);
   }

@@ -59,7 +59,7 @@ public final class SecretImport {
   }
 
   /**
-   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain Reader#catchUp
+   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain LogReader#catchUp
    * confirmed}.
    *
    * @param requestId the ID of this step
@@ -71,9 +71,11 @@ public final class SecretImport {
       return new Result<>(false, before);
     }
     // cas_required does not apply: an import names its version, and never goes on top of one that was written here.
-    int effectiveMaxVersions = metadata.latest().secretWithoutVersions(tenant, version.tenantPath().path()).maxVersions(maxVersions);
+    int effectiveMaxVersions = metadata.latest().secretWithoutVersions(tenant, version.tenantPath().path())
+        .maxVersions(maxVersions);
     try {
-      return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(effectiveMaxVersions)).position());
+      return new Result<>(true,
+          writer.write(call, requestId, tenant, version.mutations(effectiveMaxVersions)).position());
     } catch (RefusedException e) {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;

@@ -54,7 +54,8 @@ public final class SecretNames {
   }
 
   /** With limits on how many secrets {@link #find} and {@link #folder} examine. */
-  public SecretNames(EventStore store, LogReader reader, MetadataReader metadata, int maxScannedPerPage, int maxScannedPerFolder) {
+  public SecretNames(EventStore store, LogReader reader, MetadataReader metadata, int maxScannedPerPage,
+      int maxScannedPerFolder) {
     this.store = store;
     this.reader = reader;
     this.metadata = metadata;
@@ -70,7 +71,8 @@ public final class SecretNames {
    * @param withDeleted whether to include secrets without a live version
    * @param after the last name of the previous page; empty for the first page
    */
-  public record Query(String prefix, boolean recursive, String contains, boolean withDeleted, String after, int limit) {}
+  public record Query(String prefix, boolean recursive, String contains, boolean withDeleted, String after,
+      int limit) {}
 
   /** A secret, or a folder if the path ends with a slash. */
   public record Name(String path, boolean folder, boolean deleted) {}
@@ -152,14 +154,16 @@ public final class SecretNames {
       if (!scan.run(maxScannedPerFolder, Selection.ALL) && !scan.isFull()) {
         throw Failure.badRequest("too many names for one response: paginate with limit and after");
       }
-      boolean isInCallerScope = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.pathPrefix()))
+      boolean isInCallerScope = call.principal().scope()
+          .filter(scope -> !scope.auditor() && root.startsWith(scope.pathPrefix()))
           .isPresent();
       if (scan.names.isEmpty() && !scan.hasOmittedPaths && !scan.seesAll && !isInCallerScope
           && !call.permissions().allows(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
         // Some clients delete their copy of whatever is reported as missing.
         call.permissions().deny("nothing below is visible");
       }
-      return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(), scan.hasOmittedPaths);
+      return new Folder(scan.names.stream().map(name -> name.path.substring(root.length())).toList(),
+          scan.hasOmittedPaths);
     });
   }
 
@@ -268,7 +272,8 @@ public final class SecretNames {
       return after;
     }
     try {
-      return store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(ENCRYPTED_CURSOR_PREFIX.length())), 0)
+      return store.keys().cipherKeys(0)
+          .decrypt(Base64.getUrlDecoder().decode(after.substring(ENCRYPTED_CURSOR_PREFIX.length())), 0)
           .map(path -> new String(path, UTF_8)).orElseThrow(IllegalArgumentException::new);
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' value from a previous response");
@@ -290,7 +295,8 @@ public final class SecretNames {
         ? List.of()
         : slashVariants(state, root, segments, true)
             .filter(
-                path -> !path.equals(tenantPath.fullPath()) && VisibleNames.isVisible(call, path, state) && isLive(path))
+                path -> !path.equals(tenantPath.fullPath()) && VisibleNames.isVisible(call, path, state)
+                    && isLive(path))
             .limit(MAX_SIMILAR_PATHS).toList();
   }
 

@@ -119,7 +119,8 @@ public final class SecretService {
   }
 
   /** A version, 0 meaning the selected one, with its values if it is readable. */
-  public Result<VersionWithMetadata> read(Call call, TenantPath path, VersionSelection selection, long version) throws Exception {
+  public Result<VersionWithMetadata> read(Call call, TenantPath path, VersionSelection selection, long version)
+      throws Exception {
     call.permissions().requireAuthorized(path);
     Result<VersionWithMetadata> found = reader.read(call, view -> read(call, view, path, selection, version, false));
     if (found.value().value() != null) {
@@ -146,7 +147,8 @@ public final class SecretService {
           throw VERSION_NOT_FOUND;
         }
         if (view.isPast()
-            || (found.version().number() == secret.currentVersionNumber() && found.metadata().equals(secret.metadata()))) {
+            || (found.version().number() == secret.currentVersionNumber()
+                && found.metadata().equals(secret.metadata()))) {
           return new ValueWithAttributes(secret, found.value());
         }
         found.close();
@@ -198,7 +200,8 @@ public final class SecretService {
    *
    * @param detailedVersionCount for how many of the newest versions to look up the writer and the value
    */
-  public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection, int detailedVersionCount)
+  public Result<SecretDescription> describe(Call call, TenantPath path, VersionSelection selection,
+      int detailedVersionCount)
       throws Exception {
     call.permissions().requireAuthorized(path);
     return reader.read(call, view -> {
@@ -245,7 +248,8 @@ public final class SecretService {
    * @param json the values in their stored form; the caller wipes them
    * @param cas the version that {@code selection} must select, 0 for none; empty for any
    */
-  public Result<VersionWithMetadata> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
+  public Result<VersionWithMetadata> write(Call call, TenantPath path, VersionSelection selection, byte[] json,
+      OptionalLong cas)
       throws Exception {
     Request request = creatingRequest(call, path, selection, new PutWrite(json, cas));
     return writeResult(request, writeVersion(request, selection, cas));
@@ -269,7 +273,8 @@ public final class SecretService {
     SecretState.Version unreadable = committed.stateBefore().version(selection, 0)
         .filter(version -> selection.describesUnreadableVersions() && !version.isReadable())
         .orElseThrow(() -> Failure.notFound("the secret has no version to patch; write the secret first"));
-    return new Result<>(new VersionWithMetadata(committed.stateBefore().metadata(), unreadable, null), committed.position());
+    return new Result<>(new VersionWithMetadata(committed.stateBefore().metadata(), unreadable, null),
+        committed.position());
   }
 
   /** Replaces the attributes, and writes a version if the request has one. Returns the secret as the request left it. */
@@ -317,12 +322,14 @@ public final class SecretService {
     Secret.Version version = writtenVersion(committed);
     SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
     return new Result<>(
-        new VersionWithMetadata(secret.metadata(), new SecretState.Version(version, secret.describe(version).expiry(), false), null),
+        new VersionWithMetadata(secret.metadata(),
+            new SecretState.Version(version, secret.describe(version).expiry(), false), null),
         position);
   }
 
   /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */
-  public @Nullable SecretValue valuesReplacedBy(Call call, TenantPath path, SecretState.Version written) throws Failure {
+  public @Nullable SecretValue valuesReplacedBy(Call call, TenantPath path, SecretState.Version written)
+      throws Failure {
     int tenant = tenants.requireNumber(path.tenant());
     SecretState secret = metadata.latest().secretWithoutVersions(tenant, path.path());
     // Read as of the entry before, because a secret that keeps one version has already dropped it.
@@ -376,7 +383,8 @@ public final class SecretService {
   }
 
   /** For a write that may create the secret and its tenant. */
-  private Request creatingRequest(Call call, TenantPath path, VersionSelection selection, SecretWrite write) throws Exception {
+  private Request creatingRequest(Call call, TenantPath path, VersionSelection selection, SecretWrite write)
+      throws Exception {
     call.permissions().requireAuthorized(path);
     String pathError = Validation.newSecretPath(selection.pathAsSent(path.fullPath()));
     if (pathError != null && existingTenant(call, path)

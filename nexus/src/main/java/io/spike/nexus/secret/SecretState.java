@@ -88,7 +88,8 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   /** Describes the secret, whose full path is {@code path}. */
   public SecretInfo info(String path) {
     MetadataFields.SourceTimestamps origin = metadata.sourceTimestamps();
-    boolean unchangedSinceImport = stored != null && stored.highest() == origin.version() && stored.current() == origin.version()
+    boolean unchangedSinceImport = stored != null && stored.highest() == origin.version()
+        && stored.current() == origin.version()
         && metadata.updated() == metadata.created();
     return new SecretInfo(path, currentVersionNumber(), revision(), attributes(),
         origin.created() != null ? origin.created() : Clocks.instant(createdTime()),
@@ -153,7 +154,8 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** A version by its number, readable or not; 0 means the {@link #selectedVersionNumber}. */
   public Optional<Version> version(VersionSelection selection, long number) {
-    return Optional.ofNullable(stored).flatMap(secret -> secret.version(number == 0 ? selectedVersionNumber(selection) : number))
+    return Optional.ofNullable(stored)
+        .flatMap(secret -> secret.version(number == 0 ? selectedVersionNumber(selection) : number))
         .filter(version -> isKnown(selection, version)).map(this::describe);
   }
 

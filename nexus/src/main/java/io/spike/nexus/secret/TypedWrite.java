@@ -51,7 +51,8 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
       mutations.add(context.newVersion(json));
       if (!secret.exists(NEWEST) && (created != null || updated != null)) {
         next = next.withSourceTimestamps(
-            new MetadataFields.SourceTimestamps(created, updated, secret.stored() == null ? 1 : secret.stored().highest() + 1));
+            new MetadataFields.SourceTimestamps(created, updated,
+                secret.stored() == null ? 1 : secret.stored().highest() + 1));
       }
     }
     if (!next.equals(secret.metadata())) {
@@ -69,7 +70,8 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
       context.requireCasIfMandatory(!revision.isEmpty());
       context.keys().requireValid(attributes.type(), json);
     } else if (attributes.type() == SecretType.KUBERNETES && secret.attributes().type() != SecretType.KUBERNETES) {
-      try (SecretValue current = secret.version(CURRENT, 0).flatMap(version -> context.valueReader().apply(version.stored()))
+      try (SecretValue current = secret.version(CURRENT, 0)
+          .flatMap(version -> context.valueReader().apply(version.stored()))
           .orElse(null)) {
         if (current != null) {
           context.keys().requireValid(attributes.type(), current.json());

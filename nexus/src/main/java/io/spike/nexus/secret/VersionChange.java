@@ -49,8 +49,9 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
     context.requireCasMatch(cas);
     List<Long> numbers = all ? context.versionsAbove(0) : versions;
     return new WritePlan(switch (action) {
-      case DELETE -> selection.versionsToDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
-          .stream().toList();
+      case DELETE ->
+        selection.versionsToDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
+            .stream().toList();
       case DESTROY -> selection.versionsToDestroy(secret, numbers).map(SecretCommand.DestroyVersions::new)
           .map(context::command).stream().toList();
       case UNDELETE -> selection.versionsToRenew(secret, numbers).map(renewed -> renew(context, renewed))
@@ -61,7 +62,8 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
   /** Makes the versions readable, with the lifetime of a new one. */
   private static List<Mutation> renew(WriteContext context, List<Version> renewed) {
     List<Mutation> mutations = new ArrayList<>();
-    List<Long> deleted = renewed.stream().filter(version -> version.stored().isSoftDeleted()).map(Version::number).toList();
+    List<Long> deleted = renewed.stream().filter(version -> version.stored().isSoftDeleted()).map(Version::number)
+        .toList();
     List<Long> expired = renewed.stream().filter(Version::expired).map(Version::number).toList();
     if (!deleted.isEmpty()) {
       mutations.add(context.command(new SecretCommand.UndeleteVersions(deleted)));

@@ -51,8 +51,9 @@ final class VisibleNames {
    */
   private boolean wouldSeeAnyBelow(String prefix) {
     return call.principal().scope().map(scope -> prefix.startsWith(scope.pathPrefix()))
-        .orElseGet(() -> call.permissions().allowsIgnoringTenantState(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
-            || wouldSee(prefix));
+        .orElseGet(
+            () -> call.permissions().allowsIgnoringTenantState(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+                || wouldSee(prefix));
   }
 
   private boolean wouldSee(String path) {

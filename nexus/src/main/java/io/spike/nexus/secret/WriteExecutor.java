@@ -128,19 +128,22 @@ final class WriteExecutor {
 
   /** Throws if the ID belongs to a different request. */
   private Optional<Outcome.Accepted> recordedOutcome(Request request, String requestId) throws Exception {
-    Optional<RecordedRequest> earlierAttempt = store.requestProposals().find(request.tenant(), request.call().principal().toString(),
+    Optional<RecordedRequest> earlierAttempt = store.requestProposals().find(request.tenant(),
+        request.call().principal().toString(),
         requestId);
     if (earlierAttempt.isEmpty()) {
       return Optional.empty();
     }
     Await.on(store.log().await(earlierAttempt.get().outcome().sequence()), request.call().deadline());
-    if (!earlierAttempt.get().matchesRequestHash(request.digest()) && !mixedVersions.isRetry(request, earlierAttempt.get())) {
+    if (!earlierAttempt.get().matchesRequestHash(request.digest())
+        && !mixedVersions.isRetry(request, earlierAttempt.get())) {
       throw Failure.REQUEST_REUSED;
     }
     return Optional.of(earlierAttempt.get().outcome());
   }
 
-  private Outcome.Accepted submit(Request request, String requestId, SecretState secret, WritePlan plan) throws Exception {
+  private Outcome.Accepted submit(Request request, String requestId, SecretState secret, WritePlan plan)
+      throws Exception {
     Call call = request.call();
     List<Mutation> mutations = mixedVersions.isActive()
         ? mixedVersions.mutations(request, secret, plan)
@@ -152,7 +155,8 @@ final class WriteExecutor {
   private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan) {
     int tenant = request.tenant();
     List<Revision> revisions = new ArrayList<>();
-    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.TENANT_DEFAULTS, secret.defaultsSequence()));
+    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.TENANT_DEFAULTS,
+        secret.defaultsSequence()));
     revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.recordName(request.path()),
         secret.metadataSequence()));
     if (plan.dependsOnVersions()) {

@@ -45,7 +45,8 @@ public final class OperatorLockout {
   }
 
   /** The changes to write; throws if an operator would open the tenant, or close it with an operator's policies inside. */
-  static TenantSettings checkSettingChanges(Call call, EventStore store, LogState view, int tenant, TenantSettings changes)
+  static TenantSettings checkSettingChanges(Call call, EventStore store, LogState view, int tenant,
+      TenantSettings changes)
       throws Exception {
     if (call.principal().scope().isPresent() || !changes.values().containsKey(TenantSetting.CLOSED_TO_OPERATOR)) {
       return changes;
@@ -75,7 +76,8 @@ public final class OperatorLockout {
       // The policies of a sealed tenant cannot be inspected.
       TenantClosedException.requireKeys(record.state());
     }
-    long operatorPolicies = store.policies().activePolicies(tenant).all().stream().filter(policy -> isWrittenByOperator(store, policy))
+    long operatorPolicies = store.policies().activePolicies(tenant).all().stream()
+        .filter(policy -> isWrittenByOperator(store, policy))
         .count();
     if (operatorPolicies > 0) {
       throw Failure.badRequest("the tenant has policies that an operator wrote (" + operatorPolicies

@@ -109,7 +109,8 @@ public final class ScopeLimits {
       int number = tenants.requireNumber(tenant);
       requireKeys(view.state(), number);
       return store.scopes().list(number).stream().filter(scope -> !scope.limits().values().isEmpty()
-          && callerScope.stream().allMatch(own -> own.covers("tenants/" + tenant + "/" + scope.folder() + "/-"))).toList();
+          && callerScope.stream().allMatch(own -> own.covers("tenants/" + tenant + "/" + scope.folder() + "/-")))
+          .toList();
     });
   }
 }

@@ -87,12 +87,14 @@ public final class TenantLifecycle {
     reader.catchUp(call.deadline());
     int number = tenants.requireNumber(name);
     LogState state = store.state();
-    TenantChange allowed = new TenantChange(OperatorLockout.checkSettingChanges(call, store, state, number, change.settings()),
+    TenantChange allowed = new TenantChange(
+        OperatorLockout.checkSettingChanges(call, store, state, number, change.settings()),
         change.tenantClass(), change.labels());
     if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.changesDescription()) {
       return new Result<>(view(state, name), state.position());
     }
-    return write(call, name, List.of(mutation(number, name, store.tenants().describe(tenantRecord(state, number)), allowed)));
+    return write(call, name,
+        List.of(mutation(number, name, store.tenants().describe(tenantRecord(state, number)), allowed)));
   }
 
   /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param renewable whether a renewal could ever extend it beyond its original expiry
  * @param login set if the identity comes from a trusted issuer
  */
-public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable, Type type,
+public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, boolean renewable,
+    Type type,
     Credential.@Nullable Login login) {
 
   /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
@@ -52,7 +53,8 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
   }
 
   /** A token that has not been renewed. */
-  Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type, Credential.@Nullable Login login) {
+  Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, long maxExpiresAt, Type type,
+      Credential.@Nullable Login login) {
     this(id, tenant, issuedAt, expiresAt, maxExpiresAt, expiresAt < maxExpiresAt, type, login);
   }
 
@@ -66,7 +68,8 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
 
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
-    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG))).putLong(issuedAt).putLong(expiresAt).putLong(maxExpiresAt)
+    out.put((byte) (type.format | (login == null ? 0 : LOGIN_FLAG))).putLong(issuedAt).putLong(expiresAt)
+        .putLong(maxExpiresAt)
         .put(Crypto.random(NONCE_BYTES));
     writeText(out, tenant);
     if (login != null) {
@@ -106,7 +109,8 @@ public record Token(SpiffeId id, String tenant, long issuedAt, long expiresAt, l
       Credential.Login login = (format & LOGIN_FLAG) == 0
           ? null
           : new Credential.Login(readText(in), in.getLong(), readText(in));
-      return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type, login);
+      return new Token(SpiffeId.parse(readText(in, in.remaining())), tenant, issuedAt, expiresAt, maxExpiresAt, type,
+          login);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("truncated token", e);
     }

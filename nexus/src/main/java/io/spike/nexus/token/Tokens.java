@@ -116,7 +116,8 @@ public final class Tokens {
    * @param parent the caller's token, if it sent one
    * @return empty if {@code parent} is no longer valid
    */
-  public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested) throws Exception {
+  public Optional<IssuedToken> createChild(Credential caller, Optional<String> parent, Lifetime requested)
+      throws Exception {
     if (parent.isEmpty()) {
       return Optional.of(issue(caller, requested, Token.UNLIMITED));
     }
@@ -125,7 +126,8 @@ public final class Tokens {
       return Optional.empty();
     }
     return Optional
-        .of(issue(caller, new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
+        .of(issue(caller,
+            new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
             requireTimeLeft(valid.get().token)));
   }
 

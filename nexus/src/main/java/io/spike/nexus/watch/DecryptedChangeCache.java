@@ -94,7 +94,8 @@ final class DecryptedChangeCache {
     if (store.keys().isTenantLoaded(header.tenant())) {
       try {
         Optional<Change> change = change(entry);
-        DecryptedEntry decrypted = new DecryptedEntry(header.sequence(), header.logTime(), header.tenant(), false, change,
+        DecryptedEntry decrypted = new DecryptedEntry(header.sequence(), header.logTime(), header.tenant(), false,
+            change,
             store.policies().policiesRevokedBy(entry), false);
         if (store.keys().isTenantLoaded(header.tenant())) {
           return decrypted;
@@ -103,7 +104,8 @@ final class DecryptedChangeCache {
         // The tenant was closed meanwhile.
       }
     }
-    return new DecryptedEntry(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(), Optional.empty(),
+    return new DecryptedEntry(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(),
+        Optional.empty(),
         false);
   }
 
@@ -114,7 +116,8 @@ final class DecryptedChangeCache {
           .orElseThrow(() -> new IllegalStateException("the entry has no name"));
       // Other metadata records belong to tokens, or hold a tenant's defaults.
       return store.history().descriptor(header.sequence()).map(DecryptedDescriptor::path)
-          .flatMap(name -> header.kind().subject() == Subject.NOTE ? MetadataFields.secretPath(name) : Optional.of(name))
+          .flatMap(
+              name -> header.kind().subject() == Subject.NOTE ? MetadataFields.secretPath(name) : Optional.of(name))
           .filter(_ -> header.kind().subject() != Subject.NOTE || !metadata.isPreconditionOnly(header))
           .map(name -> change(header, entry.event(), tenant, name));
     } catch (IllegalStateException e) {

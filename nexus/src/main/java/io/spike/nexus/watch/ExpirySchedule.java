@@ -77,7 +77,8 @@ final class ExpirySchedule {
    * @param maxSecrets the maximum number of secrets to load
    * @param reportedUpTo the time up to which expiries are not wanted
    */
-  ExpirySchedule(EventStore store, MetadataReader metadata, Call call, String watchedPath, int maxSecrets, long reportedUpTo) {
+  ExpirySchedule(EventStore store, MetadataReader metadata, Call call, String watchedPath, int maxSecrets,
+      long reportedUpTo) {
     this.store = store;
     this.metadata = metadata;
     this.call = call;
@@ -124,16 +125,17 @@ final class ExpirySchedule {
     } else if (entry.changesTenant()) {
       loadedPermissionsVersion = -1;
     }
-    entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watchedPath, path)).ifPresent(path -> {
-      forget(path);
-      if (!store.keys().isTenantLoaded(entry.tenant())) {
-        unload(entry.tenant());
-      } else if (mayRead(path)) {
-        add(snapshot(entry.sequence()), entry.tenant(), path);
-      } else if (loaded.containsKey(entry.tenant())) {
-        loaded.get(entry.tenant()).paths.remove(path);
-      }
-    });
+    entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watchedPath, path))
+        .ifPresent(path -> {
+          forget(path);
+          if (!store.keys().isTenantLoaded(entry.tenant())) {
+            unload(entry.tenant());
+          } else if (mayRead(path)) {
+            add(snapshot(entry.sequence()), entry.tenant(), path);
+          } else if (loaded.containsKey(entry.tenant())) {
+            loaded.get(entry.tenant()).paths.remove(path);
+          }
+        });
   }
 
   /**
@@ -212,14 +214,16 @@ final class ExpirySchedule {
     }
     return (mayExpire(tenant, () -> snapshot.defaults(tenant).canExpire())
         ? store.secrets().paths(start, store.state()).stream()
-        : store.metadata().paths(tenant, start.substring(tenantPrefix.length())).stream().map(tenantPrefix::concat)).filter(isWatched);
+        : store.metadata().paths(tenant, start.substring(tenantPrefix.length())).stream().map(tenantPrefix::concat))
+        .filter(isWatched);
   }
 
   /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
   private boolean mayReadWithin(int tenant, String prefix) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
         .anyMatch(
-            owner -> store.policies().activePolicies(owner).allowsAnyPathUnder(call.principal().toString(), prefix, Permission.READ));
+            owner -> store.policies().activePolicies(owner).allowsAnyPathUnder(call.principal().toString(), prefix,
+                Permission.READ));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */
@@ -236,7 +240,9 @@ final class ExpirySchedule {
     Map<Long, Expiry> byTime = new TreeMap<>();
     SecretState secret = snapshot.secret(tenant, pathInTenant);
     Instant date = secret.attributes().expirationDate();
-    long secretExpiration = date != null && date.isBefore(Clocks.instant(horizonTime + 1)) ? Clocks.nanos(date) : Long.MAX_VALUE;
+    long secretExpiration = date != null && date.isBefore(Clocks.instant(horizonTime + 1))
+        ? Clocks.nanos(date)
+        : Long.MAX_VALUE;
     for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
       long expiry = version.expiry() == 0 ? secretExpiration : Math.min(version.expiry(), secretExpiration);
       if (version.stored().live() && expiry > reportedUpTo && expiry <= horizonTime) {

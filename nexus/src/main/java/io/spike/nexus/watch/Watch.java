@@ -62,7 +62,8 @@ public final class Watch implements AutoCloseable {
   private boolean denied;
   private boolean overLimit;
 
-  Watch(Watches watches, EventStore store, DecryptedChangeCache changes, Call call, String path, long cursor, boolean withMetadata,
+  Watch(Watches watches, EventStore store, DecryptedChangeCache changes, Call call, String path, long cursor,
+      boolean withMetadata,
       @Nullable ExpirySchedule expiries) {
     this.withMetadata = withMetadata;
     this.expiries = expiries;
@@ -73,7 +74,9 @@ public final class Watch implements AutoCloseable {
     this.path = path;
     String folderPrefix = path.isEmpty() || path.endsWith("/") ? path : path + "/";
     String own = call.principal().scope().map(Scope::pathPrefix)
-        .orElse(call.principal().restrictedTenant().isEmpty() ? "" : "tenants/" + call.principal().restrictedTenant() + "/");
+        .orElse(call.principal().restrictedTenant().isEmpty()
+            ? ""
+            : "tenants/" + call.principal().restrictedTenant() + "/");
     this.visiblePrefix = folderPrefix.startsWith(own) ? folderPrefix : own;
     this.cursor = cursor;
   }
@@ -206,7 +209,8 @@ public final class Watch implements AutoCloseable {
 
   private void collectChanges(List<WatchLine> found) throws Failure {
     LogState state = store.state();
-    for (int scanned = 0; !mayBeRevoked && cursor < state.sequence() && found.size() < MAX_BATCH_SIZE && scanned < MAX_SCANNED_PER_BATCH; scanned++) {
+    for (int scanned = 0; !mayBeRevoked && cursor < state.sequence() && found.size() < MAX_BATCH_SIZE
+        && scanned < MAX_SCANNED_PER_BATCH; scanned++) {
       DecryptedChangeCache.DecryptedEntry entry = changes.get(cursor + 1);
       if (expiries != null && !reportExpiries(expiries, entry.time(), found)) {
         return;

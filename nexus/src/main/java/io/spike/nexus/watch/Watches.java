@@ -86,14 +86,16 @@ public final class Watches implements AutoCloseable {
       reader.catchUp(call.deadline());
     }
     LogPosition currentPosition = store.state().position();
-    LogPosition startPosition = from.map(position -> new LogPosition(position.epoch(), position.sequence())).orElse(currentPosition);
+    LogPosition startPosition = from.map(position -> new LogPosition(position.epoch(), position.sequence()))
+        .orElse(currentPosition);
     ExpirySchedule expiries = include.contains(Include.EXPIRY)
         ? new ExpirySchedule(store, metadata, call, path, maxExpiringSecrets,
             from.isEmpty()
                 ? metadata.now()
                 : Math.max(metadata.logTime(startPosition.sequence()), since.map(Clocks::nanos).orElse(0L)))
         : null;
-    Watch watch = new Watch(this, store, changes, call, path, startPosition.sequence(), include.contains(Include.METADATA),
+    Watch watch = new Watch(this, store, changes, call, path, startPosition.sequence(),
+        include.contains(Include.METADATA),
         expiries);
     watch.requireTenantAvailable();
     limiter.acquire(call.principal().toString());

@@ -48,12 +48,14 @@ class OperationNamesTest {
         changed(TenantSetting.SEALED, 1), changed(TenantSetting.SEALED, 0),
         changed(TenantSetting.CLOSED_TO_OPERATOR, 1), changed(TenantSetting.CLOSED_TO_OPERATOR, 0),
         changed(TenantSetting.GRANTED_UNTIL, 5), changed(TenantSetting.RECORDING, 1)))
-        .containsExactly(Operation.TENANT_SUSPEND.auditName(), Operation.TENANT_RESUME.auditName(), Operation.TENANT_SEAL.auditName(),
+        .containsExactly(Operation.TENANT_SUSPEND.auditName(), Operation.TENANT_RESUME.auditName(),
+            Operation.TENANT_SEAL.auditName(),
             Operation.TENANT_UNSEAL.auditName(), Operation.TENANT_CLOSE.auditName(), Operation.TENANT_OPEN.auditName(),
             Operation.TENANT_BREAK_GLASS.auditName(), Operation.TENANT_UPDATE.auditName());
     MetadataEvent metadata = new MetadataEvent.MetadataWritten();
     assertThat(
-        List.of(OperationNames.of(metadata, MetadataFields.recordName("a")), OperationNames.of(metadata, MetadataFields.TENANT_DEFAULTS),
+        List.of(OperationNames.of(metadata, MetadataFields.recordName("a")),
+            OperationNames.of(metadata, MetadataFields.TENANT_DEFAULTS),
             OperationNames.of(metadata, TokenExpiry.recordName("a"))))
         .containsExactly(Operation.SECRET_METADATA_UPDATE.auditName(), Operation.TENANT_DEFAULTS_UPDATE.auditName(),
             Operation.TOKEN_CHANGE.auditName());

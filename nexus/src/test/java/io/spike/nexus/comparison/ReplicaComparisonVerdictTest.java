@@ -58,7 +58,8 @@ class ReplicaComparisonVerdictTest {
     for (int code = 0; code < 4 * 4 * 4 * 4 * 4; code++) {
       Map<String, ComparisonVote> votes = new HashMap<>();
       for (int node = 0, left = code; node < 5; node++, left /= 4) {
-        votes.put(String.valueOf(node), left % 4 == 3 ? new ComparisonVote.DataUnreadable() : new ComparisonVote.Hashed(String.valueOf(left % 4)));
+        votes.put(String.valueOf(node),
+            left % 4 == 3 ? new ComparisonVote.DataUnreadable() : new ComparisonVote.Hashed(String.valueOf(left % 4)));
       }
       Set<String> fenced = new HashSet<>(votes.keySet());
       fenced.removeIf(node -> !(ComparisonVerdict.of(5, node, votes) instanceof ComparisonVerdict.Outvoted));

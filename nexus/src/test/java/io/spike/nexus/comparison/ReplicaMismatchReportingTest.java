@@ -20,7 +20,8 @@ class ReplicaMismatchReportingTest {
   private static final byte[] SAME = new byte[32];
   private static final byte[] OTHER = Crypto.sha256(SAME);
 
-  private final ReplicaComparisons comparisons = new ReplicaComparisons("a", () -> Set.of("a", "b", "c"), 1, () -> index());
+  private final ReplicaComparisons comparisons = new ReplicaComparisons("a", () -> Set.of("a", "b", "c"), 1,
+      () -> index());
   private long index;
 
   private long index() {

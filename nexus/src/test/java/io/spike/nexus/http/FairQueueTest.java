@@ -54,7 +54,8 @@ class FairQueueTest {
     assertThat(queue.enqueue("").hasStarted()).as("a request without a tenant").isTrue();
 
     noisy.removeFirst().close();
-    assertThat(started(noisy)).as("each completion starts the next request in order").isEqualTo(FairQueue.MAX_RUNNING_PER_TENANT);
+    assertThat(started(noisy)).as("each completion starts the next request in order")
+        .isEqualTo(FairQueue.MAX_RUNNING_PER_TENANT);
     assertThat(noisy.get(FairQueue.MAX_RUNNING_PER_TENANT - 1).hasStarted()).isTrue();
   }
 

@@ -17,7 +17,8 @@ class TenantRatesTest {
 
   private static Tenant tenant(int number, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Lifecycle(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.HeldKeyShares.NONE));
+        new Tenant.Lifecycle(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0,
+            Tenant.HeldKeyShares.NONE));
   }
 
   /** Sends a thousand requests within one second and returns how many are admitted. */

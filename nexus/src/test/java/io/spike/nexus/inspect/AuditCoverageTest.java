@@ -86,7 +86,8 @@ class AuditCoverageTest {
   }
 
   private byte[] encrypt(int tenant, Mutation mutation) {
-    return store.requestProposals().encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(mutation));
+    return store.requestProposals().encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(),
+        List.of(mutation));
   }
 
   private int createTenant(String name) throws IOException {
@@ -110,7 +111,8 @@ class AuditCoverageTest {
   }
 
   private List<String> gaps(AuditFilter filter) {
-    return new AuditCoverage(store).gaps(filter, index.newReader()).stream().map(gap -> gap.reason() + " " + gap.tenant())
+    return new AuditCoverage(store).gaps(filter, index.newReader()).stream()
+        .map(gap -> gap.reason() + " " + gap.tenant())
         .toList();
   }
 
@@ -121,8 +123,9 @@ class AuditCoverageTest {
     long later = clock;
     clock += Duration.ofDays(2).toNanos();
     put(0, "db/creds");
-    apply(store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(acme, RecordKind.ANSWERS), List.of(old),
-        NODE));
+    apply(
+        store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(acme, RecordKind.ANSWERS), List.of(old),
+            NODE));
     catchUpIndex();
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_expired acme");

@@ -126,7 +126,8 @@ class IssuerRulesTest {
 
     IssuerRules.requireOutsidersExcluded(stored, stored);
     assertThatThrownBy(
-        () -> IssuerRules.requireOutsidersExcluded(stored, stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
+        () -> IssuerRules.requireOutsidersExcluded(stored,
+            stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
         .hasMessageContaining("terraform_organization_name=NAME");
     assertThat(IssuerWarnings.ofRoles(stored, RULES.trustRoots())).singleElement().satisfies(warning -> {
       assertThat(warning.rule()).isEqualTo(IssuerWarning.OPEN_TO_OUTSIDERS);

@@ -65,7 +65,8 @@ class OidcCodeFlowTest {
 
     assertThat(flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "mine")))
         .isEqualTo(idToken);
-    assertThatThrownBy(() -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "other")))
+    assertThatThrownBy(
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "other")))
         .hasMessageContaining("does not belong");
   }
 
@@ -106,13 +107,15 @@ class OidcCodeFlowTest {
   void rejectedAuthorizationCodeIsDistinguishedFromProviderOutage() {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
-    assertThatThrownBy(() -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+    assertThatThrownBy(
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
         .hasMessageContaining("invalid_grant")
         .hasMessageNotContaining("private");
 
     tokenStatus = 502;
     tokenResponse = "<html>";
-    assertThatThrownBy(() -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
+    assertThatThrownBy(
+        () -> flow.redeemForIdToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
         .isInstanceOfSatisfying(Failure.class,
             failure -> assertThat(failure.code().status()).isEqualTo(503));
   }

@@ -185,7 +185,8 @@ class SecretWriteTest {
     assertThat(commands(NEWEST, new SecretRemoval())).isEmpty();
     versions("xxll");
     metadata = MetadataFields.removed(2);
-    assertThat(commands(NEWEST, new SecretRemoval())).containsExactly(new SecretCommand.DestroyVersions(List.of(3L, 4L)),
+    assertThat(commands(NEWEST, new SecretRemoval())).containsExactly(
+        new SecretCommand.DestroyVersions(List.of(3L, 4L)),
         WRITE_METADATA);
     assertThat(lastMetadata(plan(NEWEST, new SecretRemoval())).removed()).isEqualTo(4);
   }
@@ -213,7 +214,8 @@ class SecretWriteTest {
 
   @Test
   void differentRequestsHaveDifferentDigests() {
-    List<SecretWrite> writes = Arrays.asList(new PutWrite(JSON, ANY), put(0), put(-1), patch(ANY), patch(OptionalLong.of(0)),
+    List<SecretWrite> writes = Arrays.asList(new PutWrite(JSON, ANY), put(0), put(-1), patch(ANY),
+        patch(OptionalLong.of(0)),
         change(Action.DELETE), change(Action.DELETE, 0L), change(Action.DESTROY),
         new VersionChange(Action.DELETE, List.of(), true, ANY), new SecretRemoval(),
         new TypedWrite(metadata.attributes(), JSON, "", null, null),

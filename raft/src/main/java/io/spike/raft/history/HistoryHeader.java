@@ -19,7 +19,8 @@ public final class HistoryHeader {
   public static RaftRpcRequestProto add(RaftRpcRequestProto request, History history) {
     UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
         .addLengthDelimited(ByteString.copyFromUtf8(history.encode())).build();
-    return request.toBuilder().setUnknownFields(UnknownFieldSet.newBuilder().addField(FIELD_NUMBER, field).build()).build();
+    return request.toBuilder().setUnknownFields(UnknownFieldSet.newBuilder().addField(FIELD_NUMBER, field).build())
+        .build();
   }
 
   /** Null if the sender runs an older version. */

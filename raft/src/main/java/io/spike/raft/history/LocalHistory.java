@@ -67,7 +67,8 @@ public final class LocalHistory {
    * @param sendsData whether the request brings proposals or a snapshot; evaluated only for an older version
    * @return why the request must be refused; empty if it may be handled
    */
-  public Optional<String> adoptLeaderHistory(@Nullable History leaderHistory, BooleanSupplier sendsData) throws IOException {
+  public Optional<String> adoptLeaderHistory(@Nullable History leaderHistory, BooleanSupplier sendsData)
+      throws IOException {
     if (!current().historyId().isEmpty()) {
       return findRaftRequestRefusal(leaderHistory);
     }
@@ -83,9 +84,10 @@ public final class LocalHistory {
   private History historyToAdopt(@Nullable History leaderHistory, BooleanSupplier sendsData) {
     History own = current();
     if (own.hasData()) {
-      return leaderHistory != null && own.historyId().isEmpty() && leaderHistory.hasData() && !leaderHistory.equals(History.UNIDENTIFIED)
-          ? leaderHistory
-          : own;
+      return leaderHistory != null && own.historyId().isEmpty() && leaderHistory.hasData()
+          && !leaderHistory.equals(History.UNIDENTIFIED)
+              ? leaderHistory
+              : own;
     }
     if (leaderHistory == null) {
       return sendsData.getAsBoolean() ? History.UNIDENTIFIED : own;

@@ -32,7 +32,8 @@ final class ChangeRules {
    * @param requiredIndex the Raft index up to which the others must hold all entries, fixed before the members were queried
    * @param reports the members' responses
    */
-  record GroupState(PeerName self, Set<String> members, Set<PeerName> voters, boolean isJointConsensus, long term, long requiredIndex,
+  record GroupState(PeerName self, Set<String> members, Set<PeerName> voters, boolean isJointConsensus, long term,
+      long requiredIndex,
       List<PeerReport> reports) {
 
     GroupState {
@@ -172,6 +173,7 @@ final class ChangeRules {
 
   private static boolean isHealthy(PeerName voter, GroupState state, long maxLag) {
     return voter.equals(state.self) || state.report(voter.name()).filter(report -> report.term() == state.term
-        && report.generation() == voter.generation() && report.appliedIndex() + maxLag >= state.requiredIndex).isPresent();
+        && report.generation() == voter.generation() && report.appliedIndex() + maxLag >= state.requiredIndex)
+        .isPresent();
   }
 }

@@ -73,7 +73,8 @@ public final class DeadLeaderDetector implements AutoCloseable {
    * @param executor runs blocking work
    * @param timer responds to held requests
    */
-  public DeadLeaderDetector(PeerName self, Members members, FollowerView group, BooleanSupplier eligible, Executor executor,
+  public DeadLeaderDetector(PeerName self, Members members, FollowerView group, BooleanSupplier eligible,
+      Executor executor,
       ScheduledExecutorService timer) {
     this.self = self;
     this.members = members;
@@ -119,7 +120,8 @@ public final class DeadLeaderDetector implements AutoCloseable {
       try {
         client.send(PeerRpc.Kind.HOLD, new byte[0], LONG_POLL_TIMEOUT).join();
       } catch (RuntimeException e) {
-        boolean unsupported = e.getCause() instanceof UnavailableException refusal && refusal.reason() == Reason.NOT_LEADER;
+        boolean unsupported = e.getCause() instanceof UnavailableException refusal
+            && refusal.reason() == Reason.NOT_LEADER;
         if (!unsupported) {
           checkLeader(client.peer());
         }
@@ -187,7 +189,8 @@ public final class DeadLeaderDetector implements AutoCloseable {
 
   private ProbeResult probeLeader(Suspicion suspicion) {
     TermIndex last = group.lastEntry();
-    boolean processGone = last != null && isFollowingSuspect(suspicion) && refusesConnections(suspicion.leader().name());
+    boolean processGone = last != null && isFollowingSuspect(suspicion)
+        && refusesConnections(suspicion.leader().name());
     return new ProbeResult(self, group.term(), processGone, eligible.getAsBoolean(),
         last == null ? TermIndex.valueOf(0, 0) : last);
   }

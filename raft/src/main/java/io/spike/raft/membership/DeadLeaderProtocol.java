@@ -77,7 +77,8 @@ final class DeadLeaderProtocol {
       TermIndex lastEntry = TermIndex.valueOf(in.getLong(), in.getLong());
       byte[] name = new byte[in.remaining()];
       in.get(name);
-      return new ProbeResult(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term, leaderDead, eligible, lastEntry);
+      return new ProbeResult(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term, leaderDead, eligible,
+          lastEntry);
     }
 
     /** Whether this node should start an election before the other; true for exactly one of two different nodes. */

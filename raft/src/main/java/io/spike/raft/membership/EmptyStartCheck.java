@@ -103,7 +103,8 @@ public final class EmptyStartCheck {
     }
     PeerClient client = clientFactory.apply(new Member(announcement.node().name(), announcement.address()));
     client.send(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
-        .thenComposeAsync(configuration -> checkCallerGroup(client, announcement.node(), MetaFiles.parseMembers(configuration)),
+        .thenComposeAsync(
+            configuration -> checkCallerGroup(client, announcement.node(), MetaFiles.parseMembers(configuration)),
             executor)
         .whenCompleteAsync((_, _) -> client.close(), executor);
   }

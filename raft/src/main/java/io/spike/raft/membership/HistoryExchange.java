@@ -114,13 +114,15 @@ public final class HistoryExchange {
 
   private List<HistoryReport> recentReports() {
     long now = System.nanoTime();
-    return received.values().stream().filter(entry -> now - entry.receivedNanos < MAX_AGE_NANOS).map(ReceivedReport::report).toList();
+    return received.values().stream().filter(entry -> now - entry.receivedNanos < MAX_AGE_NANOS)
+        .map(ReceivedReport::report).toList();
   }
 
   /** Why the named node takes no part in this node's group, if that is because of its history. */
   public Optional<String> describeMismatch(String node) {
     History own = history.current();
-    return recentReports().stream().filter(report -> report.node().equals(node) && !own.matches(report.history())).findFirst()
+    return recentReports().stream().filter(report -> report.node().equals(node) && !own.matches(report.history()))
+        .findFirst()
         .map(report -> !report.history().hasData()
             ? "has no data, and is restarting to rejoin"
             : own.hasData() ? "holds the data of another cluster history" : "holds the cluster's data");
@@ -137,7 +139,9 @@ public final class HistoryExchange {
         .filter(report -> report.history().hasData() && !own.matches(report.history())).toList();
     boolean leaderless = group.leader() == null;
     boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(HistoryReport::isLeader));
-    String problem = foreign.isEmpty() ? (leaderless && own.hasData() ? describeLostQuorum() : "") : describeConflict(own, foreign);
+    String problem = foreign.isEmpty()
+        ? (leaderless && own.hasData() ? describeLostQuorum() : "")
+        : describeConflict(own, foreign);
     return new HistoryStatus(!own.historyId().isEmpty() || own.equals(History.UNIDENTIFIED), own.hasData(), unconfirmed,
         problem, mustNotServe);
   }

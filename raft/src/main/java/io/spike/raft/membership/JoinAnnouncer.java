@@ -44,7 +44,8 @@ public final class JoinAnnouncer {
    * @param knownMembers stores the peers for a start without them
    * @param logDirectory Ratis' {@code current} directory
    */
-  public JoinAnnouncer(RaftSettings settings, PeerName self, Members members, KnownMembers knownMembers, Path logDirectory,
+  public JoinAnnouncer(RaftSettings settings, PeerName self, Members members, KnownMembers knownMembers,
+      Path logDirectory,
       RatisGroup group) throws IOException {
     this.settings = settings;
     this.self = self;
@@ -77,7 +78,8 @@ public final class JoinAnnouncer {
       // It is still at the address that every node has in its settings.
       return;
     }
-    byte[] announcement = new NodeAnnouncements.Announcement(self, settings.localMember().raftAddress(), awaitingMembership && admitted).encode();
+    byte[] announcement = new NodeAnnouncements.Announcement(self, settings.localMember().raftAddress(),
+        awaitingMembership && admitted).encode();
     for (PeerClient client : List.copyOf(members.clients().values())) {
       CompletableFuture<byte[]> response = client.send(PeerRpc.Kind.ANNOUNCE, announcement, TIMEOUT);
       if (awaitingMembership) {
@@ -127,6 +129,7 @@ public final class JoinAnnouncer {
   static boolean isRemoved(String name, List<byte[]> configurations) {
     return configurations.stream().filter(bytes -> MetaFiles.configurationIndex(bytes).isPresent())
         .max(Comparator.comparingLong(bytes -> MetaFiles.configurationIndex(bytes).orElseThrow()))
-        .filter(newest -> MetaFiles.parseMembers(newest).stream().noneMatch(voter -> voter.id().equals(name))).isPresent();
+        .filter(newest -> MetaFiles.parseMembers(newest).stream().noneMatch(voter -> voter.id().equals(name)))
+        .isPresent();
   }
 }

@@ -43,7 +43,8 @@ public final class LeadershipTransfer {
    * @param candidates chooses the target if none is named
    */
   public LeadershipTransfer(String self, Members members, RatisGroup group, Batcher batcher,
-      Function<Duration, CompletableFuture<List<PeerReport>>> collectReports, TransferCandidates candidates, Executor executor) {
+      Function<Duration, CompletableFuture<List<PeerReport>>> collectReports, TransferCandidates candidates,
+      Executor executor) {
     this.self = self;
     this.members = members;
     this.group = group;
@@ -68,7 +69,9 @@ public final class LeadershipTransfer {
 
   /** Ratis refuses during a membership change. Proposals are held during each attempt, but not between attempts. */
   private CompletableFuture<@Nullable Void> attempt(@Nullable String requestedTarget, Deadline deadline) {
-    CompletableFuture<String> target = requestedTarget != null ? CompletableFuture.completedFuture(requestedTarget) : chooseCandidate(deadline);
+    CompletableFuture<String> target = requestedTarget != null
+        ? CompletableFuture.completedFuture(requestedTarget)
+        : chooseCandidate(deadline);
     return target.thenCompose(name -> batcher.pause().copy()
         .orTimeout(Math.max(1, deadline.remainingNanos()), TimeUnit.NANOSECONDS)
         .thenCompose(_ -> transfer(name, deadline)))
@@ -101,10 +104,11 @@ public final class LeadershipTransfer {
   }
 
   private CompletableFuture<String> chooseCandidate(Deadline deadline) {
-    return collectReports.apply(deadline.remainingAtMost(REPORT_TIMEOUT)).thenCompose(reports -> candidates.chooseBest(reports.stream()
-        .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
-        .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member is reachable")));
+    return collectReports.apply(deadline.remainingAtMost(REPORT_TIMEOUT))
+        .thenCompose(reports -> candidates.chooseBest(reports.stream()
+            .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
+            .map(CompletableFuture::completedFuture)
+            .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member is reachable")));
   }
 
   private static <T extends @Nullable Object> CompletableFuture<T> failed(Reason reason, String message) {

@@ -59,12 +59,14 @@ public final class MemberReports {
     String name = client.peer();
     long sentAt = System.nanoTime();
     return client.send(PeerRpc.Kind.TERM, new byte[0], timeout)
-        .thenApply(content -> toPeerReport(name, clockPoller.recordResponse(name, content, sentAt), System.nanoTime() - sentAt))
+        .thenApply(content -> toPeerReport(name, clockPoller.recordResponse(name, content, sentAt),
+            System.nanoTime() - sentAt))
         .exceptionally(_ -> PeerReport.unreachable(name, waitReason.apply(name).orElse("")));
   }
 
   static PeerReport toPeerReport(String id, SelfReport selfReport, long roundTrip) {
-    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.appliedIndex(),
+    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(),
+        selfReport.appliedIndex(),
         selfReport.clockNanos(),
         roundTrip, selfReport.status(), "");
   }

@@ -47,7 +47,8 @@ public final class MembershipChanges {
    * @param executor queries the members
    */
   public MembershipChanges(Map<String, Member> members, PeerName self, LeaderView group,
-      Function<Duration, CompletableFuture<List<PeerReport>>> collectReports, Runnable sendCommitIndex, Executor executor) {
+      Function<Duration, CompletableFuture<List<PeerReport>>> collectReports, Runnable sendCommitIndex,
+      Executor executor) {
     this.members = members;
     this.self = self;
     this.group = group;
@@ -77,7 +78,8 @@ public final class MembershipChanges {
     long term = group.term();
     sendCommitIndex.run();
     // The commit index needs a moment to reach the others.
-    return CompletableFuture.supplyAsync(() -> collectReports.apply(REPORT_TIMEOUT), delayedExecutorForReports).thenCompose(pending -> pending)
+    return CompletableFuture.supplyAsync(() -> collectReports.apply(REPORT_TIMEOUT), delayedExecutorForReports)
+        .thenCompose(pending -> pending)
         .thenCompose(reports -> {
           Voters voters = group.voters();
           ChangeRules.GroupState state = new ChangeRules.GroupState(self, members.keySet(),
@@ -113,7 +115,8 @@ public final class MembershipChanges {
   CompletableFuture<byte[]> begin(String description, @Nullable PeerName leaving, @Nullable PeerName joining,
       String address) {
     if (!currentChange.compareAndSet(null, description)) {
-      return failedWithRefusal("another membership change is in progress: " + currentChange().orElse("it just finished, so retry"));
+      return failedWithRefusal(
+          "another membership change is in progress: " + currentChange().orElse("it just finished, so retry"));
     }
     LOG.warn("{}", description);
     CompletableFuture<?> change;

@@ -74,7 +74,8 @@ public final class MembershipRequests {
     Member member = new Member(announcement.node().name(), announcement.address());
     long sentAt = System.nanoTime();
     return send(member, PeerRpc.Kind.TERM, timeout)
-        .thenApply(content -> MemberReports.toPeerReport(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
+        .thenApply(
+            content -> MemberReports.toPeerReport(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
         .exceptionally(_ -> PeerReport.unreachable(member.id(), ""))
         .thenApply(report -> new Newcomer(member, announcement.admitted(), report));
   }
@@ -137,8 +138,9 @@ public final class MembershipRequests {
     if (node.equals(self) && changes.group().isReadyLeader()) {
       return respond("");
     }
-    return collectGroupState().thenCompose(state -> ChangeRules.checkTransfer(node, state).map(MembershipRequests::respond)
-        .orElseGet(() -> transferLeadership.apply(node).thenApply(_ -> new byte[0])));
+    return collectGroupState()
+        .thenCompose(state -> ChangeRules.checkTransfer(node, state).map(MembershipRequests::respond)
+            .orElseGet(() -> transferLeadership.apply(node).thenApply(_ -> new byte[0])));
   }
 
   private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.GroupState state) {
@@ -165,7 +167,8 @@ public final class MembershipRequests {
     }
     if (request.node().equals(self)) {
       // The request is retried on the next leader.
-      return transferLeadership.apply(null).thenCompose(_ -> MembershipChanges.failedWithRefusal("this node is no longer the leader"));
+      return transferLeadership.apply(null)
+          .thenCompose(_ -> MembershipChanges.failedWithRefusal("this node is no longer the leader"));
     }
     PeerName leaving = state.voter(request.node()).orElseThrow();
     return changes.begin("removing node " + leaving, leaving, null, "");

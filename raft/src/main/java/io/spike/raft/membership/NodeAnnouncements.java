@@ -63,12 +63,14 @@ public final class NodeAnnouncements {
 
   /** The named node's recent announcement; empty if there is none. */
   public Optional<Announcement> find(String name) {
-    return Optional.ofNullable(received.get(name)).filter(NodeAnnouncements::isRecent).map(ReceivedAnnouncement::announcement);
+    return Optional.ofNullable(received.get(name)).filter(NodeAnnouncements::isRecent)
+        .map(ReceivedAnnouncement::announcement);
   }
 
   /** All recent announcements, sorted by name. */
   public List<Announcement> all() {
-    return received.values().stream().filter(NodeAnnouncements::isRecent).map(ReceivedAnnouncement::announcement).toList();
+    return received.values().stream().filter(NodeAnnouncements::isRecent).map(ReceivedAnnouncement::announcement)
+        .toList();
   }
 
   private static boolean isRecent(ReceivedAnnouncement entry) {

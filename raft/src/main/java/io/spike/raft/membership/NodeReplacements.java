@@ -59,7 +59,8 @@ public final class NodeReplacements {
 
   /** One sentence on why the named node is waiting to be replaced; empty if it has not asked recently. */
   public Optional<String> findWaitReason(String name) {
-    return Optional.ofNullable(waitReasons.get(name)).filter(reason -> System.nanoTime() - reason.recordedNanos < MAX_AGE_NANOS)
+    return Optional.ofNullable(waitReasons.get(name))
+        .filter(reason -> System.nanoTime() - reason.recordedNanos < MAX_AGE_NANOS)
         .map(WaitReason::text);
   }
 
@@ -145,7 +146,8 @@ public final class NodeReplacements {
 
   private boolean isSilentSince(Requester requester) {
     Optional<PeerName> voter = findVoter(group.voters().current(), requester.node.name());
-    return voter.isPresent() && group.nanosSinceLastResponse(voter.get()).orElse(0) > System.nanoTime() - requester.recordedNanos;
+    return voter.isPresent()
+        && group.nanosSinceLastResponse(voter.get()).orElse(0) > System.nanoTime() - requester.recordedNanos;
   }
 
   private static Optional<PeerName> findVoter(Set<String> voters, String name) {

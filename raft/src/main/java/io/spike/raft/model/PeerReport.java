@@ -13,7 +13,8 @@ package io.spike.raft.model;
  * @param status the application layer's node status, opaque here; do not modify
  * @param waitReason one sentence on why an unresponsive member is waiting to be replaced; otherwise empty
  */
-public record PeerReport(String id, boolean reachable, int generation, Role role, long term, long appliedIndex, long clockNanos,
+public record PeerReport(String id, boolean reachable, int generation, Role role, long term, long appliedIndex,
+    long clockNanos,
     long roundTripNanos,
     byte[] status, String waitReason) {
 

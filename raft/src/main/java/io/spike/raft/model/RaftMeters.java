@@ -11,4 +11,5 @@ import java.util.Map;
  * @param p99SyncSeconds 99th percentile of recent fsyncs, in seconds
  * @param followerMatchIndexes each follower's match index, by name; empty unless the node is the leader
  */
-public record RaftMeters(long elections, long syncs, double medianSyncSeconds, double p99SyncSeconds, Map<String, Long> followerMatchIndexes) {}
+public record RaftMeters(long elections, long syncs, double medianSyncSeconds, double p99SyncSeconds,
+    Map<String, Long> followerMatchIndexes) {}

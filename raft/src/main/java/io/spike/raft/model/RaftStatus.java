@@ -14,5 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param installingSnapshot whether a snapshot is being fetched from another node; reads fail meanwhile
  * @param snapshotsInstalled how many snapshots of other nodes it has installed since it started
  */
-public record RaftStatus(String self, Role role, @Nullable String leader, boolean readyLeader, long term, long appliedIndex,
+public record RaftStatus(String self, Role role, @Nullable String leader, boolean readyLeader, long term,
+    long appliedIndex,
     long commitIndex, boolean installingSnapshot, long snapshotsInstalled) {}

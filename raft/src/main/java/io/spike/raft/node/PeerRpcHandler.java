@@ -36,7 +36,8 @@ import java.util.function.Supplier;
  * @param closing whether this node is shutting down and no longer serves requests
  * @param executor runs blocking work
  */
-public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path logDirectory, Batcher batcher, Reads reads,
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path logDirectory, Batcher batcher,
+    Reads reads,
     ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements newcomers,
     MembershipRequests membershipRequests,
     JoinAnnouncer joinAnnouncer,

@@ -55,8 +55,10 @@ public final class SelfCheck {
    * @param closing whether this node is shutting down, which needs no report
    */
   public SelfCheck(RaftSettings settings, Path logDirectory, RatisGroup group, ClockSkewTransfer clockSkewTransfer,
-      Supplier<CompletableFuture<List<PeerReport>>> collectReports, Function<String, CompletableFuture<@Nullable Void>> transfer,
-      SnapshotTaker snapshots, SnapshotInstaller snapshotInstaller, JoinAnnouncer joinAnnouncer, BooleanSupplier closing) {
+      Supplier<CompletableFuture<List<PeerReport>>> collectReports,
+      Function<String, CompletableFuture<@Nullable Void>> transfer,
+      SnapshotTaker snapshots, SnapshotInstaller snapshotInstaller, JoinAnnouncer joinAnnouncer,
+      BooleanSupplier closing) {
     this.settings = settings;
     this.logDirectory = logDirectory;
     this.group = group;
@@ -82,7 +84,8 @@ public final class SelfCheck {
     if (stuckFollower.check(group.roleInfo())) {
       settings.halt().exit(
           "Ratis in " + settings.directory() + " is stuck in a log append and cannot start an election",
-          new IllegalStateException("no contact with a leader and no election for " + StuckFollowerDetector.REQUIRED_CHECKS + " s"));
+          new IllegalStateException(
+              "no contact with a leader and no election for " + StuckFollowerDetector.REQUIRED_CHECKS + " s"));
       return;
     }
     announceAddress();

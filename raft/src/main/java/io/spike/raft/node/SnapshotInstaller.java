@@ -111,7 +111,8 @@ public final class SnapshotInstaller {
     RatisGroup.Leadership currentLeadership = group.leadership();
     boolean isWaiting = fetchThread == null && replica.appliedPosition().index() < fetchedIndex;
     // Only once per leadership, since Ratis treats it as a sign that the leader is alive.
-    if (isWaiting && currentLeadership != null && currentLeadership.equals(waitingUnder) && !currentLeadership.equals(remindedUnder)) {
+    if (isWaiting && currentLeadership != null && currentLeadership.equals(waitingUnder)
+        && !currentLeadership.equals(remindedUnder)) {
       remindedUnder = currentLeadership;
       group.installFetchedSnapshot(currentLeadership, leaderFirstIndex);
     }

@@ -41,7 +41,8 @@ public final class StateMachineEvents implements ReplicaStateMachine.Events {
    * @param closing whether this node is shutting down deliberately
    */
   public StateMachineEvents(Path directory, Supplier<RatisGroup> group, Members members, AppliedWaiters waiters,
-      Batcher batcher, SnapshotInstaller snapshotInstaller, EmptyStartCheck emptyStartCheck, Supplier<SelfCheck> selfCheck,
+      Batcher batcher, SnapshotInstaller snapshotInstaller, EmptyStartCheck emptyStartCheck,
+      Supplier<SelfCheck> selfCheck,
       BooleanSupplier closing,
       Executor executor) {
     this.directory = directory;

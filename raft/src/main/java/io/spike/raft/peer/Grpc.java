@@ -26,14 +26,19 @@ public final class Grpc {
 
   static final String PEERS_SERVICE = "spike.raft.v1.Peers";
   public static final String SNAPSHOTS_SERVICE = "spike.raft.v1.Snapshots";
-  static final MethodDescriptor<byte[], byte[]> STREAM_METHOD = method(MethodType.BIDI_STREAMING, PEERS_SERVICE, "Stream");
+  static final MethodDescriptor<byte[], byte[]> STREAM_METHOD = method(MethodType.BIDI_STREAMING, PEERS_SERVICE,
+      "Stream");
   /** Returns the newest snapshot's manifest. */
-  public static final MethodDescriptor<byte[], byte[]> NEWEST_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE, "Newest");
+  public static final MethodDescriptor<byte[], byte[]> NEWEST_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE,
+      "Newest");
   /** Returns a chunk of a snapshot file. */
-  public static final MethodDescriptor<byte[], byte[]> READ_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE, "Read");
+  public static final MethodDescriptor<byte[], byte[]> READ_METHOD = method(MethodType.UNARY, SNAPSHOTS_SERVICE,
+      "Read");
 
-  private static final Metadata.Key<String> GROUP_HEADER = Metadata.Key.of("spike-group", Metadata.ASCII_STRING_MARSHALLER);
-  private static final Metadata.Key<String> TARGET_HEADER = Metadata.Key.of("spike-to", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> GROUP_HEADER = Metadata.Key.of("spike-group",
+      Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> TARGET_HEADER = Metadata.Key.of("spike-to",
+      Metadata.ASCII_STRING_MARSHALLER);
 
   private static final Metadata.Key<String> HISTORY_HEADER = Metadata.Key.of("spike-history",
       Metadata.ASCII_STRING_MARSHALLER);
@@ -70,10 +75,12 @@ public final class Grpc {
    * Rejects calls meant for another node: with a wrong address, one node could otherwise count twice toward a quorum.
    */
   public static ServerInterceptor requireTarget(UUID group, String node) {
-    return rejectingInterceptor(headers -> group.toString().equals(headers.get(GROUP_HEADER)) && node.equals(headers.get(TARGET_HEADER))
-        ? Optional.empty()
-        : Optional.of("this is node " + node + " of group " + group + ", not node " + headers.get(TARGET_HEADER) + " of group "
-            + headers.get(GROUP_HEADER)));
+    return rejectingInterceptor(
+        headers -> group.toString().equals(headers.get(GROUP_HEADER)) && node.equals(headers.get(TARGET_HEADER))
+            ? Optional.empty()
+            : Optional.of("this is node " + node + " of group " + group + ", not node " + headers.get(TARGET_HEADER)
+                + " of group "
+                + headers.get(GROUP_HEADER)));
   }
 
   private static ServerInterceptor rejectingInterceptor(Function<Metadata, Optional<String>> check) {

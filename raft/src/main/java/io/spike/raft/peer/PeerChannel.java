@@ -53,7 +53,8 @@ public final class PeerChannel implements AutoCloseable {
     History own = history();
     return own == null
         ? channelWithHeaders
-        : ClientInterceptors.intercept(channelWithHeaders, MetadataUtils.newAttachHeadersInterceptor(Grpc.historyHeaders(own)));
+        : ClientInterceptors.intercept(channelWithHeaders,
+            MetadataUtils.newAttachHeadersInterceptor(Grpc.historyHeaders(own)));
   }
 
   @Nullable

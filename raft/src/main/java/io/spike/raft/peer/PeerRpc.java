@@ -46,7 +46,7 @@ public final class PeerRpc {
     HOLD(8),
     /**
      * Asks whether the peer also finds the leader dead. Content: a {@link
-     * io.spike.raft.membership.DeadLeader.Suspicion}. Response: a {@link DeadLeaderProtocol.Finding}.
+     * io.spike.raft.membership.DeadLeaderProtocol.Suspicion}. Response: a {@link DeadLeaderProtocol.Finding}.
      */
     GONE(9),
     /**
@@ -113,11 +113,13 @@ public final class PeerRpc {
   private PeerRpc() {}
 
   public static byte[] encode(long id, Kind kind, byte[] content) {
-    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) kind.wireCode).put(content).array();
+    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) kind.wireCode).put(content)
+        .array();
   }
 
   public static byte[] response(long id, Status status, byte[] content) {
-    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) status.wireCode).put(content).array();
+    return ByteBuffer.allocate(HEADER_BYTES + content.length).putLong(id).put((byte) status.wireCode).put(content)
+        .array();
   }
 
   public static byte[] refusal(long id, UnavailableException failure) {

@@ -70,7 +70,9 @@ public final class PeerService {
     }
 
     private CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] request) {
-      Optional<String> historyMismatch = kind == PeerRpc.Kind.HISTORY ? Optional.empty() : history.findRefusal(callerHistory);
+      Optional<String> historyMismatch = kind == PeerRpc.Kind.HISTORY
+          ? Optional.empty()
+          : history.findRefusal(callerHistory);
       if (historyMismatch.isPresent()) {
         return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, historyMismatch.get()));
       }

@@ -58,7 +58,8 @@ public final class Transport {
    * @param term this node's current Raft term
    */
   public static Parameters parameters(RaftSettings settings, PeerName self, SvidSource identity,
-      Predicate<SpiffeId> isPeer, AddressBook addresses, BooleanSupplier startedAlone, LocalHistory history, LongSupplier term,
+      Predicate<SpiffeId> isPeer, AddressBook addresses, BooleanSupplier startedAlone, LocalHistory history,
+      LongSupplier term,
       List<ServerServiceDefinition> services) {
     GrpcTlsConfig tls = tls(identity, isPeer);
     SslContext server = GrpcUtil.buildSslContextForServer(tls);

@@ -40,7 +40,8 @@ final class FollowerAppender extends GrpcLogAppender {
   /** Used by the appender's thread only. */
   private long lastSentCommitIndex = RaftLog.INVALID_LOG_INDEX;
 
-  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, ReplicaStateMachine stateMachine,
+  FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower,
+      ReplicaStateMachine stateMachine,
       LocalHistory history) {
     super(server, state, follower);
     this.stateMachine = stateMachine;
@@ -68,7 +69,9 @@ final class FollowerAppender extends GrpcLogAppender {
     }
     try {
       return request.toBuilder()
-          .setServerRequest(HistoryHeader.add(request.getServerRequest(), history.historyForLeaderTerm(term, this::logHasData))).build();
+          .setServerRequest(
+              HistoryHeader.add(request.getServerRequest(), history.historyForLeaderTerm(term, this::logHasData)))
+          .build();
     } catch (IOException e) {
       throw new RaftLogIOException("cannot save this node's history", e);
     }
@@ -100,7 +103,8 @@ final class FollowerAppender extends GrpcLogAppender {
   private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat) throws RaftLogIOException {
     // A follower commits only entries that it has, and ignores the commit index of a heartbeat that may overtake entries.
     long commit = Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
-    boolean commitIndexDue = commit > Math.max(lastSentCommitIndex, getFollower().getCommitIndex()) && !hasPendingDataRequests();
+    boolean commitIndexDue = commit > Math.max(lastSentCommitIndex, getFollower().getCommitIndex())
+        && !hasPendingDataRequests();
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (!commitIndexDue) {
       return request;

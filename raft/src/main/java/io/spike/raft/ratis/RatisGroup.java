@@ -144,10 +144,12 @@ public final class RatisGroup implements LeaderView, FollowerView {
    * @param firstLogIndex the index in the original notification
    */
   public void installFetchedSnapshot(Leadership currentLeadership, long firstLogIndex) throws IOException {
-    server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(requestFrom(currentLeadership.leader()))
-        .setLeaderTerm(currentLeadership.term()).setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
-            .setFirstAvailableTermIndex(TermIndex.valueOf(currentLeadership.term(), firstLogIndex).toProto()))
-        .build());
+    server.installSnapshot(
+        InstallSnapshotRequestProto.newBuilder().setServerRequest(requestFrom(currentLeadership.leader()))
+            .setLeaderTerm(currentLeadership.term())
+            .setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
+                .setFirstAvailableTermIndex(TermIndex.valueOf(currentLeadership.term(), firstLogIndex).toProto()))
+            .build());
   }
 
   @Override
@@ -215,7 +217,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
    */
   public CompletableFuture<byte[]> append(byte[] bytes) {
     AppendMessage entry = new AppendMessage(UnsafeByteOperations.unsafeWrap(bytes), new CompletableFuture<>());
-    RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(clientId).setCallId(callIds.incrementAndGet())
+    RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(clientId)
+        .setCallId(callIds.incrementAndGet())
         .setServerId(server.getId()).setGroupId(group).setType(RaftClientRequest.writeRequestType())
         .setMessage(entry).build();
     CompletableFuture<RaftClientReply> reply;
@@ -244,7 +247,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
     Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
     // NotLeaderException and ResourceUnavailableException are not certain: both also occur after the append, when
     // leadership is lost.
-    boolean definitelyNotAppended = cause instanceof LeaderNotReadyException || cause instanceof LeaderSteppingDownException
+    boolean definitelyNotAppended = cause instanceof LeaderNotReadyException
+        || cause instanceof LeaderSteppingDownException
         || cause instanceof ServerNotReadyException;
     return new AppendFailure(!definitelyNotAppended, cause.getClass().getSimpleName());
   }
@@ -282,8 +286,10 @@ public final class RatisGroup implements LeaderView, FollowerView {
 
   /** Takes a snapshot unless the newest one covers everything; returns the index that it covers. */
   public CompletableFuture<Long> takeSnapshot(Duration timeout) throws IOException {
-    return requireSuccess(server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(clientId, server.getId(), group,
-        callIds.incrementAndGet(), timeout.toMillis(), 1))).thenApply(RaftClientReply::getLogIndex);
+    return requireSuccess(
+        server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(clientId, server.getId(), group,
+            callIds.incrementAndGet(), timeout.toMillis(), 1)))
+        .thenApply(RaftClientReply::getLogIndex);
   }
 
   private static CompletableFuture<RaftClientReply> requireSuccess(CompletableFuture<RaftClientReply> reply) {

@@ -35,7 +35,8 @@ public final class RatisServers {
       probe.bind(address);
     } catch (IOException e) {
       throw new IOException(
-          "cannot listen on Raft address " + settings.bindHost() + ":" + settings.localMember().port() + ": " + e.getMessage(),
+          "cannot listen on Raft address " + settings.bindHost() + ":" + settings.localMember().port() + ": "
+              + e.getMessage(),
           e);
     }
   }
@@ -72,7 +73,8 @@ public final class RatisServers {
     });
     try {
       if (!closing.join(CLOSE_TIMEOUT)) {
-        LOG.warn("Ratis did not close within {}; its remaining threads will stop when the process exits", CLOSE_TIMEOUT);
+        LOG.warn("Ratis did not close within {}; its remaining threads will stop when the process exits",
+            CLOSE_TIMEOUT);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

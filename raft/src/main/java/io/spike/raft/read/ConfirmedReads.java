@@ -73,7 +73,8 @@ final class ConfirmedReads {
    * @param commitIndex the highest Raft index that this node knows to be committed
    * @param executor completes the futures
    */
-  ConfirmedReads(String self, Group group, LongSupplier commitIndex, Executor executor, ScheduledExecutorService timer) {
+  ConfirmedReads(String self, Group group, LongSupplier commitIndex, Executor executor,
+      ScheduledExecutorService timer) {
     this.self = self;
     this.group = group;
     this.commitIndex = commitIndex;

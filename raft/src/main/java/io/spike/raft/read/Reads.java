@@ -151,7 +151,8 @@ public final class Reads {
   private CompletableFuture<@Nullable Void> awaitOnFollower(long index, Deadline until) {
     CompletableFuture<@Nullable Void> applied = waiters.await(index, until);
     if (!applied.isDone() && emptyEntryScheduled.compareAndSet(false, true)) {
-      timer.schedule(() -> requestEmptyEntryUnlessApplied(applied), EMPTY_ENTRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(() -> requestEmptyEntryUnlessApplied(applied), EMPTY_ENTRY_DELAY.toMillis(),
+          TimeUnit.MILLISECONDS);
     }
     return applied;
   }

@@ -206,7 +206,8 @@ public final class LogCheck {
 
   /** Reads all entries in order, stopping at a torn tail; throws {@link DamagedException} for other corruption. */
   public static void forEachEntry(Path directory, EntryConsumer consumer) throws IOException {
-    List<Path> inOrder = segments(directory).stream().sorted(Comparator.comparingLong(LogCheck::segmentStartIndex)).toList();
+    List<Path> inOrder = segments(directory).stream().sorted(Comparator.comparingLong(LogCheck::segmentStartIndex))
+        .toList();
     for (Path segment : inOrder) {
       byte[] file = Files.readAllBytes(segment);
       SegmentScan scan = scan(file);
@@ -278,7 +279,9 @@ public final class LogCheck {
     for (int i = 0; i < MAGIC.length; i++) {
       if (i >= file.length || file[i] != MAGIC[i]) {
         // Ratis itself drops a segment whose header is cut short or still zeros.
-        return isAllZeros(file, i, file.length) ? new SegmentScan(0, i, null, false) : new SegmentScan(0, i, "missing header", false);
+        return isAllZeros(file, i, file.length)
+            ? new SegmentScan(0, i, null, false)
+            : new SegmentScan(0, i, "missing header", false);
       }
     }
     long records = 0;
@@ -294,7 +297,8 @@ public final class LogCheck {
       }
       int end = length.end() + Integer.BYTES;
       if (!hasValidChecksum(file, at, length.end())) {
-        return new SegmentScan(records, at, "checksum does not match", isTorn(file, at, end) && !hasFlippedLengthBit(file, at));
+        return new SegmentScan(records, at, "checksum does not match",
+            isTorn(file, at, end) && !hasFlippedLengthBit(file, at));
       }
       at = end;
       records++;

@@ -68,12 +68,14 @@ public final class MetaFileCopy {
       return Optional.empty();
     }
     if (before.isPresent() && isOlder(now.get(), before.get())) {
-      return Optional.of(logDirectory.resolve("raft-meta") + " has term " + now.get().term + " and a vote for '" + now.get().vote
+      return Optional.of(logDirectory.resolve("raft-meta") + " has term " + now.get().term + " and a vote for '"
+          + now.get().vote
           + "', but this node was previously in term " + before.get().term + " and had voted for '" + before.get().vote
           + "'");
     }
     return now.get().membersIndex >= 0 && membersDiffer(now.get(), before)
-        ? Optional.of(logDirectory.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
+        ? Optional
+            .of(logDirectory.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
         : Optional.empty();
   }
 
@@ -107,7 +109,8 @@ public final class MetaFileCopy {
     Optional<byte[]> members = MetaFiles.readConfiguration(logDirectory);
     long index = members.map(bytes -> MetaFiles.configurationIndex(bytes).orElse(-1)).orElse(-1L);
     return Optional
-        .of(new MetaValues(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::checksum).orElse(0L)));
+        .of(new MetaValues(vote.get().term(), vote.get().votedFor(), index,
+            members.map(MetaFileCopy::checksum).orElse(0L)));
   }
 
   /** The stored copy; empty if there is none or it is corrupt, in which case there is nothing to compare with. */

@@ -32,7 +32,8 @@ public final class StoredHistory {
     }
     // After a crash the replica can be empty although the Raft log or a snapshot holds acknowledged writes.
     boolean hasData = !replica.isEmpty() || logHasData(directory)
-        || new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest().index() > replica.appliedPosition()
+        || new SnapshotDirectory(directory.snapshots(), directory.temporary()).newest().index() > replica
+            .appliedPosition()
             .index();
     return new Content(hasData
         ? history.map(History::withData).orElse(History.UNIDENTIFIED)

@@ -65,7 +65,8 @@ public final class SnapshotFetcher {
    * @param receivedFiles notified before anything is fetched
    * @param channelFactory opens a separate channel, so that bulk data does not delay RPCs
    */
-  public SnapshotFetcher(SnapshotDirectory snapshots, Path temporary, long bytesPerSecond, ReceivedFilesTracker receivedFiles,
+  public SnapshotFetcher(SnapshotDirectory snapshots, Path temporary, long bytesPerSecond,
+      ReceivedFilesTracker receivedFiles,
       Function<String, PeerChannel> channelFactory) {
     this.snapshots = snapshots;
     this.temporary = temporary;
@@ -107,7 +108,8 @@ public final class SnapshotFetcher {
         CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.newestRequest(afterIndex)));
     RaftPosition position = manifest.position();
     if (position.index() <= afterIndex) {
-      throw new IOException("the peer's snapshot at index " + position.index() + " is not newer than index " + afterIndex);
+      throw new IOException(
+          "the peer's snapshot at index " + position.index() + " is not newer than index " + afterIndex);
     }
     if (Files.exists(snapshots.path(position))) {
       return position;
@@ -122,7 +124,8 @@ public final class SnapshotFetcher {
     }
     FileTrees.forceAll(target);
     snapshots.moveIntoPlace(target, position);
-    LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(position), manifest.files().size(),
+    LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(position),
+        manifest.files().size(),
         throttle.bytes);
     return position;
   }
@@ -171,7 +174,8 @@ public final class SnapshotFetcher {
     return temporary.resolve(PARTIAL_FILE_PREFIX + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
   }
 
-  private void fetchFile(PeerChannel channel, RaftPosition position, Manifest.Entry file, Path target, Throttle throttle)
+  private void fetchFile(PeerChannel channel, RaftPosition position, Manifest.Entry file, Path target,
+      Throttle throttle)
       throws IOException {
     Path destination = target.resolve(file.name());
     Files.createDirectories(Optional.ofNullable(destination.getParent()).orElse(target));

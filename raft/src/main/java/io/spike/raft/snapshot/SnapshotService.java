@@ -52,7 +52,8 @@ public final class SnapshotService {
     return ServerServiceDefinition.builder(Grpc.SNAPSHOTS_SERVICE)
         .addMethod(Grpc.NEWEST_METHOD,
             ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> handleNewest(request))))
-        .addMethod(Grpc.READ_METHOD, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> handleRead(request))))
+        .addMethod(Grpc.READ_METHOD,
+            ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> handleRead(request))))
         .build();
   }
 

@@ -218,7 +218,8 @@ public final class Batcher {
       return;
     }
     timestamps.get()
-        .thenCompose(timestamp -> append.apply(BatchFrame.encode(timestamp, batch.stream().map(QueuedProposal::proposal).toList())))
+        .thenCompose(timestamp -> append
+            .apply(BatchFrame.encode(timestamp, batch.stream().map(QueuedProposal::proposal).toList())))
         .whenComplete((reply, failure) -> executor.execute(() -> {
           long elapsedNanos = System.nanoTime() - startNanos;
           int expected = computeTargetQueueSize(reply == null ? 0 : batch.size());

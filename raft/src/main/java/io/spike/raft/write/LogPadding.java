@@ -30,7 +30,8 @@ public final class LogPadding {
    * @param append appends one entry; its future fails where it could not be committed
    * @param timestamps the leader's clock, nanoseconds since 1970
    */
-  public LogPadding(RaftSettings settings, Function<byte[], CompletableFuture<byte[]>> append, Supplier<Long> timestamps) {
+  public LogPadding(RaftSettings settings, Function<byte[], CompletableFuture<byte[]>> append,
+      Supplier<Long> timestamps) {
     this.segmentBytes = settings.segmentBytes();
     this.keptEntries = settings.keptEntries();
     this.append = append;

@@ -122,14 +122,17 @@ public final class RequestRetrier {
         fail(failure);
         return;
       }
-      timer.schedule(() -> executor.execute(this::startAttempt), BACKOFF.delay(retries++).toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(() -> executor.execute(this::startAttempt), BACKOFF.delay(retries++).toMillis(),
+          TimeUnit.MILLISECONDS);
     }
 
     private void timeOut() {
       if (attempting) {
         outcomeMayBeUnknown = true;
       }
-      fail(lastFailure != null ? lastFailure : new UnavailableException(Reason.NO_LEADER, "no response before the deadline"));
+      fail(lastFailure != null
+          ? lastFailure
+          : new UnavailableException(Reason.NO_LEADER, "no response before the deadline"));
     }
 
     private void failAsClosed() {

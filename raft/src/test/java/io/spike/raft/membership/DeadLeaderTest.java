@@ -32,23 +32,28 @@ class DeadLeaderTest {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a")))).isFalse();
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
-    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10)))).isFalse();
+    assertThat(
+        DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10))))
+        .isFalse();
   }
 
   @Test
   void reportsFromOtherTermsDuplicatesAndNonVotersDoNotCount() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
-    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM,
+        List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
-    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("non-member"))))
+        .isFalse();
   }
 
   @Test
   void jointConsensusRequiresBothMajorities() {
     Voters voters = new Voters(Set.of("a", "b", "d"), Set.of("a", "b", "c"));
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
-    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
+    assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("c"), gone("d"))))
+        .isTrue();
     assertThat(DeadLeaderProtocol.isConfirmedByMajority(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
   }
 

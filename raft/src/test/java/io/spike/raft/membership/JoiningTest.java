@@ -26,7 +26,8 @@ class JoiningTest {
     byte[] with = configuration(20, "nexus-1", "nexus-2", "nexus-4.15");
     byte[] after = configuration(30, "nexus-1", "nexus-2");
     byte[] silent = new byte[0];
-    assertThat(JoinAnnouncer.isRemoved("nexus-4", List.of(before, silent, with))).as("one peer has a stale configuration")
+    assertThat(JoinAnnouncer.isRemoved("nexus-4", List.of(before, silent, with)))
+        .as("one peer has a stale configuration")
         .isFalse();
     assertThat(JoinAnnouncer.isRemoved("nexus-4", List.of(with, after, before))).isTrue();
     assertThat(JoinAnnouncer.isRemoved("nexus-4", List.of(silent, silent))).as("no peer has a configuration").isFalse();

@@ -50,7 +50,8 @@ class LeaderFailureDetectionIT {
   }
 
   private static void awaitSuspicions(TestCluster cluster, String name, int count) {
-    Awaitility.await().atMost(AWAIT_LIMIT).until(() -> cluster.node(name).deadLeaderDetector().suspicionCount() >= count);
+    Awaitility.await().atMost(AWAIT_LIMIT)
+        .until(() -> cluster.node(name).deadLeaderDetector().suspicionCount() >= count);
   }
 
   private static List<String> followers(TestCluster cluster, String leader) {

@@ -118,7 +118,8 @@ class MembershipChangeRulesTest {
   void addingMemberRequiresQuorumOfEnlargedCluster() {
     assertThat(ChangeRules.checkAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
     assertThat(ChangeRules.checkAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
-    GroupState lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"),
+    GroupState lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED),
+        unreachable("d"),
         unreachable("e"));
     assertThat(ChangeRules.checkAdd(peer("f.7"), lost)).as("four of six").isEmpty();
     GroupState two = view(Set.of("a", "b"), unreachable("b"));

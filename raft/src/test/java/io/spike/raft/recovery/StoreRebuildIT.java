@@ -227,7 +227,8 @@ class StoreRebuildIT {
         awaitCatchUp(third, second.node());
         fill(first.node(), 30);
         awaitCatchUp(third, second.node());
-        RaftNode.haltOnStoreDamage(settings, new DamagedException("store x cannot be read: block checksum mismatch", null));
+        RaftNode.haltOnStoreDamage(settings,
+            new DamagedException("store x cannot be read: block checksum mismatch", null));
         assertThat(cluster.halts()).singleElement().asString().contains("block checksum mismatch");
       }
       assertThat(directory.resolve("node-3/raft/rebuild-store")).content().contains("block checksum mismatch");

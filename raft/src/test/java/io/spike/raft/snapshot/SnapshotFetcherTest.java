@@ -67,9 +67,11 @@ class SnapshotFetcherTest {
   void start() throws IOException {
     source = new SnapshotDirectory(directory.resolve("a/sm"), directory.resolve("a/tmp"));
     own = new SnapshotDirectory(directory.resolve("b/sm"), directory.resolve("b/tmp"));
-    inheritance = new ReceivedFilesTracker(ReceivedFilesMarkerTest.settings(Files.createDirectories(directory.resolve("b"))));
+    inheritance = new ReceivedFilesTracker(
+        ReceivedFilesMarkerTest.settings(Files.createDirectories(directory.resolve("b"))));
     server = NettyServerBuilder.forPort(0).addService(ServerInterceptors.intercept(
-        new SnapshotService(source, _ -> {}).definition(), interceptor, Grpc.requireTarget(GROUP, "a"))).build().start();
+        new SnapshotService(source, _ -> {}).definition(), interceptor, Grpc.requireTarget(GROUP, "a"))).build()
+        .start();
     fetcher = new SnapshotFetcher(own, directory.resolve("b/tmp"), 100 << 20, inheritance,
         peer -> new PeerChannel("127.0.0.1:" + server.getPort(), null, Grpc.addressedTo(GROUP, peer), () -> null));
   }

@@ -260,7 +260,8 @@ class SnapshotTakerIT {
   void closeFailsPendingRequests(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      List<CompletableFuture<Long>> waiting = List.of(node.taker.takeSnapshot(), node.taker.takeSnapshot(), node.taker.takeSnapshot());
+      List<CompletableFuture<Long>> waiting = List.of(node.taker.takeSnapshot(), node.taker.takeSnapshot(),
+          node.taker.takeSnapshot());
       Awaitility.await().atMost(TIMEOUT).until(() -> node.requests.get() == 1);
       node.taker.close();
       for (CompletableFuture<Long> request : waiting) {

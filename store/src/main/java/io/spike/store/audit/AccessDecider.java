@@ -23,9 +23,10 @@ final class AccessDecider {
     return switch (event) {
       // Under the name of a node's records or of the retention stream, it would overwrite that head and records would
       // be accepted twice.
-      case AuditEvent.AccessDenied e -> head.equals(AccessRecordProgress.EMPTY) && !RetentionState.isRetentionState(log.head())
-          ? Decision.accept(e)
-          : Decision.refuse(new Refusal.Malformed());
+      case AuditEvent.AccessDenied e ->
+        head.equals(AccessRecordProgress.EMPTY) && !RetentionState.isRetentionState(log.head())
+            ? Decision.accept(e)
+            : Decision.refuse(new Refusal.Malformed());
       case AuditEvent.AccessRecorded e -> log.stream().equals(NodeErasure.stream(e.node()))
           ? decide(head, e)
           : Decision.refuse(new Refusal.Malformed());

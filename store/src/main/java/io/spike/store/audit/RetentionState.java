@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param accessRemovedUpTo sequence of the newest entry whose access records were removed, 0 for none
  * @param denialsRemovedUpTo the same for denials
  */
-public record RetentionState(long lastSequence, int accessDays, int denialDays, long accessRemovedUpTo, long denialsRemovedUpTo) {
+public record RetentionState(long lastSequence, int accessDays, int denialDays, long accessRemovedUpTo,
+    long denialsRemovedUpTo) {
 
   /** The kinds of record that can expire. */
   public enum RecordKind {

@@ -44,7 +44,8 @@ public final class CheckpointDecider {
     byte[] stored = log.head();
     CheckpointState head = stored == null ? CheckpointState.EMPTY : CheckpointState.decode(stored);
     boolean intervalElapsed = head.treeSize() == 0 || log.logTime() - head.time() >= MIN_INTERVAL_NANOS;
-    return size > head.treeSize() && intervalElapsed && hasOtherEntries(head.treeSize(), size, sequence -> isBookkeepingEntry(log, sequence));
+    return size > head.treeSize() && intervalElapsed
+        && hasOtherEntries(head.treeSize(), size, sequence -> isBookkeepingEntry(log, sequence));
   }
 
   static boolean isBookkeepingEntry(LogView log, long sequence) {

@@ -33,7 +33,8 @@ public record SignedCheckpoint(Checkpoint checkpoint, byte[] keyHash, byte[] sig
 
   /** The whole note: text, blank line, signature line. */
   public String note() {
-    byte[] signed = ByteBuffer.allocate(LogKey.HASH_BYTES + Ed25519.SIGNATURE_BYTES).put(keyHash).put(signature).array();
+    byte[] signed = ByteBuffer.allocate(LogKey.HASH_BYTES + Ed25519.SIGNATURE_BYTES).put(keyHash).put(signature)
+        .array();
     return checkpoint.text() + "\n\u2014 " + checkpoint.origin() + " " + Base64.getEncoder().encodeToString(signed)
         + "\n";
   }
@@ -48,7 +49,8 @@ public record SignedCheckpoint(Checkpoint checkpoint, byte[] keyHash, byte[] sig
       byte[] root = Base64.getDecoder().decode(parts.group(3));
       byte[] signed = Base64.getDecoder().decode(parts.group(5));
       SignedCheckpoint read = new SignedCheckpoint(
-          new Checkpoint(parts.group(1), Long.parseLong(parts.group(2)), root), Arrays.copyOf(signed, LogKey.HASH_BYTES),
+          new Checkpoint(parts.group(1), Long.parseLong(parts.group(2)), root),
+          Arrays.copyOf(signed, LogKey.HASH_BYTES),
           Arrays.copyOfRange(signed, LogKey.HASH_BYTES, signed.length));
       return root.length == TreeHash.BYTES && read.note().equals(note) ? Optional.of(read) : Optional.empty();
     } catch (IllegalArgumentException _) {

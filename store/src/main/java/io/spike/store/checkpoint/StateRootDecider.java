@@ -26,8 +26,9 @@ public final class StateRootDecider {
     byte[] stored = log.head();
     StateRootHead head = stored == null ? StateRootHead.EMPTY : StateRootHead.decode(stored);
     boolean intervalElapsed = head.lastSequence() == 0 || log.logTime() - head.time() >= MIN_INTERVAL_NANOS;
-    boolean due = intervalElapsed && (command.scrub().isPresent() || CheckpointDecider.hasOtherEntries(head.lastSequence(), log.sequence(),
-        sequence -> CheckpointDecider.isBookkeepingEntry(log, sequence)));
+    boolean due = intervalElapsed
+        && (command.scrub().isPresent() || CheckpointDecider.hasOtherEntries(head.lastSequence(), log.sequence(),
+            sequence -> CheckpointDecider.isBookkeepingEntry(log, sequence)));
     return due
         ? Decision.accept(new LogEvent.StateRootRecorded(log.sequence(), log.stateRoot().clone(), command.scrub()))
         : Decision.refuse(new Refusal.StateRootNotDue());

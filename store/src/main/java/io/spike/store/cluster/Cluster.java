@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param epochEndSequences for each cluster epoch from the second on, the sequence of the last entry that it inherited
  */
 public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotation, boolean shardsDistributed,
-    int featureLevel, long clusterEpoch, int largestTenant, byte[] logPublicKey, byte[] sealPublicKey, long lastSequence,
+    int featureLevel, long clusterEpoch, int largestTenant, byte[] logPublicKey, byte[] sealPublicKey,
+    long lastSequence,
     long lastRemovalSequence, boolean sealed, int recoveryShardsEpoch, List<Long> epochEndSequences) {
 
   private static final int FORMAT = 1;
@@ -127,7 +128,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   /** The state after *ShardsDistributed*, for the first share set or that of the rotation in progress. */
   private Cluster withDistributed(Header header) {
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withDistributed(), true, featureLevel,
-        clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch,
+        clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed,
+        recoveryShardsEpoch,
         epochEndSequences);
   }
 
@@ -136,32 +138,37 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     RootEpoch next = new RootEpoch(event.rootEpoch(), event.shares(), event.threshold(), event.keyCheck(),
         event.shardCommitments(), header.sequence());
     return new Cluster(clusterId, next, new Rotation(root, false, rows, event.dropsOldRecovery()), shardsDistributed,
-        featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed,
+        featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence,
+        sealed,
         recoveryShardsEpoch, epochEndSequences);
   }
 
   /** The state after a *KeysRewrapped* that replaced {@code rows} rows. */
   private Cluster withRewrapped(Header header, int rows) {
     return new Cluster(clusterId, root, rotation == null ? null : rotation.withRewrapped(rows), shardsDistributed,
-        featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed,
+        featureLevel, clusterEpoch, largestTenant, logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence,
+        sealed,
         recoveryShardsEpoch, epochEndSequences);
   }
 
   /** The state after *RootRotationClosed*, which permanently removes what the old root key wrapped. */
   private Cluster withRotationClosed(Header header) {
-    return new Cluster(clusterId, root, null, shardsDistributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, null, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey,
         sealPublicKey, header.sequence(), header.sequence(), sealed, recoveryShardsEpoch, epochEndSequences);
   }
 
   private Cluster withFeatureLevel(Header header, ClusterEvent.FeatureLevelRaised event) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, event.level(), clusterEpoch, largestTenant,
-        logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch, epochEndSequences);
+        logPublicKey, sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch,
+        epochEndSequences);
   }
 
   private Cluster withEpoch(Header header, ClusterEvent.EpochStarted event) {
     List<Long> all = new ArrayList<>(epochEndSequences);
     all.add(event.lastKept());
-    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, event.epoch(), largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, event.epoch(), largestTenant,
+        logPublicKey,
         sealPublicKey, header.sequence(), lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(all));
   }
 
@@ -173,7 +180,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     if (epoch < 1 || epoch > clusterEpoch) {
       return false;
     }
-    return epochEndSequences.subList((int) Math.min(epoch - 1, epochEndSequences.size()), epochEndSequences.size()).stream()
+    return epochEndSequences.subList((int) Math.min(epoch - 1, epochEndSequences.size()), epochEndSequences.size())
+        .stream()
         .allMatch(lastSequence -> sequence <= lastSequence);
   }
 
@@ -186,18 +194,21 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
 
   private Cluster withTenant(int number) {
     return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch,
-        Math.max(largestTenant, number), logPublicKey, sealPublicKey, lastSequence, lastRemovalSequence, sealed, recoveryShardsEpoch, epochEndSequences);
+        Math.max(largestTenant, number), logPublicKey, sealPublicKey, lastSequence, lastRemovalSequence, sealed,
+        recoveryShardsEpoch, epochEndSequences);
   }
 
   /** The state after the entry of this sequence removed values. */
   public Cluster withLastRemoval(long sequence) {
-    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey,
         sealPublicKey, lastSequence, sequence, sealed, recoveryShardsEpoch, epochEndSequences);
   }
 
   /** The state after *Sealed* or *Unsealed*. */
   private Cluster withSealed(Header header, boolean nowSealed) {
-    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey,
         sealPublicKey, header.sequence(), lastRemovalSequence, nowSealed, recoveryShardsEpoch, epochEndSequences);
   }
 
@@ -207,7 +218,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   }
 
   private Cluster withRecoveryShardsIssued(Header header, ClusterEvent.RecoveryShardsGiven event) {
-    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey,
         sealPublicKey, header.sequence(), lastRemovalSequence, sealed, event.rootEpoch(), epochEndSequences);
   }
 
@@ -231,7 +243,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     }
     if (rotation != null) {
       put(out, rotation.previousEpoch());
-      out.putLong(rotation.previousEpoch().startSequence()).put(flag(rotation.shardsDistributed())).putLong(rotation.remainingKeyRows())
+      out.putLong(rotation.previousEpoch().startSequence()).put(flag(rotation.shardsDistributed()))
+          .putLong(rotation.remainingKeyRows())
           .put(flag(rotation.skipsRecoveryShards()));
     }
     if (format >= FORMAT_WITH_EPOCHS) {
@@ -277,7 +290,8 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     for (int n = format >= FORMAT_WITH_EPOCHS ? in.getInt() : 0; n > 0; n--) {
       epochEndSequences.add(in.getLong());
     }
-    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant, logPublicKey,
+    return new Cluster(clusterId, root, rotation, shardsDistributed, featureLevel, clusterEpoch, largestTenant,
+        logPublicKey,
         sealPublicKey, lastSequence, lastRemovalSequence, sealed, recoveryShardsEpoch, List.copyOf(epochEndSequences));
   }
 

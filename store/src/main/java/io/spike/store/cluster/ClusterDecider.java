@@ -54,7 +54,8 @@ final class ClusterDecider {
   }
 
   /** One level at a time, so that a proposal cannot raise the log beyond what any version supports. */
-  private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event, int maxFeatureLevel) {
+  private static Decision raiseFeatureLevel(Cluster cluster, ClusterEvent.FeatureLevelRaised event,
+      int maxFeatureLevel) {
     if (event.level() != cluster.featureLevel() + 1) {
       return Decision.refuse(new Refusal.NothingNew());
     }

@@ -354,7 +354,8 @@ public sealed interface ClusterEvent extends Event, Command {
         int rootEpoch = in.getInt();
         int shares = Byte.toUnsignedInt(in.get());
         int threshold = Byte.toUnsignedInt(in.get());
-        yield new RootRotationStarted(rootEpoch, shares, threshold, Fields.readBytes(in, 32), Fields.readHashes(in, shares),
+        yield new RootRotationStarted(rootEpoch, shares, threshold, Fields.readBytes(in, 32),
+            Fields.readHashes(in, shares),
             in.get() == 1);
       }
       case KEYS_REWRAPPED -> new KeysRewrapped(in.getInt(), Fields.readNumbers(in));

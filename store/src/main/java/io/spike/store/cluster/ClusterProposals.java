@@ -47,7 +47,8 @@ public final class ClusterProposals {
           root.wrap(WrappedKey.Type.NAME, 0, 0, nameKey), wrapPrivate(root, WrappedKey.Type.LOG, log),
           wrapPrivate(root, WrappedKey.Type.SEAL_TIME, sealTime), root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, shareSet));
       ClusterEvent initialized = new ClusterEvent.Initialized(root.clusterId(), shardCommitments.size(), threshold,
-          RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, rawPublicKey(log), rawPublicKey(sealTime),
+          RootKey.keyCheck(root.key(), root.clusterId(), root.epoch()), shardCommitments, rawPublicKey(log),
+          rawPublicKey(sealTime),
           FeatureLevel.FIRST);
       return new ControlProposalBuilder(root, keys, caller, initialized).keys(wrapped).encrypt();
     }
@@ -71,7 +72,8 @@ public final class ClusterProposals {
     ClusterEvent started = new ClusterEvent.RootRotationStarted(next.epoch(), shardCommitments.size(), threshold,
         RootKey.keyCheck(next.key(), next.clusterId(), next.epoch()), shardCommitments, skipsRecoveryShards);
     return new ControlProposalBuilder(current, system, caller, started).requestId(requestId)
-        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.wrapRootKey(next), next.wrapRootKey(current),
+        .keys(List.of(next.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients), current.wrapRootKey(next),
+            next.wrapRootKey(current),
             current.wrap(WrappedKey.Type.SHARE_SET, 0, 0, currentCoefficients)))
         .encrypt();
   }

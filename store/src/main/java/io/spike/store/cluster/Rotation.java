@@ -8,7 +8,8 @@ package io.spike.store.cluster;
  * @param remainingKeyRows number of wrapped-key rows still under the old root key
  * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
  */
-public record Rotation(RootEpoch previousEpoch, boolean shardsDistributed, long remainingKeyRows, boolean skipsRecoveryShards) {
+public record Rotation(RootEpoch previousEpoch, boolean shardsDistributed, long remainingKeyRows,
+    boolean skipsRecoveryShards) {
 
   Rotation withDistributed() {
     return new Rotation(previousEpoch, true, remainingKeyRows, skipsRecoveryShards);

@@ -106,7 +106,8 @@ final class GcmStream {
     return key.use(bytes -> {
       try {
         Cipher gcm = Cipher.getInstance("AES/GCM/NoPadding");
-        gcm.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"), new GCMParameterSpec(Crypto.TAG_BYTES * 8, nonce));
+        gcm.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(bytes, "AES"),
+            new GCMParameterSpec(Crypto.TAG_BYTES * 8, nonce));
         return gcm;
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);

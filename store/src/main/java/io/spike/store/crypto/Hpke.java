@@ -68,7 +68,8 @@ public final class Hpke {
       PrivateKey key = KeyFactory.getInstance(CURVE).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       SecretKey shared = KEM.getInstance("DHKEM").newDecapsulator(key)
           .decapsulate(Arrays.copyOf(encrypted, PUBLIC_KEY_BYTES));
-      return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY_BYTES, encrypted.length - PUBLIC_KEY_BYTES);
+      return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY_BYTES,
+          encrypted.length - PUBLIC_KEY_BYTES);
     } catch (AEADBadTagException _) {
       throw new DecryptionException("ciphertext cannot be decrypted with this key");
     } catch (GeneralSecurityException e) {

@@ -41,7 +41,8 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @param request blinded request ID
    * @param ordinal index of the command in its proposal
    */
-  public record Context(byte[] clusterId, int tenant, BlindedName stream, EntryKind kind, PayloadType type, BlindedName request,
+  public record Context(byte[] clusterId, int tenant, BlindedName stream, EntryKind kind, PayloadType type,
+      BlindedName request,
       int ordinal) {
 
     private byte[] aad(int keyEpoch) {
@@ -212,7 +213,8 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     return commitment;
   }
 
-  private static byte[] verifiedContent(MessageDigest digest, PayloadType type, byte[] bytes, int offset, byte[] commitment)
+  private static byte[] verifiedContent(MessageDigest digest, PayloadType type, byte[] bytes, int offset,
+      byte[] commitment)
       throws DecryptionException {
     if (bytes.length - offset < PLAINTEXT_PREFIX_BYTES) {
       throw new DecryptionException("plaintext is shorter than salt and length");

@@ -30,7 +30,8 @@ public final class RootKeys implements AutoCloseable {
    * @param rotationKeys the keys of the rotation's first entry
    * @throws DecryptionException if the link cannot be unwrapped; {@code known} is then closed
    */
-  public static RootKeys duringRotation(RootKey known, int current, List<WrappedKey> rotationKeys) throws DecryptionException {
+  public static RootKeys duringRotation(RootKey known, int current, List<WrappedKey> rotationKeys)
+      throws DecryptionException {
     try {
       int other = known.epoch() == current ? current - 1 : current;
       RootKey otherKey = unwrapRootKey(known, other, rotationKeys);
@@ -41,9 +42,11 @@ public final class RootKeys implements AutoCloseable {
     }
   }
 
-  private static RootKey unwrapRootKey(RootKey wrappingKey, int epoch, List<WrappedKey> rotationKeys) throws DecryptionException {
+  private static RootKey unwrapRootKey(RootKey wrappingKey, int epoch, List<WrappedKey> rotationKeys)
+      throws DecryptionException {
     WrappedKey link = rotationKeys.stream()
-        .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch && key.rootEpoch() == wrappingKey.epoch())
+        .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch
+            && key.rootEpoch() == wrappingKey.epoch())
         .findFirst().orElseThrow(() -> new DecryptionException(
             "no root key of epoch " + epoch + " is wrapped by the root key of epoch " + wrappingKey.epoch()));
     return new RootKey(wrappingKey.unwrap(link), wrappingKey.clusterId(), epoch);

@@ -29,7 +29,8 @@ public enum EntryKind {
   /** An operator adds or removes a voting member. Control entry. */
   MEMBER_CHANGED(10, Subject.CLUSTER, PayloadLayout.DESCRIPTOR, true, 3),
   /** The log continues from a backup; earlier positions are valid up to the last entry kept. Control entry. */
-  EPOCH_STARTED(12, Subject.CLUSTER, PayloadLayout.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT, PayloadLayout.KEYS, false),
+  EPOCH_STARTED(12, Subject.CLUSTER, PayloadLayout.NOTHING, true, 3), TENANT_CREATED(16, Subject.TENANT,
+      PayloadLayout.KEYS, false),
   /** A new key encrypts the tenant's writes from now on. */
   TENANT_KEY_ROTATED(17, Subject.TENANT, PayloadLayout.KEYS, false),
   /** A tenant can decrypt what another deployment encrypted. */

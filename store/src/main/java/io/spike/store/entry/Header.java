@@ -31,8 +31,10 @@ import java.util.Optional;
  * @param scopes numbers of the scopes that contain the path; at most 255
  * @param payloads in ascending order of their codes
  */
-public record Header(long clusterEpoch, long sequence, long previousSequence, int tenant, EntryKind kind, BlindedName stream,
-    BlindedName actor, BlindedName request, int ordinal, int commandCount, long logTime, long leaderTime, long validUntil,
+public record Header(long clusterEpoch, long sequence, long previousSequence, int tenant, EntryKind kind,
+    BlindedName stream,
+    BlindedName actor, BlindedName request, int ordinal, int commandCount, long logTime, long leaderTime,
+    long validUntil,
     long tenantAuthorization, long systemAuthorization, int keyEpoch, int rootEpoch, long version, long generation,
     long deletionTime, List<Integer> scopes, List<PayloadInfo> payloads) {
 

@@ -56,7 +56,8 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
 
   boolean matches(IndexedRecord record, TenantNames tenants) {
     var access = record.access();
-    return matchesOperation(operation, access.operation()) && matchesOutcome(access.outcome()) && matchesPolicy(record, tenants)
+    return matchesOperation(operation, access.operation()) && matchesOutcome(access.outcome())
+        && matchesPolicy(record, tenants)
         && (tenant == null || tenant == record.tenant() || matchesTarget(record, tenants))
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
@@ -65,7 +66,8 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   }
 
   private boolean matchesTarget(IndexedRecord record, TenantNames tenants) {
-    return !record.targetTenant().isEmpty() && tenants.number(record.targetTenant()).equals(Optional.ofNullable(tenant));
+    return !record.targetTenant().isEmpty()
+        && tenants.number(record.targetTenant()).equals(Optional.ofNullable(tenant));
   }
 
   /** Whether {@code pattern} is empty, or an operation's whole name or its first words. */

@@ -143,7 +143,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
       rebuild(log.state());
       return;
     }
-    if (!logVerified && position > 0 && log.entry(position).filter(entry -> entry.header().logTime() == positionLogTime).isEmpty()) {
+    if (!logVerified && position > 0
+        && log.entry(position).filter(entry -> entry.header().logTime() == positionLogTime).isEmpty()) {
       LOG.info("the audit index belongs to a different log; rebuilding it");
       rebuild(log.state());
       return;
@@ -232,7 +233,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
       entryRecords.add(AuditRecordExtractor.undecryptablePlaceholder(header));
     }
     if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-      MissingRecords.findBefore(event, header, log::entry).ifPresent(gap -> entryRecords.add(gap.toGapRecord(header, event)));
+      MissingRecords.findBefore(event, header, log::entry)
+          .ifPresent(gap -> entryRecords.add(gap.toGapRecord(header, event)));
     }
     if (!entryRecords.isEmpty()) {
       batch.add(entryRecords, keys.get(), record -> blindedRequestId(record, header, keys.get()));
@@ -256,7 +258,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private void remove(long sequence, UnsealedState unsealedState, IndexNameBlinder names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(unsealedState, header.tenant());
-    List<IndexedRecord> entryRecords = new IndexReader(rows, unsealedState, Set.of(), Set.of()).recordsOfEntry(sequence);
+    List<IndexedRecord> entryRecords = new IndexReader(rows, unsealedState, Set.of(), Set.of())
+        .recordsOfEntry(sequence);
     if (keys.isPresent() && !entryRecords.isEmpty()) {
       IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
       deletions.remove(entryRecords, record -> blindedRequestId(record, header, keys.get()));
@@ -277,8 +280,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   private void write(IndexBatch batch, Header last) {
-    batch.write(new IndexDatabase.Row(POSITION_KEY, ByteBuffer.allocate(4 + 8 + 8).putInt(FORMAT).putLong(last.sequence())
-        .putLong(last.logTime()).array()));
+    batch.write(
+        new IndexDatabase.Row(POSITION_KEY, ByteBuffer.allocate(4 + 8 + 8).putInt(FORMAT).putLong(last.sequence())
+            .putLong(last.logTime()).array()));
     positionLogTime = last.logTime();
     synchronized (this) {
       position = last.sequence();

@@ -44,7 +44,8 @@ final class AuditRecordExtractor {
   /** Empty if the entry has no actor or its records were removed. */
   List<IndexedRecord> extract(StoredEntry stored) throws DecryptionException {
     return decrypt(stored).stream()
-        .map(record -> record.isAllowedByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record).toList();
+        .map(record -> record.isAllowedByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record)
+        .toList();
   }
 
   private List<IndexedRecord> decrypt(StoredEntry stored) throws DecryptionException {
@@ -71,9 +72,10 @@ final class AuditRecordExtractor {
     for (int i = 0; i < frame.records().size(); i++) {
       if (!frame.isMerged(i)) {
         AccessRecord record = AccessRecord.decode(frame.records().get(i));
-        records.add(new IndexedRecord(new IndexedRecord.Position(record.lastTime(), header.sequence(), i), header.tenant(),
-            event.node(),
-            record, targetOfPath(header, record), header.tenant()));
+        records
+            .add(new IndexedRecord(new IndexedRecord.Position(record.lastTime(), header.sequence(), i), header.tenant(),
+                event.node(),
+                record, targetOfPath(header, record), header.tenant()));
       }
     }
     return records;
@@ -117,7 +119,8 @@ final class AuditRecordExtractor {
           : MetadataFields.secretPath(recordedPath);
       default -> denied ? Optional.of(recordedPath) : Optional.empty();
     };
-    return relativePath.map(path -> new TenantPath(unsealedState.tenants().name(header.tenant()).orElse(""), path).fullPath())
+    return relativePath
+        .map(path -> new TenantPath(unsealedState.tenants().name(header.tenant()).orElse(""), path).fullPath())
         .orElse(recordedPath);
   }
 }

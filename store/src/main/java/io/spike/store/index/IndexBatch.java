@@ -78,7 +78,8 @@ final class IndexBatch {
     List<byte[]> keys = new ArrayList<>();
     keys.add(Totals.identityKey(record.tenant(), actor));
     if (record.isSecretUse()) {
-      byte[] use = Totals.useKey(names.blind(SecondaryIndex.PATH, access.path()), actor, record.isRead(), access.version());
+      byte[] use = Totals.useKey(names.blind(SecondaryIndex.PATH, access.path()), actor, record.isRead(),
+          access.version());
       keys.add(use);
       if (!access.presenter().isEmpty()) {
         keys.add(Totals.presenterUseKey(use, names.blind(SecondaryIndex.ACTOR, access.presenter())));
@@ -123,7 +124,8 @@ final class IndexBatch {
     Map<ByteBuffer, Totals> removed = new HashMap<>();
     for (IndexedRecord record : entryRecords) {
       deleted.add(ByteBuffer.wrap(RecordBlock.key(record.position())));
-      secondaryIndexes(record, requests.apply(record)).forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.position()))));
+      secondaryIndexes(record, requests.apply(record))
+          .forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.position()))));
       addToTotals(record, removed);
     }
     removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));

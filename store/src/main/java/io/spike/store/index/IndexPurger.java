@@ -19,7 +19,8 @@ final class IndexPurger {
   private static final byte[] DELETION_COUNTER_KEY = {'y', 0};
   /** Holds what {@link #DELETION_COUNTER_KEY} held when the last complete compaction began. */
   private static final byte[] COMPACTED_COUNTER_KEY = {'y', 1};
-  private static final Set<Byte> TABLES_WITH_TENANT = Set.of(RecordBlock.TABLE, SecondaryIndex.TIME, SecondaryIndex.ACTOR, SecondaryIndex.PATH, SecondaryIndex.FOLDER,
+  private static final Set<Byte> TABLES_WITH_TENANT = Set.of(RecordBlock.TABLE, SecondaryIndex.TIME,
+      SecondaryIndex.ACTOR, SecondaryIndex.PATH, SecondaryIndex.FOLDER,
       SecondaryIndex.REQUEST, SecondaryIndex.GAP, SecondaryIndex.OVERFLOW);
   private static final Set<Byte> TOTALS_TABLES = Set.of(Totals.USES_TABLE, Totals.GRANTS_TABLE);
   private static final int MAX_ROWS = 10_000;
@@ -33,8 +34,9 @@ final class IndexPurger {
   /** The row to write together with deletions, on the thread that feeds the index. */
   Row deletionMarker() {
     byte[] before = rows.get(DELETION_COUNTER_KEY);
-    return new Row(DELETION_COUNTER_KEY, ByteBuffer.allocate(8).putLong(before == null ? 1 : ByteBuffer.wrap(before).getLong() + 1)
-        .array());
+    return new Row(DELETION_COUNTER_KEY,
+        ByteBuffer.allocate(8).putLong(before == null ? 1 : ByteBuffer.wrap(before).getLong() + 1)
+            .array());
   }
 
   /**
@@ -54,7 +56,8 @@ final class IndexPurger {
     rows.scan(new byte[0], new byte[0], (key, value) -> {
       if (TABLES_WITH_TENANT.contains(key[0])
           ? SecondaryIndex.tenant(value) == tenant
-          : TOTALS_TABLES.contains(key[0]) && tenantOfEntry.applyAsInt(Totals.decode(value).newestPosition().sequence()) == tenant) {
+          : TOTALS_TABLES.contains(key[0])
+              && tenantOfEntry.applyAsInt(Totals.decode(value).newestPosition().sequence()) == tenant) {
         deletions.add(Row.deletion(key));
       }
       if (deletions.size() == MAX_ROWS) {

@@ -52,7 +52,8 @@ public final class IndexReader {
     this.rows = rows;
     this.tenants = tenants;
     this.unsealedState = unsealedState;
-    this.names = new IndexNameBlinder(unsealedState.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
+    this.names = new IndexNameBlinder(
+        unsealedState.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
   }
 
   /**
@@ -139,7 +140,9 @@ public final class IndexReader {
     for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
       Optional<TenantKeys> keys = unsealedState.keys().of(tenant);
       if (keys.isPresent()) {
-        Chunk chunk = scanByTime(new SecondaryIndex(SecondaryIndex.REQUEST, keys.get().blindRequestId(filter.request()).high()), filter, after, limit);
+        Chunk chunk = scanByTime(
+            new SecondaryIndex(SecondaryIndex.REQUEST, keys.get().blindRequestId(filter.request()).high()), filter,
+            after, limit);
         positions.addAll(chunk.positions);
         if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
           end = chunk.last;
@@ -175,13 +178,16 @@ public final class IndexReader {
     }
     List<String> folders = SecondaryIndex.folders(filter.prefix());
     if (!folders.isEmpty()) {
-      return Optional.of(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folders.getLast())));
+      return Optional
+          .of(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folders.getLast())));
     }
     if (filter.from() > 0 || filter.to() > 0) {
       return Optional.empty();
     }
     Integer tenant = filter.tenant();
-    return Optional.of(tenant == null ? SecondaryIndex.ALL : SecondaryIndex.ofTenant(unsealedState.tenants().name(tenant).orElse(""), names));
+    return Optional.of(tenant == null
+        ? SecondaryIndex.ALL
+        : SecondaryIndex.ofTenant(unsealedState.tenants().name(tenant).orElse(""), names));
   }
 
   /**
@@ -211,7 +217,8 @@ public final class IndexReader {
     rows.scan(lane.prefix(), lane.startKey(newest), (key, row) -> {
       List<IndexedRecord.Position> positions = SecondaryIndex.positions(key, row);
       if (!bucket.isEmpty()
-          && SecondaryIndex.timeBucket(bucket.getFirst().position.time()) != SecondaryIndex.timeBucket(positions.getFirst().time())) {
+          && SecondaryIndex.timeBucket(bucket.getFirst().position.time()) != SecondaryIndex
+              .timeBucket(positions.getFirst().time())) {
         flushTimeBucket(bucket, scanned);
       }
       boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), SecondaryIndex.tenant(row));
@@ -221,7 +228,8 @@ public final class IndexReader {
           bucket.add(new ScannedPosition(position, candidate));
         }
       }
-      return scanned.size() < limit && SecondaryIndex.timeBucket(positions.getFirst().time()) >= SecondaryIndex.timeBucket(filter.since());
+      return scanned.size() < limit
+          && SecondaryIndex.timeBucket(positions.getFirst().time()) >= SecondaryIndex.timeBucket(filter.since());
     });
     flushTimeBucket(bucket, scanned);
     return Chunk.of(scanned, limit);
@@ -245,7 +253,8 @@ public final class IndexReader {
           return false;
         }
         if (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after.withoutTime(), position) < 0) {
-          scanned.add(new ScannedPosition(position, filter.matchesEntry(position.sequence(), SecondaryIndex.tenant(row))));
+          scanned
+              .add(new ScannedPosition(position, filter.matchesEntry(position.sequence(), SecondaryIndex.tenant(row))));
         }
       }
       return scanned.size() < limit;

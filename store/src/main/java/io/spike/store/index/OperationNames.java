@@ -28,7 +28,8 @@ public final class OperationNames {
   public static String of(Event event, String path) {
     return switch (event) {
       case TenantEvent.TenantChanged changed -> of(changed.changes());
-      case TenantEvent.TenantKeysMoved keySwitch -> keySwitch.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
+      case TenantEvent.TenantKeysMoved keySwitch ->
+        keySwitch.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
       default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofMetadataRecord(path) : of(event.kind());
     };
   }

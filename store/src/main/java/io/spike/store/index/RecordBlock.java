@@ -75,7 +75,8 @@ final class RecordBlock {
     ByteBuffer all = ByteBuffer.allocate(size).put((byte) node.length).put(node);
     contents.forEach(all::put);
     byte[] encrypted = cipher.encrypt(key, all.array());
-    return ByteBuffer.allocate(HEADER_BYTES + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) occupied)
+    return ByteBuffer.allocate(HEADER_BYTES + encrypted.length).putInt(records.getFirst().tenant())
+        .putShort((short) occupied)
         .put(encrypted).array();
   }
 
@@ -96,7 +97,8 @@ final class RecordBlock {
         if (selected.test(ordinal)) {
           AccessRecord access = AccessRecord.decode(content);
           records.add(
-              new IndexedRecord(new IndexedRecord.Position(access.lastTime(), sequence(key), ordinal), tenant, node, access,
+              new IndexedRecord(new IndexedRecord.Position(access.lastTime(), sequence(key), ordinal), tenant, node,
+                  access,
                   new String(target, UTF_8), policyOwner));
         }
       }

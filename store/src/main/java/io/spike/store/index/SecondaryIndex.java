@@ -50,8 +50,9 @@ record SecondaryIndex(byte table, long id) {
       // Such a prefix spans tenants, and no record is filed under "tenants/".
       return folders;
     }
-    for (int slash = path.indexOf('/', relativeStart); slash >= 0 && folders.size() < MAX_FOLDERS; slash = path.indexOf('/',
-        slash + 1)) {
+    for (int slash = path.indexOf('/', relativeStart); slash >= 0
+        && folders.size() < MAX_FOLDERS; slash = path.indexOf('/',
+            slash + 1)) {
       folders.add(path.substring(0, slash + 1));
     }
     return folders;

@@ -27,7 +27,8 @@ public record SecretUseSummary(IndexedRecord newestRecord, long count, long firs
 
   /** The sum of two uses with the same reader and version. */
   public SecretUseSummary plus(SecretUseSummary other) {
-    return new SecretUseSummary(other.newestRecord.position().time() > newestRecord.position().time() ? other.newestRecord : newestRecord,
+    return new SecretUseSummary(
+        other.newestRecord.position().time() > newestRecord.position().time() ? other.newestRecord : newestRecord,
         count + other.count,
         Math.min(firstTime, other.firstTime), byPresenter);
   }

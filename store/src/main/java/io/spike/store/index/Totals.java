@@ -69,7 +69,8 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
   }
 
   byte[] encode() {
-    return ByteBuffer.allocate(BYTES).putLong(count).putLong(firstTime).putLong(newestPosition.time()).putLong(newestPosition.sequence())
+    return ByteBuffer.allocate(BYTES).putLong(count).putLong(firstTime).putLong(newestPosition.time())
+        .putLong(newestPosition.sequence())
         .putInt(newestPosition.ordinal()).array();
   }
 
@@ -84,7 +85,8 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
    * @param removedUntil time up to which records were removed: no remaining one is older
    */
   Totals without(Totals removed, long removedUntil) {
-    return new Totals(Math.max(1, count - removed.count), Math.min(newestPosition.time(), Math.max(firstTime, removedUntil)),
+    return new Totals(Math.max(1, count - removed.count),
+        Math.min(newestPosition.time(), Math.max(firstTime, removedUntil)),
         newestPosition);
   }
 }

@@ -18,7 +18,8 @@ public record IssuerHead(long lastSequence, boolean exists) {
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(lastSequence).put((byte) (exists ? 1 : 0)).array();
+    return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(lastSequence).put((byte) (exists ? 1 : 0))
+        .array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */

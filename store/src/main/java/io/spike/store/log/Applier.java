@@ -164,7 +164,8 @@ final class Applier {
     Usage change = accepted.event().usageChange(addedBytes, head,
         sequence -> entry(transaction, sequence).payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0));
     int value = subject == Subject.SECRET ? addedBytes : 0;
-    Refusal refusal = UsageLimits.findExceededLimit(0, tenant.settings(), usage(transaction, proposal.tenant(), 0), change, value);
+    Refusal refusal = UsageLimits.findExceededLimit(0, tenant.settings(), usage(transaction, proposal.tenant(), 0),
+        change, value);
     for (int scope : command.scopes()) {
       byte[] scopeHead = transaction.get(Family.HEADS,
           RowKeys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
@@ -258,7 +259,9 @@ final class Applier {
     Outcome.Accepted earlier = DeduplicationWindow.decodeOutcome(record, sequence -> entry(batch, sequence));
     byte[] storedFingerprint = batch.get(Family.PAYLOADS, RowKeys.payload(earlier.sequence(), PayloadType.REQUEST));
     EncryptedPayload newFingerprint = proposal.commands().getFirst().payload(PayloadType.REQUEST).orElseThrow();
-    return storedFingerprint != null && hasSameContent(storedFingerprint, newFingerprint.stored()) ? earlier : refuse(new Refusal.RequestReused());
+    return storedFingerprint != null && hasSameContent(storedFingerprint, newFingerprint.stored())
+        ? earlier
+        : refuse(new Refusal.RequestReused());
   }
 
   /** Two unencrypted payloads have the same content if they differ only in their 32-byte salt. */
@@ -308,7 +311,8 @@ final class Applier {
         RowKeys.head(proposal.tenant(), event.kind().subject(), command.stream()));
     Cluster cluster = state.cluster();
     Header header = new Header(event.clusterEpoch(cluster == null ? 1 : cluster.clusterEpoch()), sequence,
-        oldHead == null ? 0 : event.lastSequence(oldHead), proposal.tenant(), event.kind(), command.stream(), proposal.actor(),
+        oldHead == null ? 0 : event.lastSequence(oldHead), proposal.tenant(), event.kind(), command.stream(),
+        proposal.actor(),
         proposal.request(), ordinal, proposal.commands().size(), logTime, leaderTime, proposal.validUntil(),
         proposal.tenantAuthorization(), proposal.systemAuthorization(), command.keyEpoch(), proposal.rootEpoch(),
         accepted.version(), accepted.generation(), 0, command.scopes(),

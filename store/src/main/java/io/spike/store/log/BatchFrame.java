@@ -31,7 +31,8 @@ public final class BatchFrame {
    * A padding entry without proposals. It takes slightly more than {@code bytes} in the Raft log and changes nothing.
    */
   public static byte[] encodePadding(long leaderTime, int bytes) {
-    return Batch.newBuilder().setStamp(leaderTime).setFiller(ByteString.copyFrom(new byte[bytes])).build().toByteArray();
+    return Batch.newBuilder().setStamp(leaderTime).setFiller(ByteString.copyFrom(new byte[bytes])).build()
+        .toByteArray();
   }
 
   /** Whether a Raft entry holds any proposal. Malformed bytes hold none, as at apply. */

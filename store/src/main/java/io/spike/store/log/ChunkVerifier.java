@@ -47,7 +47,8 @@ public final class ChunkVerifier {
    *     clause
    */
   public void accept(LogChunk chunk) throws DamagedException {
-    if (state != null || chunk.number() != chunkCount || backupId != null && !Arrays.equals(backupId, chunk.backupId())) {
+    if (state != null || chunk.number() != chunkCount
+        || backupId != null && !Arrays.equals(backupId, chunk.backupId())) {
       throw damaged("chunk " + chunk.number() + " is out of order");
     }
     backupId = chunk.backupId();

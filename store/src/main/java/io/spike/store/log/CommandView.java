@@ -47,7 +47,8 @@ record CommandView(LogState state, Transaction transaction, Proposal proposal, E
 
   @Override
   public List<WrappedKey> keys() {
-    return command.payload(PayloadType.KEYS).map(keysPayload -> keys(keysPayload.info().commitment(), keysPayload.stored()))
+    return command.payload(PayloadType.KEYS)
+        .map(keysPayload -> keys(keysPayload.info().commitment(), keysPayload.stored()))
         .orElse(List.of());
   }
 

@@ -87,7 +87,8 @@ final class EntryApplier implements MutableState {
     entry.event().evolve(header, this);
     if (!header.kind().isControl() && header.ordinal() == 0) {
       byte[] request = RowKeys.request(header.tenant(), header.actor(), header.request());
-      changes.add(Change.put(Family.REQUESTS, request, DeduplicationWindow.encodeRecord(sequence, header.commandCount(), header.logTime())));
+      changes.add(Change.put(Family.REQUESTS, request,
+          DeduplicationWindow.encodeRecord(sequence, header.commandCount(), header.logTime())));
       changes.add(Change.put(Family.REQUESTS, RowKeys.requestByAge(header.logTime(), sequence), request));
     }
     for (DeduplicationWindow.RequestRecord expired : deduplication.pollExpired(header.logTime())) {
@@ -97,7 +98,8 @@ final class EntryApplier implements MutableState {
     }
     byte[] leaf = TreeHash.leaf(bytes);
     byte[] root = StateRoot.next(state.root(), leaf, changes);
-    return new EntryEffects(state.withNextEntry(sequence, header.logTime(), root, state.keyRowCount() + keyRowsAdded(changes)), leaf,
+    return new EntryEffects(
+        state.withNextEntry(sequence, header.logTime(), root, state.keyRowCount() + keyRowsAdded(changes)), leaf,
         changes);
   }
 

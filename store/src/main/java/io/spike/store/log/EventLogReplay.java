@@ -95,7 +95,8 @@ public final class EventLogReplay {
         ? log.entryBytes(ByteBuffer.wrap(key).getLong()).orElse(null)
         : heads.get(family, key), heads::getAll, headKeys), heads::scan);
     for (int i = 0; i < entries.size(); i++) {
-      EntryApplier.EntryEffects step = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(), changes, deduplication);
+      EntryApplier.EntryEffects step = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(),
+          changes, deduplication);
       // Folding later entries needs only the heads.
       step.changes().stream().filter(change -> keptFamilies.contains(change.family())).forEach(changes::stage);
       state = step.state();

@@ -27,7 +27,8 @@ public final class LogCopy implements AutoCloseable {
    * Kinds that irreversibly change or remove the keys or ciphertext of earlier entries. Destroying single values is not
    * among them: readers expect that a value may be missing.
    */
-  private static final Set<EntryKind> IRREVERSIBLE_KINDS = EnumSet.of(EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
+  private static final Set<EntryKind> IRREVERSIBLE_KINDS = EnumSet.of(EntryKind.KEYS_REWRAPPED,
+      EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_MOVED,
       EntryKind.TENANT_KEYS_ERASED, EntryKind.TENANT_PAYLOADS_ERASED);
   /** Maximum bytes of rows in a chunk, unless a single row is larger. */

@@ -99,7 +99,8 @@ public abstract class LogReads {
   /** One stored payload; empty if it was removed or never existed. */
   public Optional<byte[]> payload(long sequence, PayloadType type) {
     return Optional
-        .ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type)));
+        .ofNullable(
+            rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type)));
   }
 
   /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
@@ -133,7 +134,8 @@ public abstract class LogReads {
   /** Visits existing entries by ascending {@code sequences}. This blocks closing the store, so keep it short. */
   public void visitDescriptors(long[] sequences, DescriptorVisitor each) {
     rows.read(database -> {
-      try (ForwardCursor entries = database.cursor(Family.ENTRIES); ForwardCursor payloads = database.cursor(Family.PAYLOADS)) {
+      try (ForwardCursor entries = database.cursor(Family.ENTRIES);
+          ForwardCursor payloads = database.cursor(Family.PAYLOADS)) {
         for (long sequence : sequences) {
           byte[] entry = entries.get(RowKeys.entry(sequence));
           if (entry == null) {
@@ -243,7 +245,8 @@ public abstract class LogReads {
 
   /** The retention of a tenant's access and denial records. */
   public RetentionState retention(int tenant) {
-    return RetentionState.decodeOrEmpty(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.AUDIT, RetentionState.STREAM)));
+    return RetentionState
+        .decodeOrEmpty(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.AUDIT, RetentionState.STREAM)));
   }
 
   /**

@@ -80,7 +80,8 @@ public record LogState(RaftPosition raftPosition, long sequence, long logTime, b
   }
 
   LogState withNextEntry(long nextSequence, long nextLogTime, byte[] nextRoot, long nextKeyRows) {
-    return new LogState(raftPosition, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows, lastPermissionChange);
+    return new LogState(raftPosition, nextSequence, nextLogTime, nextRoot, cluster, tenants, nextKeyRows,
+        lastPermissionChange);
   }
 
   LogState with(Cluster next) {
@@ -89,13 +90,15 @@ public record LogState(RaftPosition raftPosition, long sequence, long logTime, b
 
   /** The cost does not depend on the number of tenants. */
   LogState with(Tenant tenant) {
-    return new LogState(raftPosition, sequence, logTime, root, cluster, TenantTable.of(tenants).with(tenant), keyRowCount,
+    return new LogState(raftPosition, sequence, logTime, root, cluster, TenantTable.of(tenants).with(tenant),
+        keyRowCount,
         Math.max(lastPermissionChange, tenant.authorizationSequence()));
   }
 
   /** The row in {@code meta}: u16 format, u64 Raft term and index, u64 sequence, u64 log time, state root. */
   byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 * 4 + 32).putShort((short) FORMAT).putLong(raftPosition.term()).putLong(raftPosition.index())
+    return ByteBuffer.allocate(2 + 8 * 4 + 32).putShort((short) FORMAT).putLong(raftPosition.term())
+        .putLong(raftPosition.index())
         .putLong(sequence).putLong(logTime).put(root).array();
   }
 

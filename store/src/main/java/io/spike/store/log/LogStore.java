@@ -251,7 +251,8 @@ public final class LogStore extends LogReads implements Replica {
     deduplication.beginBatch();
     List<Optional<Proposal>> proposals = batch.getProposalsList().stream().map(ProposalReader::decode).toList();
     Transaction changes = new Transaction(Prefetch.of(proposals,
-        request -> requestFilter.isDefinitelyNew(request, deduplication.expiredUpTo()), this::readCommittedRow, rows::getAll), rows::scan);
+        request -> requestFilter.isDefinitelyNew(request, deduplication.expiredUpTo()), this::readCommittedRow,
+        rows::getAll), rows::scan);
     Applier applier = new Applier(maxFeatureLevel, state, batch.getStamp(), deduplication, changes);
     List<byte[]> outcomes = proposals.stream().map(proposal -> applier.apply(proposal).encode()).toList();
     LogState next = applier.state().withRaftPosition(at);

@@ -59,7 +59,7 @@ final class RequestBloomFilter {
     this(sequence, RECORDS_PER_FILTER, MAX_FILTERS);
   }
 
-  /** As {@link #NewRequests(long)}, with at most {@code maxFilters} filters of {@code records} each, a power of two from 4 on. */
+  /** As {@link #RequestBloomFilter(long)}, with at most {@code maxFilters} filters of {@code records} each, a power of two from 4 on. */
   RequestBloomFilter(long sequence, int records, int maxFilters) {
     unfilteredUpTo = sequence;
     this.records = records;

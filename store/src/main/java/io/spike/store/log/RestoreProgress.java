@@ -23,7 +23,8 @@ record RestoreProgress(byte[] backupId, long nextChunk, long lastSequence) {
 
   /** The row in {@code meta}: 32 bytes, u64 next, u64 entries. */
   private byte[] encode() {
-    return ByteBuffer.allocate(LogChunk.ID_BYTES + 2 * Long.BYTES).put(backupId).putLong(nextChunk).putLong(lastSequence).array();
+    return ByteBuffer.allocate(LogChunk.ID_BYTES + 2 * Long.BYTES).put(backupId).putLong(nextChunk)
+        .putLong(lastSequence).array();
   }
 
   /** Decodes the row; null if no restore has begun. */
@@ -39,7 +40,8 @@ record RestoreProgress(byte[] backupId, long nextChunk, long lastSequence) {
 
   /** Whether this chunk was already accepted. */
   static boolean isAccepted(@Nullable RestoreProgress progress, LogChunk chunk) {
-    return progress != null && Arrays.equals(progress.backupId, chunk.backupId()) && chunk.number() < progress.nextChunk;
+    return progress != null && Arrays.equals(progress.backupId, chunk.backupId())
+        && chunk.number() < progress.nextChunk;
   }
 
   /** Why the chunk is rejected; empty if it is the expected one. */

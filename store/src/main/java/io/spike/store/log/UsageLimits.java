@@ -27,7 +27,8 @@ public final class UsageLimits {
    * @param change the requested change
    * @param valueBytes size of the new secret value, padding included; 0 for none
    */
-  public static @Nullable Refusal findExceededLimit(int scope, TenantSettings limits, Usage usage, Usage change, int valueBytes) {
+  public static @Nullable Refusal findExceededLimit(int scope, TenantSettings limits, Usage usage, Usage change,
+      int valueBytes) {
     long max = limits.get(TenantSetting.MAX_VALUE_BYTES);
     if (max != 0 && max <= Integer.MAX_VALUE / 2 && valueBytes > Payload.sizeOf((int) max + FRAMING_BYTES)) {
       return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, valueBytes);

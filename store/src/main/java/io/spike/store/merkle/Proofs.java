@@ -40,7 +40,8 @@ public final class Proofs {
   }
 
   /** Whether the second tree begins with all of the first, which is not empty (RFC 9162, section 2.1.4.2). */
-  public static boolean verifyConsistency(byte[] firstRoot, long first, byte[] secondRoot, long second, List<byte[]> proof) {
+  public static boolean verifyConsistency(byte[] firstRoot, long first, byte[] secondRoot, long second,
+      List<byte[]> proof) {
     if (first <= 0 || first > second) {
       return false;
     }

@@ -13,7 +13,8 @@ import io.spike.store.log.LogPosition;
  * @param fileId 16 random bytes, not copied, the same in all chunks of one file
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record ExportSource(String logKey, String checkpoint, LogPosition position, long time, String tenant, byte[] fileId) {
+public record ExportSource(String logKey, String checkpoint, LogPosition position, long time, String tenant,
+    byte[] fileId) {
 
   /** Bytes of {@link #fileId}. */
   public static final int FILE_ID_BYTES = 16;

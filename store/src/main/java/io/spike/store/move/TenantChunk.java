@@ -34,7 +34,8 @@ import java.util.TreeMap;
  * @param controls in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
+public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,
+    byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
 

@@ -111,11 +111,13 @@ public final class ActivePolicy {
    * @param relativePath the prefix relative to the policy's tenant
    */
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {
-    return spiffeId.matches(caller) && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? fullPath : relativePath);
+    return spiffeId.matches(caller)
+        && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? fullPath : relativePath);
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */
-  Optional<Explanation.Mismatch> findSingleMismatch(String caller, String fullPath, String relativePath, Permission permission) {
+  Optional<Explanation.Mismatch> findSingleMismatch(String caller, String fullPath, String relativePath,
+      Permission permission) {
     EnumSet<Explanation.Mismatch> mismatches = EnumSet.noneOf(Explanation.Mismatch.class);
     if (!permits(permission)) {
       mismatches.add(Explanation.Mismatch.PERMISSION);

@@ -60,9 +60,10 @@ final class PatternAutomaton {
   /** @param distinct characters that the caller needs to distinguish */
   PatternAutomaton(String pattern, String distinct) throws UnsupportedPatternException {
     PatternTree tree = PatternTree.of(pattern);
-    characters = IntStream.concat(IntStream.concat(PREFERRED_CHARACTERS.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
-        IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinct.codePoints()),
-            pattern.codePoints().filter(c -> c > LAST_ASCII).flatMap(c -> IntStream.of(c, c - 1, c + 1))))
+    characters = IntStream
+        .concat(IntStream.concat(PREFERRED_CHARACTERS.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
+            IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinct.codePoints()),
+                pattern.codePoints().filter(c -> c > LAST_ASCII).flatMap(c -> IntStream.of(c, c - 1, c + 1))))
         .filter(c -> Character.isValidCodePoint(c) && (c < Character.MIN_SURROGATE || c > Character.MAX_SURROGATE))
         .distinct().toArray();
     start = add(tree, add(new Step(Op.ACCEPT, 0, 0, NOTHING)));

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param firstSequence sequence of the first entry
  * @param lastSequence sequence of the newest entry
  */
-public record Policy(long currentVersion, long highestVersion, long textSequence, long created, long updated, long firstSequence, long lastSequence) {
+public record Policy(long currentVersion, long highestVersion, long textSequence, long created, long updated,
+    long firstSequence, long lastSequence) {
 
   private static final int FORMAT = 1;
 
@@ -39,7 +40,8 @@ public record Policy(long currentVersion, long highestVersion, long textSequence
         if (policy == null) {
           throw new IllegalArgumentException("the first event of a policy must write it");
         }
-        yield new Policy(0, policy.highestVersion, 0, policy.created, header.logTime(), policy.firstSequence, header.sequence());
+        yield new Policy(0, policy.highestVersion, 0, policy.created, header.logTime(), policy.firstSequence,
+            header.sequence());
       }
     };
   }

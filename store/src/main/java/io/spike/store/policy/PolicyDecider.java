@@ -28,7 +28,8 @@ final class PolicyDecider {
     if (isVersionConflict(command.expectedVersion(), current)) {
       return Decision.refuse(new Refusal.VersionConflict(current));
     }
-    return Decision.acceptWrite(policy == null ? 1 : policy.highestVersion() + 1, GENERATION, new PolicyEvent.PolicyWritten());
+    return Decision.acceptWrite(policy == null ? 1 : policy.highestVersion() + 1, GENERATION,
+        new PolicyEvent.PolicyWritten());
   }
 
   /** Rejected if the policy is not active. */

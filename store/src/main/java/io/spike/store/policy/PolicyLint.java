@@ -114,7 +114,8 @@ public final class PolicyLint {
   private static boolean hasBareDot(PatternTree tree) {
     return switch (tree) {
       case PatternTree.Concatenation(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
-      case PatternTree.Alternation(List<PatternTree> alternatives) -> alternatives.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Alternation(List<PatternTree> alternatives) ->
+        alternatives.stream().anyMatch(PolicyLint::hasBareDot);
       case PatternTree.Repeated repeated -> !isDot(repeated.parseElement()) && hasBareDot(repeated.parseElement());
       default -> isDot(tree);
     };

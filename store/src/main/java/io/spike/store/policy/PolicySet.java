@@ -149,7 +149,8 @@ public final class PolicySet {
   private PolicyIndex index() {
     PolicyIndex built = index;
     if (built == null) {
-      built = new PolicyIndex(byName.values().stream().sorted(Comparator.comparing(ActivePolicy::name)).toList(), tenantPrefix);
+      built = new PolicyIndex(byName.values().stream().sorted(Comparator.comparing(ActivePolicy::name)).toList(),
+          tenantPrefix);
       index = built;
     }
     return built;

@@ -90,7 +90,8 @@ public final class EntryDecryptor {
         tenant.epoch(), context(header, type), commitment(header, type), stored);
   }
 
-  private Payload.SaltedContent decryptWithSalt(Header header, PayloadType type, byte[] stored) throws DecryptionException {
+  private Payload.SaltedContent decryptWithSalt(Header header, PayloadType type, byte[] stored)
+      throws DecryptionException {
     return Payload.decryptWithSalt(payloadKey(header, stored), context(header, type), commitment(header, type), stored);
   }
 

@@ -257,7 +257,8 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   }
 
   private void add(Header header, WrappedKey key) {
-    if (unavailableTenants.contains(key.tenant()) || key.needsTenantHeldKey() && tenantHeldKey(key.tenant()).isEmpty()) {
+    if (unavailableTenants.contains(key.tenant())
+        || key.needsTenantHeldKey() && tenantHeldKey(key.tenant()).isEmpty()) {
       return;
     }
     try {

@@ -168,10 +168,12 @@ final class PathIndex {
    */
   private boolean search(String prefix, String from, Predicate<SecretPath> condition) {
     View now = view;
-    PriorityQueue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(cursor -> cursor.nextPairToMerge.fullPath()));
+    PriorityQueue<Cursor> cursors = new PriorityQueue<>(
+        Comparator.comparing(cursor -> cursor.nextPairToMerge.fullPath()));
     now.sorted.forEach(paths -> advance(paths.from(from), cursors));
     advance(now.recent.tailMap(from, true).values().iterator(), cursors);
-    for (Cursor first = cursors.poll(); first != null && first.nextPairToMerge.fullPath().startsWith(prefix); first = cursors.poll()) {
+    for (Cursor first = cursors.poll(); first != null
+        && first.nextPairToMerge.fullPath().startsWith(prefix); first = cursors.poll()) {
       if (condition.test(first.nextPairToMerge)) {
         return true;
       }

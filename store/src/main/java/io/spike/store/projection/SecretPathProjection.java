@@ -39,7 +39,8 @@ public final class SecretPathProjection extends SynchronousProjection {
   /** For the entries being processed; used only by that thread. */
   private PayloadCipher cipher = new PayloadCipher();
 
-  SecretPathProjection(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames tenants, SkippedEntries skipped) {
+  SecretPathProjection(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames tenants,
+      SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
@@ -158,7 +159,8 @@ public final class SecretPathProjection extends SynchronousProjection {
     runInParallel(runs.length, () -> {
       PayloadCipher workerCipher = new PayloadCipher();
       return run -> runs[run] = read(
-          Arrays.copyOfRange(firstEntries, run * PathRun.MAX_PATHS, Math.min(firstEntries.length, (run + 1) * PathRun.MAX_PATHS)),
+          Arrays.copyOfRange(firstEntries, run * PathRun.MAX_PATHS,
+              Math.min(firstEntries.length, (run + 1) * PathRun.MAX_PATHS)),
           workerCipher);
     });
     return runs;

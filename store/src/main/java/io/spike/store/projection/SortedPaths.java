@@ -63,7 +63,8 @@ final class SortedPaths {
 
   /** All from the first that is not before {@code start}. */
   Iterator<SecretPath> from(String start) {
-    return IntStream.range(lowerBound(start), order.length).mapToObj(i -> new SecretPath(path(i), firstSequence(i))).iterator();
+    return IntStream.range(lowerBound(start), order.length).mapToObj(i -> new SecretPath(path(i), firstSequence(i)))
+        .iterator();
   }
 
   private int lowerBound(String start) {

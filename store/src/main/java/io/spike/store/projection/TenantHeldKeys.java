@@ -30,7 +30,8 @@ public final class TenantHeldKeys implements AutoCloseable {
 
   /** The key that has wrapped a tenant's keys since that entry; still owned by this object. */
   public Optional<TenantHeldKey> find(int tenant, long startSequence) {
-    return Optional.ofNullable(byTenant.get(tenant)).filter(active -> active.startSequence == startSequence).map(ActiveKey::key);
+    return Optional.ofNullable(byTenant.get(tenant)).filter(active -> active.startSequence == startSequence)
+        .map(ActiveKey::key);
   }
 
   /**

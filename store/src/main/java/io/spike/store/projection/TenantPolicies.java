@@ -85,7 +85,8 @@ public final class TenantPolicies extends SynchronousProjection {
     }
   }
 
-  private ActivePolicy decryptPolicy(Header header, byte[] descriptor, byte[] value, long created) throws DecryptionException {
+  private ActivePolicy decryptPolicy(Header header, byte[] descriptor, byte[] value, long created)
+      throws DecryptionException {
     String name = decryptor.name(header, descriptor);
     PolicyText text = PolicyText.decode(decryptor.value(header, value));
     try {
@@ -107,7 +108,8 @@ public final class TenantPolicies extends SynchronousProjection {
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
         reloadTenant(e.tenant());
       }
-      case PolicyEvent.PolicyDeleted _ -> remove(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
+      case PolicyEvent.PolicyDeleted _ ->
+        remove(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
       default -> {
       }
     }

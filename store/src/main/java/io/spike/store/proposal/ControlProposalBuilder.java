@@ -86,7 +86,8 @@ public final class ControlProposalBuilder {
 
   /** The encrypted proposal. */
   public byte[] encrypt() {
-    PayloadEncrypter envelope = new PayloadEncrypter(root, keys, stream, command.kind(), request, 0, new PayloadCipher());
+    PayloadEncrypter envelope = new PayloadEncrypter(root, keys, stream, command.kind(), request, 0,
+        new PayloadCipher());
     List<EncryptedPayload> payloads = new ArrayList<>();
     payloads.add(envelope.encrypt(descriptor));
     if (value != null) {

@@ -32,7 +32,8 @@ final class Fingerprint {
   }
 
   static byte[] ofRequestHash(TenantKeys keys, BlindedName requestId, byte[] requestHash) {
-    return keys.fingerprint(requestId, ByteBuffer.allocate(1 + requestHash.length).put(REQUEST_HASH_MARKER).put(requestHash).array());
+    return keys.fingerprint(requestId,
+        ByteBuffer.allocate(1 + requestHash.length).put(REQUEST_HASH_MARKER).put(requestHash).array());
   }
 
   /** The same mutation yields the same bytes, whichever API it came through. */

@@ -21,7 +21,8 @@ import java.util.List;
  * Encrypts the payloads of one command. They are bound to its tenant, target object, kind and request through
  * authenticated data, so they cannot be moved to another log entry.
  */
-record PayloadEncrypter(RootKey root, TenantKeys keys, BlindedName stream, EntryKind kind, BlindedName fingerprintPayload, int ordinal,
+record PayloadEncrypter(RootKey root, TenantKeys keys, BlindedName stream, EntryKind kind,
+    BlindedName fingerprintPayload, int ordinal,
     PayloadCipher cipher) {
 
   private static final int JSON = 1;
@@ -65,7 +66,8 @@ record PayloadEncrypter(RootKey root, TenantKeys keys, BlindedName stream, Entry
   }
 
   private EncryptedPayload encrypt(PayloadType type, byte[] content) {
-    Payload.Context context = new Payload.Context(root.clusterId(), keys.tenant(), stream, kind, type, fingerprintPayload,
+    Payload.Context context = new Payload.Context(root.clusterId(), keys.tenant(), stream, kind, type,
+        fingerprintPayload,
         ordinal);
     return payload(type, cipher.encrypt(keys.payloadKey(kind.subject()), keys.epoch(), context, content));
   }

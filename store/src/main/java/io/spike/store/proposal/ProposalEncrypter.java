@@ -38,7 +38,8 @@ public final class ProposalEncrypter {
    * @param keys keys of the target tenant
    * @param requestId as the client sent it
    */
-  public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, EncryptionContext log, Caller caller,
+  public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, EncryptionContext log,
+      Caller caller,
       String requestId, ValidityBounds bounds, List<Mutation> mutations) {
     BlindedName request = keys.blindRequestId(requestId);
     List<EncryptedCommand> commands = new ArrayList<>();
@@ -61,9 +62,11 @@ public final class ProposalEncrypter {
     PayloadEncrypter envelope = new PayloadEncrypter(root, keys, stream, kind, request, ordinal, new PayloadCipher());
     List<EncryptedPayload> payloads = new ArrayList<>();
     payloads
-        .add(envelope.encrypt(PayloadEncrypter.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
-            .setReason(mutation.reason())));
-    if (kind.content() == PayloadLayout.VALUE || kind.content() == PayloadLayout.VALUE_IF_ANY && mutation.content().length > 0) {
+        .add(envelope
+            .encrypt(PayloadEncrypter.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
+                .setReason(mutation.reason())));
+    if (kind.content() == PayloadLayout.VALUE
+        || kind.content() == PayloadLayout.VALUE_IF_ANY && mutation.content().length > 0) {
       payloads.add(envelope.encryptValue(mutation.content()));
     }
     if (kind.content() == PayloadLayout.KEYS) {

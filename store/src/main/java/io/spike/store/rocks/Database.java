@@ -103,7 +103,8 @@ public final class Database implements AutoCloseable {
    * @throws DamagedException if its files are corrupt
    * @throws IOException for any other failure
    */
-  public static Database open(Path directory, Consumer<DamagedException> damageListener, DiskFaultHook faultHook) throws IOException {
+  public static Database open(Path directory, Consumer<DamagedException> damageListener, DiskFaultHook faultHook)
+      throws IOException {
     NativeLibrary.load();
     Files.createDirectories(directory);
     requireManifest(directory);
@@ -174,7 +175,8 @@ public final class Database implements AutoCloseable {
     static Setup of(List<AutoCloseable> resources) {
       // RocksDB's default of 64 shards makes each too small for a large file's filter plus its share of the memtables.
       Cache cache = track(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
-      DBOptions options = track(resources, new DBOptions()).setCreateIfMissing(true).setCreateMissingColumnFamilies(true)
+      DBOptions options = track(resources, new DBOptions()).setCreateIfMissing(true)
+          .setCreateMissingColumnFamilies(true)
           .setAtomicFlush(true)
           .setWriteBufferManager(track(resources, new WriteBufferManager(MEMTABLE_BYTES, cache)))
           .setMaxBackgroundJobs(2).setKeepLogFileNum(3).setMaxLogFileSize(4L << 20)

@@ -143,7 +143,8 @@ public sealed interface ScopeEvent extends Event, Command {
     ScopeHead old = head == null ? new ScopeHead(sequence, 0, 0, TenantSettings.NONE) : ScopeHead.decode(head);
     switch (this) {
       case ScopeLimited e ->
-        fold.putHead(new ScopeHead(old.firstSequence(), sequence, old.countSequence(), old.limits().with(e.changes)).encode());
+        fold.putHead(
+            new ScopeHead(old.firstSequence(), sequence, old.countSequence(), old.limits().with(e.changes)).encode());
       case ScopeCounted e -> {
         fold.putHead(new ScopeHead(old.firstSequence(), sequence, sequence, old.limits()).encode());
         byte[] since = fold.head(Subject.USE, use);

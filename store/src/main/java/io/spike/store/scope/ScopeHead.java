@@ -6,7 +6,7 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 
 /**
- * The stored state of a scope, a tenant folder with its own quotas. Its {@link io.spike.store.entry.Usage} is stored
+ * The stored state of a scope, a tenant folder with its own quotas. Its {@link io.spike.store.entry.ResourceUsage} is stored
  * separately. Immutable.
  *
  * @param firstSequence sequence of its first entry, which holds its path; later entries name the scopes that they are in
@@ -25,8 +25,10 @@ public record ScopeHead(long firstSequence, long lastSequence, long countSequenc
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    return limits.put(ByteBuffer.allocate(2 + 8 * 3 + limits.encodedSize()).putShort((short) FORMAT).putLong(firstSequence)
-        .putLong(lastSequence).putLong(countSequence)).array();
+    return limits
+        .put(ByteBuffer.allocate(2 + 8 * 3 + limits.encodedSize()).putShort((short) FORMAT).putLong(firstSequence)
+            .putLong(lastSequence).putLong(countSequence))
+        .array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */

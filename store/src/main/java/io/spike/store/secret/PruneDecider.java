@@ -57,14 +57,16 @@ public final class PruneDecider {
         return Decision.refuse(new Refusal.Malformed());
       }
       Optional<Version> retained = Optional.ofNullable(present.get(number.get()));
-      boolean due = retained.map(version -> version.isSoftDeleted() && hasHistoryPeriodElapsed(version.withSoftDeleted(), now))
+      boolean due = retained
+          .map(version -> version.isSoftDeleted() && hasHistoryPeriodElapsed(version.withSoftDeleted(), now))
           .orElse(dropped.contains(number.get()));
       if (!due || !log.hasValue(entry)) {
         return Decision.refuse(new Refusal.NothingNew());
       }
       retained.ifPresent(version -> versions.add(version.number()));
     }
-    return Decision.acceptChange(secret.generation(), new SecretEvent.SecretPruned(List.copyOf(versions), command.entries()));
+    return Decision.acceptChange(secret.generation(),
+        new SecretEvent.SecretPruned(List.copyOf(versions), command.entries()));
   }
 
   private static boolean hasHistoryPeriodElapsed(long since, long now) {

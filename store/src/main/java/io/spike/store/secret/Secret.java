@@ -194,7 +194,8 @@ public record Secret(long generation, long current, long oldest, long highest, i
     out.putInt(maxVersions).putLong(created).putLong(updated).putLong(firstSequence)
         .putLong(lastSequence).putInt(versions.size());
     for (Version v : versions) {
-      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.withSoftDeleted()).putLong(v.destroyed());
+      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.withSoftDeleted())
+          .putLong(v.destroyed());
     }
     return out.array();
   }

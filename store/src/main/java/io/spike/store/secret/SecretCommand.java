@@ -283,7 +283,9 @@ public sealed interface SecretCommand extends Command {
   }
 
   static SecretCommand read(io.spike.store.proto.Command in) {
-    SecretCommand command = in.hasExpectedHighest() ? new IfNewest(in.getExpectedHighest(), readBody(in)) : readBody(in);
+    SecretCommand command = in.hasExpectedHighest()
+        ? new IfNewest(in.getExpectedHighest(), readBody(in))
+        : readBody(in);
     return in.hasExpectedVersion() ? new IfCurrent(in.getExpectedVersion(), command) : command;
   }
 

@@ -97,8 +97,9 @@ public final class SecretDecider {
     if (command.version() <= secret.highest() || !imported.test(secret.versions().getLast().sequence())) {
       return Decision.refuse(new Refusal.VersionConflict(secret.highest()));
     }
-    return Decision.acceptWrite(command.version(), secret.generation(), new SecretEvent.SecretImported(secret.maxVersions(),
-        command.created(), command.secretCreated(), versionsToDrop(secret)));
+    return Decision.acceptWrite(command.version(), secret.generation(),
+        new SecretEvent.SecretImported(secret.maxVersions(),
+            command.created(), command.secretCreated(), versionsToDrop(secret)));
   }
 
   /**
@@ -109,7 +110,8 @@ public final class SecretDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    return Decision.acceptChange(secret.generation(), new SecretEvent.SecretDeleted(undestroyedVersions(secret, command.versions())));
+    return Decision.acceptChange(secret.generation(),
+        new SecretEvent.SecretDeleted(undestroyedVersions(secret, command.versions())));
   }
 
   /**
@@ -122,7 +124,8 @@ public final class SecretDecider {
     }
     Set<Long> requested = new HashSet<>(command.versions());
     boolean valid = isAscending(command.entries())
-        && command.entries().stream().allMatch(entry -> versionWrittenBy(log, entry).filter(requested::contains).isPresent());
+        && command.entries().stream()
+            .allMatch(entry -> versionWrittenBy(log, entry).filter(requested::contains).isPresent());
     return valid
         ? Decision.acceptChange(secret.generation(),
             new SecretEvent.SecretDestroyed(undestroyedVersions(secret, command.versions()), command.entries()))
@@ -144,7 +147,8 @@ public final class SecretDecider {
   }
 
   /** The numbers of the requested versions, ascending. Both the request's list and the secret's may be long. */
-  private static List<Long> selectVersions(Secret secret, List<Long> requested, long defaultVersion, Predicate<Version> eligible) {
+  private static List<Long> selectVersions(Secret secret, List<Long> requested, long defaultVersion,
+      Predicate<Version> eligible) {
     Set<Long> numbers = new HashSet<>(requested);
     if (numbers.isEmpty() || numbers.remove(0L)) {
       numbers.add(defaultVersion);
@@ -162,7 +166,8 @@ public final class SecretDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    List<Long> numbers = selectVersions(secret, command.versions(), defaultUndeleteVersion(secret), Version::isSoftDeleted);
+    List<Long> numbers = selectVersions(secret, command.versions(), defaultUndeleteVersion(secret),
+        Version::isSoftDeleted);
     return numbers.isEmpty()
         ? Decision.refuse(new Refusal.NothingRestored())
         : Decision.acceptChange(secret.generation(), new SecretEvent.SecretUndeleted(numbers));

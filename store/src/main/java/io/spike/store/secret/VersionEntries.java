@@ -36,7 +36,8 @@ public final class VersionEntries {
   }
 
   /** The same for versions that were dropped by entry {@code startSequence} or earlier. */
-  public static SortedMap<Long, Long> ofDroppedVersions(long startSequence, Collection<Long> numbers, LongFunction<Entry> log) {
+  public static SortedMap<Long, Long> ofDroppedVersions(long startSequence, Collection<Long> numbers,
+      LongFunction<Entry> log) {
     SortedMap<Long, Long> found = new TreeMap<>();
     TreeSet<Long> remaining = new TreeSet<>(numbers);
     remaining.headSet(1L).clear();

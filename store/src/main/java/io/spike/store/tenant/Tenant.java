@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param reencryptedUpTo no payload up to this sequence uses an older tenant key; those from {@code rotationSequence} on never did
  * @param lifecycle its settings and lifecycle state
  */
-public record Tenant(int number, long created, long authorizationSequence, int keyEpoch, int cipherEpoch, long firstSequence, long lastSequence,
+public record Tenant(int number, long created, long authorizationSequence, int keyEpoch, int cipherEpoch,
+    long firstSequence, long lastSequence,
     long rotationSequence, long reencryptedUpTo, Lifecycle lifecycle) {
 
   private static final int FORMAT = 1;
@@ -41,7 +42,8 @@ public record Tenant(int number, long created, long authorizationSequence, int k
    * @param certificateSequence sequence of the entry that certifies that no node's files hold its data, 0 for none
    * @param heldKeyShares the share set of its tenant-held key
    */
-  public record Lifecycle(TenantSettings settings, long descriptionSequence, long erasureSequence, long clearedUpTo, long certificateSequence,
+  public record Lifecycle(TenantSettings settings, long descriptionSequence, long erasureSequence, long clearedUpTo,
+      long certificateSequence,
       HeldKeyShares heldKeyShares) {
 
     public static final Lifecycle INITIAL = new Lifecycle(TenantSettings.NONE, 0, 0, 0, 0, HeldKeyShares.NONE);
@@ -60,8 +62,10 @@ public record Tenant(int number, long created, long authorizationSequence, int k
     public static final HeldKeyShares NONE = new HeldKeyShares(0, 0, 0);
   }
 
-  public static Tenant created(int number, long created, int keyEpoch, int cipherEpoch, long firstSequence, long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, 0, 0, Lifecycle.INITIAL);
+  public static Tenant created(int number, long created, int keyEpoch, int cipherEpoch, long firstSequence,
+      long sequence) {
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, 0, 0,
+        Lifecycle.INITIAL);
   }
 
   /**
@@ -77,16 +81,20 @@ public record Tenant(int number, long created, long authorizationSequence, int k
       case TenantEvent.TenantKeyRotated e -> requireExisting(old, sequence).withKey(e.epoch(), sequence);
       case TenantEvent.CipherKeyRotated e -> requireExisting(old, sequence).withCipherKey(e.epoch(), sequence);
       case TenantEvent.PayloadsReencrypted e -> requireExisting(old, sequence).withReencrypted(e.upTo(), sequence);
-      case TenantEvent.TenantKeyRetired _,TenantEvent.CipherKeyImported _ -> requireExisting(old, sequence).withLastSequence(sequence);
+      case TenantEvent.TenantKeyRetired _,TenantEvent.CipherKeyImported _ ->
+        requireExisting(old, sequence).withLastSequence(sequence);
       case TenantEvent.TenantErased _ -> requireExisting(old, sequence).withErasure(sequence);
       case TenantEvent.TenantKeysErased _ -> requireExisting(old, sequence).withLastSequence(sequence);
       case TenantEvent.TenantPayloadsErased e -> requireExisting(old, sequence).withCleared(e.upTo(), 0, sequence);
       case TenantEvent.TenantErasureCertified _ ->
-        requireExisting(old, sequence).withCleared(requireExisting(old, sequence).lifecycle.clearedUpTo, sequence, sequence);
+        requireExisting(old, sequence).withCleared(requireExisting(old, sequence).lifecycle.clearedUpTo, sequence,
+            sequence);
       case TenantEvent.TenantKeysMoved e ->
-        requireExisting(old, sequence).withHeldKeyShares(new HeldKeyShares(sequence, e.shardCommitments().size(), e.threshold()));
+        requireExisting(old, sequence)
+            .withHeldKeyShares(new HeldKeyShares(sequence, e.shardCommitments().size(), e.threshold()));
       case TenantEvent.TenantChanged e ->
-        requireExisting(old, sequence).withChanges(e.changes(), header.payload(PayloadType.VALUE).isPresent(), sequence);
+        requireExisting(old, sequence).withChanges(e.changes(), header.payload(PayloadType.VALUE).isPresent(),
+            sequence);
     };
   }
 
@@ -127,28 +135,33 @@ public record Tenant(int number, long created, long authorizationSequence, int k
 
   /** This record with another tenant key current since the entry at {@code sequence}. */
   private Tenant withKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorizationSequence, epoch, cipherEpoch, firstSequence, sequence, sequence, 0, lifecycle);
+    return new Tenant(number, created, authorizationSequence, epoch, cipherEpoch, firstSequence, sequence, sequence, 0,
+        lifecycle);
   }
 
   /** This record with another cipher key current since the entry at {@code sequence}. */
   private Tenant withCipherKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorizationSequence, keyEpoch, epoch, firstSequence, sequence, rotationSequence, reencryptedUpTo,
+    return new Tenant(number, created, authorizationSequence, keyEpoch, epoch, firstSequence, sequence,
+        rotationSequence, reencryptedUpTo,
         lifecycle);
   }
 
   /** This record with all payloads up to {@code upTo} under the current key, by the entry at {@code sequence}. */
   private Tenant withReencrypted(long upTo, long sequence) {
-    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence, upTo, lifecycle);
+    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence,
+        rotationSequence, upTo, lifecycle);
   }
 
   /** This record with its permissions changed by the entry at {@code sequence}. */
   public Tenant withAuthorization(long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, lastSequence, rotationSequence, reencryptedUpTo, lifecycle);
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, lastSequence, rotationSequence,
+        reencryptedUpTo, lifecycle);
   }
 
   /** This record with the entry at {@code sequence} as the newest of its stream. */
   private Tenant withLastSequence(long sequence) {
-    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence, reencryptedUpTo,
+    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence,
+        rotationSequence, reencryptedUpTo,
         lifecycle);
   }
 
@@ -157,30 +170,37 @@ public record Tenant(int number, long created, long authorizationSequence, int k
    * its description.
    */
   private Tenant withChanges(TenantSettings changes, boolean isDescribed, long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence, reencryptedUpTo,
-        new Lifecycle(lifecycle.settings.with(changes), isDescribed ? sequence : lifecycle.descriptionSequence, lifecycle.erasureSequence,
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence,
+        reencryptedUpTo,
+        new Lifecycle(lifecycle.settings.with(changes), isDescribed ? sequence : lifecycle.descriptionSequence,
+            lifecycle.erasureSequence,
             lifecycle.clearedUpTo,
             lifecycle.certificateSequence, lifecycle.heldKeyShares));
   }
 
   /** This record, erased by the entry at {@code sequence}. */
   private Tenant withErasure(long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence, reencryptedUpTo,
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence,
+        reencryptedUpTo,
         new Lifecycle(lifecycle.settings, 0, sequence, 0, 0, lifecycle.heldKeyShares));
   }
 
   /** This record with its keys rewrapped by the entry that {@code heldKeyShares} names. */
   private Tenant withHeldKeyShares(HeldKeyShares heldKeyShares) {
-    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, heldKeyShares.switchSequence, rotationSequence,
+    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence,
+        heldKeyShares.switchSequence, rotationSequence,
         reencryptedUpTo,
-        new Lifecycle(lifecycle.settings, lifecycle.descriptionSequence, lifecycle.erasureSequence, lifecycle.clearedUpTo, lifecycle.certificateSequence,
+        new Lifecycle(lifecycle.settings, lifecycle.descriptionSequence, lifecycle.erasureSequence,
+            lifecycle.clearedUpTo, lifecycle.certificateSequence,
             heldKeyShares));
   }
 
   /** This record with its erasure progress as of the entry at {@code sequence}. */
   private Tenant withCleared(long upTo, long certificateSequence, long sequence) {
-    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence, rotationSequence, reencryptedUpTo,
-        new Lifecycle(lifecycle.settings, 0, lifecycle.erasureSequence, upTo, certificateSequence, lifecycle.heldKeyShares));
+    return new Tenant(number, created, authorizationSequence, keyEpoch, cipherEpoch, firstSequence, sequence,
+        rotationSequence, reencryptedUpTo,
+        new Lifecycle(lifecycle.settings, 0, lifecycle.erasureSequence, upTo, certificateSequence,
+            lifecycle.heldKeyShares));
   }
 
   /** A tenant's lifecycle state. Codes are part of the storage format and never reused. */
@@ -215,11 +235,13 @@ public record Tenant(int number, long created, long authorizationSequence, int k
       out.putLong(rotationSequence).putLong(reencryptedUpTo);
     }
     if (format >= FORMAT_LIFECYCLE) {
-      lifecycle.settings.put(out.putLong(lifecycle.descriptionSequence).putLong(lifecycle.erasureSequence).putLong(lifecycle.clearedUpTo)
-          .putLong(lifecycle.certificateSequence));
+      lifecycle.settings.put(
+          out.putLong(lifecycle.descriptionSequence).putLong(lifecycle.erasureSequence).putLong(lifecycle.clearedUpTo)
+              .putLong(lifecycle.certificateSequence));
     }
     if (format >= FORMAT_HELD_KEY) {
-      out.putLong(lifecycle.heldKeyShares.switchSequence).put((byte) lifecycle.heldKeyShares.shares).put((byte) lifecycle.heldKeyShares.threshold);
+      out.putLong(lifecycle.heldKeyShares.switchSequence).put((byte) lifecycle.heldKeyShares.shares)
+          .put((byte) lifecycle.heldKeyShares.threshold);
     }
     return out.array();
   }
@@ -246,8 +268,9 @@ public record Tenant(int number, long created, long authorizationSequence, int k
     long clearedUpTo = in.getLong();
     long certificateSequence = in.getLong();
     TenantSettings settings = TenantSettings.read(in);
-    return new Lifecycle(settings, descriptionSequence, erasureSequence, clearedUpTo, certificateSequence, format < FORMAT_HELD_KEY
-        ? HeldKeyShares.NONE
-        : new HeldKeyShares(in.getLong(), Byte.toUnsignedInt(in.get()), Byte.toUnsignedInt(in.get())));
+    return new Lifecycle(settings, descriptionSequence, erasureSequence, clearedUpTo, certificateSequence,
+        format < FORMAT_HELD_KEY
+            ? HeldKeyShares.NONE
+            : new HeldKeyShares(in.getLong(), Byte.toUnsignedInt(in.get()), Byte.toUnsignedInt(in.get())));
   }
 }

@@ -27,7 +27,8 @@ public final class TenantDecider {
     return switch (command) {
       case TenantEvent.TenantCreated c -> create(c, log);
       case TenantCommand.RotateTenantKey c ->
-        decideNewKey(log, c.tenant(), tenant -> TenantKeyDecider.rotate(tenant, Cluster.of(log).rootEpoch(), log.keys()));
+        decideNewKey(log, c.tenant(),
+            tenant -> TenantKeyDecider.rotate(tenant, Cluster.of(log).rootEpoch(), log.keys()));
       case TenantCommand.RotateCipherKey c ->
         decideNewKey(log, c.tenant(),
             tenant -> TenantKeyDecider.rotateCipher(tenant, Cluster.of(log).rootEpoch(), log.keys()));
@@ -41,13 +42,15 @@ public final class TenantDecider {
       case TenantEvent.TenantChanged c -> decideForExisting(log, c.tenant(), tenant -> tenant.number() == 0
           ? Decision.refuse(new Refusal.Malformed())
           : Decision.accept(c));
-      case TenantEvent.TenantErased c -> decideForExisting(log, c.tenant(), tenant -> Decision.accept(c, tenant.number() != 0));
+      case TenantEvent.TenantErased c ->
+        decideForExisting(log, c.tenant(), tenant -> Decision.accept(c, tenant.number() != 0));
       case TenantEvent.ErasureStep c -> findTenant(log, c.tenant()).map(tenant -> tenant.state() == Tenant.State.ERASED
           ? ErasureDecider.decide(tenant, c, log)
           : Decision.refuse(new Refusal.Malformed())).orElse(Decision.refuse(new Refusal.TenantUnknown()));
       case TenantCommand.Reencrypt c ->
         decideForExisting(log, c.tenant(), tenant -> TenantKeyDecider.reencrypt(tenant, c, log));
-      case TenantEvent.TenantKeyRetired c -> decideForExisting(log, c.tenant(), tenant -> TenantKeyDecider.retire(tenant, c, log));
+      case TenantEvent.TenantKeyRetired c ->
+        decideForExisting(log, c.tenant(), tenant -> TenantKeyDecider.retire(tenant, c, log));
     };
   }
 
@@ -97,7 +100,8 @@ public final class TenantDecider {
     boolean validKeys = keys.size() == FIRST_KEYS.size();
     for (int i = 0; validKeys && i < keys.size(); i++) {
       WrappedKey.Type type = FIRST_KEYS.get(i);
-      validKeys = isKey(keys.get(i), type, event.number(), type == WrappedKey.Type.NAME ? 0 : TenantMutation.FIRST_EPOCH,
+      validKeys = isKey(keys.get(i), type, event.number(),
+          type == WrappedKey.Type.NAME ? 0 : TenantMutation.FIRST_EPOCH,
           cluster);
     }
     return validKeys || !strict
@@ -119,7 +123,8 @@ public final class TenantDecider {
    * make this fail are of level 3, like such keys.
    */
   static boolean matchesTenantWrapping(Tenant tenant, List<WrappedKey> keys) {
-    return tenant.lifecycle().heldKeyShares().switchSequence() == 0 || keys.stream().allMatch(key -> key.needsTenantHeldKey() == tenant.hasTenantHeldKey());
+    return tenant.lifecycle().heldKeyShares().switchSequence() == 0
+        || keys.stream().allMatch(key -> key.needsTenantHeldKey() == tenant.hasTenantHeldKey());
   }
 
   private static boolean isKey(WrappedKey key, WrappedKey.Type type, int tenant, int epoch, Cluster cluster) {

@@ -226,7 +226,8 @@ public sealed interface TenantEvent extends Event {
       int tenant = in.getInt();
       int shares = Byte.toUnsignedInt(in.get());
       int threshold = Byte.toUnsignedInt(in.get());
-      return new TenantKeysMoved(tenant, threshold, Fields.readBytes(in, shares == 0 ? 0 : 32), Fields.readHashes(in, shares),
+      return new TenantKeysMoved(tenant, threshold, Fields.readBytes(in, shares == 0 ? 0 : 32),
+          Fields.readHashes(in, shares),
           Fields.readNumbers(in));
     }
   }

@@ -33,14 +33,16 @@ public final class TenantKeyDecider {
     int epoch = tenant.keyEpoch() + 1;
     return tenant.isReencrypting()
         ? Decision.refuse(new Refusal.NothingNew())
-        : acceptNextKey(new TenantEvent.TenantKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.TENANT, tenant, epoch,
+        : acceptNextKey(new TenantEvent.TenantKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.TENANT, tenant,
+            epoch,
             rootEpoch);
   }
 
   /** Makes a new cipher key current. Older keys are all kept, since clients hold their ciphertexts. */
   static Decision rotateCipher(Tenant tenant, int rootEpoch, List<WrappedKey> keys) {
     int epoch = tenant.cipherEpoch() + 1;
-    return acceptNextKey(new TenantEvent.CipherKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.CIPHER, tenant, epoch,
+    return acceptNextKey(new TenantEvent.CipherKeyRotated(tenant.number(), epoch), keys, WrappedKey.Type.CIPHER, tenant,
+        epoch,
         rootEpoch);
   }
 

@@ -237,7 +237,8 @@ class ReplicaStateHashTest {
   /** A valid proposal whose command body is replaced with these bytes. */
   private static byte[] withBody(StoreFixture f, byte[] body) {
     try {
-      var proposal = io.spike.store.proto.Proposal.parseFrom(f.store.controlProposals().requestStateComparison(NONE)).toBuilder();
+      var proposal = io.spike.store.proto.Proposal.parseFrom(f.store.controlProposals().requestStateComparison(NONE))
+          .toBuilder();
       proposal.getCommandsBuilder(0).setRecordStateRoot(io.spike.store.proto.RecordStateRoot.parseFrom(body));
       return proposal.build().toByteArray();
     } catch (com.google.protobuf.InvalidProtocolBufferException e) {

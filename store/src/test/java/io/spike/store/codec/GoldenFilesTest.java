@@ -105,7 +105,8 @@ class GoldenFilesTest {
         Tenant::encode,
         Tenant::decode);
     head("head-tenant-3-erased", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0,
-        new Tenant.Lifecycle(TenantSettings.NONE, 0, 13, 14, 15, Tenant.HeldKeyShares.NONE)), Tenant::encode, Tenant::decode);
+        new Tenant.Lifecycle(TenantSettings.NONE, 0, 13, 14, 15, Tenant.HeldKeyShares.NONE)), Tenant::encode,
+        Tenant::decode);
     head("head-tenant-4", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, new Tenant.Lifecycle(TenantSettings.NONE, 0, 0, 0, 0,
         new Tenant.HeldKeyShares(16, 5, 3))), Tenant::encode, Tenant::decode);
     head("head-use", new Usage(1, 2, 3, 4), Usage::encode, Usage::decode);
@@ -137,8 +138,10 @@ class GoldenFilesTest {
   }
 
   private static Header header(EntryKind kind) {
-    return new Header(0x0101, 0x0202, 0x0303, 0x0404, kind, BlindedName.of(filled(16, 0xa1)), BlindedName.of(filled(16, 0xa2)),
-        BlindedName.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a, 0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e,
+    return new Header(0x0101, 0x0202, 0x0303, 0x0404, kind, BlindedName.of(filled(16, 0xa1)),
+        BlindedName.of(filled(16, 0xa2)),
+        BlindedName.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a, 0x0b0b, 0x0c0c, 0x0d0d,
+        0x0e0e,
         0x0f0f, 0x1010, List.of(0x1111, 0x1212),
         List.of(new PayloadInfo(PayloadType.DESCRIPTOR, 0x140, filled(32, 0xc1)),
             new PayloadInfo(PayloadType.REQUEST, 0x80, filled(32, 0xc2))));

@@ -183,7 +183,8 @@ class GoldenProposalsTest {
         TenantKeys keys = new TenantKeys(0, cluster, 1, key, SecretBytes.copyOf(filled(32, 4)))) {
       Proposal encrypted = ProposalReader
           .decode(ByteString.copyFrom(ProposalEncrypter.encrypt(root, root::wrap, keys, EncryptionContext.EMPTY,
-              new Caller("spiffe://a", "rule", ""), "request", new ProposalEncrypter.ValidityBounds(1, 0, 0), List.of(mutation))))
+              new Caller("spiffe://a", "rule", ""), "request", new ProposalEncrypter.ValidityBounds(1, 0, 0),
+              List.of(mutation))))
           .orElseThrow();
       EncryptedCommand command = encrypted.commands().getFirst();
       EncryptedPayload part = command.payload(PayloadType.VALUE).orElseThrow();
@@ -195,7 +196,8 @@ class GoldenProposalsTest {
   }
 
   private static Proposal proposal(Command command) {
-    return new Proposal(0x0101, BlindedName.of(filled(16, 0xa1)), BlindedName.of(filled(16, 0xa2)), 0x0202, 0x0303, 0x0404,
+    return new Proposal(0x0101, BlindedName.of(filled(16, 0xa1)), BlindedName.of(filled(16, 0xa2)), 0x0202, 0x0303,
+        0x0404,
         0x0505, List.of(new EncryptedCommand(command, BlindedName.of(filled(16, 0xa3)), 0x0606, List.of(0x0707, 0x0808),
             List.of(part(PayloadType.DESCRIPTOR, 3), part(PayloadType.REQUEST, 4)))));
   }

@@ -73,8 +73,10 @@ class LogEntryLayoutTest {
   private static Entry entry() {
     List<PayloadInfo> parts = List.of(new PayloadInfo(PayloadType.DESCRIPTOR, 0x140, filled(32, 0xc1)),
         new PayloadInfo(PayloadType.VALUE, 0x200, filled(32, 0xc2)));
-    Header header = new Header(0x0101, 0x0202, 0x0303, 0x0404, EntryKind.SECRET_WRITTEN, BlindedName.of(filled(16, 0xa1)),
-        BlindedName.of(filled(16, 0xa2)), BlindedName.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a,
+    Header header = new Header(0x0101, 0x0202, 0x0303, 0x0404, EntryKind.SECRET_WRITTEN,
+        BlindedName.of(filled(16, 0xa1)),
+        BlindedName.of(filled(16, 0xa2)), BlindedName.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909,
+        0x0a0a,
         0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e, 0x0f0f, 0x1010, List.of(0x1111, 0x1212), parts);
     return new Entry(header, new SecretEvent.SecretWritten(7, List.of(0x1313L)));
   }

@@ -184,11 +184,13 @@ class AuditIndexTest {
     recordAccesses(0, read(APP, "db", 1, 8));
     for (int i = 0; i < 2; i++) {
       awaitIndex();
-      assertThat(index.newReader().usesOf("db")).extracting(use -> use.newestRecord().access().actor() + use.count() + " "
-          + use.firstTime() + " " + (use.newestRecord().isRead() ? use.newestRecord().position().time() : 0))
+      assertThat(index.newReader().usesOf("db"))
+          .extracting(use -> use.newestRecord().access().actor() + use.count() + " "
+              + use.firstTime() + " " + (use.newestRecord().isRead() ? use.newestRecord().position().time() : 0))
           .containsExactlyInAnyOrder(APP + "3 5 9", OTHER + "1 7 7",
               StoreFixture.ALICE.spiffeId() + "1 " + written + " 0");
-      assertThat(index.newReader().uses(filter(null, APP, "", ""), null, 100).uses()).extracting(SecretUseSummary::count)
+      assertThat(index.newReader().uses(filter(null, APP, "", ""), null, 100).uses())
+          .extracting(SecretUseSummary::count)
           .containsExactly(3L);
       assertThat(index.newReader().newestRecordPerIdentity(0)).hasSize(3);
       assertThat(index.newReader().lastGrantTime(0, READER)).isEqualTo(9);
@@ -274,7 +276,8 @@ class AuditIndexTest {
     toLevel3();
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     List<IndexDatabase.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USES_TABLE)).stream()
-        .filter(row -> row.key()[0] == Totals.USES_TABLE || SecondaryIndex.tenant(Objects.requireNonNull(row.value())) == pepsi)
+        .filter(row -> row.key()[0] == Totals.USES_TABLE
+            || SecondaryIndex.tenant(Objects.requireNonNull(row.value())) == pepsi)
         .toList();
     assertThat(rows).hasSize(2);
     for (IndexDatabase.Row row : rows) {
@@ -305,7 +308,8 @@ class AuditIndexTest {
     f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(31).toNanos();
     f.put(0, "other", "{}");
-    f.accept(f.store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS), List.of(entry),
+    f.accept(f.store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS),
+        List.of(entry),
         StoreFixture.ALICE));
   }
 
@@ -379,7 +383,8 @@ class AuditIndexTest {
     List<Long> times = new ArrayList<>();
     IndexedRecord.@Nullable Position after = null;
     do {
-      after = index.newReader().scan(filter, after, page, record -> !record.isRead() || times.add(record.access().time()));
+      after = index.newReader().scan(filter, after, page,
+          record -> !record.isRead() || times.add(record.access().time()));
     } while (after != null);
     return times;
   }

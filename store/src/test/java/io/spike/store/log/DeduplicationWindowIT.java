@@ -30,7 +30,8 @@ class DeduplicationWindowIT {
       long sequence = 0;
       for (int batch = 0; batch < 60; batch++) {
         DeduplicationWindow started = window(rows);
-        long stamp = logTime + (random.nextInt(3) == 0 ? DeduplicationWindow.LENGTH_NANOS - random.nextInt(12) : random.nextInt(4));
+        long stamp = logTime
+            + (random.nextInt(3) == 0 ? DeduplicationWindow.LENGTH_NANOS - random.nextInt(12) : random.nextInt(4));
         running.beginBatch();
         started.beginBatch();
         List<byte[]> added = new ArrayList<>();

@@ -99,7 +99,9 @@ class HostileEntriesIT {
             // These entries cause many later proposals to be rejected.
             continue;
           }
-          f.clock += random.nextInt(30) == 0 ? PruneDecider.HISTORY_PERIOD_NANOS : 2 * CheckpointDecider.MIN_INTERVAL_NANOS;
+          f.clock += random.nextInt(30) == 0
+              ? PruneDecider.HISTORY_PERIOD_NANOS
+              : 2 * CheckpointDecider.MIN_INTERVAL_NANOS;
           byte[] proposal = hostile.next(kind, random.nextBoolean() ? steady : target, f.clock);
           if (f.apply(proposal).getFirst() instanceof Outcome.Accepted) {
             ACCEPTED.add(kind);
@@ -160,7 +162,8 @@ class HostileEntriesIT {
     assertThat(store.secrets().paths("", store.state())).contains("tenants/steady/steady");
     assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store.secrets()::value))
         .map(value -> new String(value, StandardCharsets.UTF_8)).contains("{\"a\":1}");
-    assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.READ)).map(ActivePolicy::name)
+    assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.READ))
+        .map(ActivePolicy::name)
         .contains("steady");
     assertThat(store.policies().findAllowingPolicy(CALLER, "tenants/steady/steady", Permission.WRITE)).isEmpty();
   }

@@ -123,7 +123,8 @@ final class HostileProposals implements AutoCloseable {
     List<EncryptedCommand> encrypted = IntStream.range(0, commands)
         .mapToObj(ordinal -> encrypted(kind, tenantKeys, request, ordinal)).toList();
     return new Proposal(of, tenantKeys.blindActor("spiffe://spike.ist/hostile"), request,
-        control ? 0 : clock + FIVE_MINUTES, control ? 0 : state.authorizationSequence(of), control ? 0 : state.authorizationSequence(0),
+        control ? 0 : clock + FIVE_MINUTES, control ? 0 : state.authorizationSequence(of),
+        control ? 0 : state.authorizationSequence(0),
         cluster().rootEpoch(), encrypted).encode();
   }
 
@@ -201,7 +202,8 @@ final class HostileProposals implements AutoCloseable {
   private Command removal() {
     int of = random.nextBoolean() ? target : 1;
     RetentionState.RecordKind which = RetentionState.RecordKind.of(1 + random.nextInt(2));
-    List<Long> entries = LongStream.rangeClosed(store.log().retention(of).removedUpTo(which) + 1, store.state().sequence())
+    List<Long> entries = LongStream
+        .rangeClosed(store.log().retention(of).removedUpTo(which) + 1, store.state().sequence())
         .filter(sequence -> {
           Header header = store.log().requireEntry(sequence).header();
           return header.tenant() == of && which.isStoredIn(header.kind());

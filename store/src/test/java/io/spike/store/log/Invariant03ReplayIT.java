@@ -175,8 +175,9 @@ class Invariant03ReplayIT {
             random.nextBoolean() ? Optional.empty() : Optional.of(ScrubRange.first(1 + random.nextInt(1000)))));
       }
       if (random.nextInt(4) == 0) {
-        proposals.add(f.store.accessRecords().buildProposal(random.nextBoolean() ? 0 : pepsi, StoreFixture.ALICE, "nexus-1",
-            1 + i / 20, 1 + random.nextInt(30), List.of(new byte[1], new byte[2])));
+        proposals
+            .add(f.store.accessRecords().buildProposal(random.nextBoolean() ? 0 : pepsi, StoreFixture.ALICE, "nexus-1",
+                1 + i / 20, 1 + random.nextInt(30), List.of(new byte[1], new byte[2])));
       }
       f.apply(proposals.toArray(byte[][]::new));
       if (random.nextInt(10) == 0) {

@@ -50,7 +50,8 @@ class Invariant10PermissionsAtCommitTest {
 
   private static byte[] encrypt(StoreFixture f, int tenant, String request, LogState authorizedBy,
       Mutation... mutations) {
-    return f.store.requestProposals().encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
+    return f.store.requestProposals().encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy,
+        List.of(mutations));
   }
 
   private static Header header(StoreFixture f, Outcome.Accepted accepted) {
@@ -70,7 +71,8 @@ class Invariant10PermissionsAtCommitTest {
 
       Outcome.Accepted reauthorized = f.accept(encrypt(f, pepsi, "r", now, write("a", "{}")));
       assertThat(reauthorized.duplicate()).isFalse();
-      assertThat(header(f, reauthorized).tenantAuthorization()).isEqualTo(now.authorizationSequence(pepsi)).isPositive();
+      assertThat(header(f, reauthorized).tenantAuthorization()).isEqualTo(now.authorizationSequence(pepsi))
+          .isPositive();
       assertThat(header(f, reauthorized).systemAuthorization()).isEqualTo(now.authorizationSequence(0)).isPositive();
     }
   }
@@ -82,7 +84,8 @@ class Invariant10PermissionsAtCommitTest {
       LogState now = f.store.state();
       Map<Integer, Tenant> without = new HashMap<>(now.tenants());
       without.remove(0);
-      LogState older = new LogState(now.raftPosition(), now.sequence(), now.logTime(), now.root(), now.cluster(), without,
+      LogState older = new LogState(now.raftPosition(), now.sequence(), now.logTime(), now.root(), now.cluster(),
+          without,
           now.keyRowCount(), now.lastPermissionChange());
       for (int tenant : new int[]{0, pepsi}) {
         assertThat(f.apply(encrypt(f, tenant, "r" + tenant, older, write("a", "{}")))).first()
@@ -183,7 +186,8 @@ class Invariant10PermissionsAtCommitTest {
           }
           default -> f.put(tenant, "p", "{}");
         }
-        expected.forEach((number, sequence) -> assertThat(f.store.state().authorizationSequence(number)).isEqualTo(sequence));
+        expected.forEach(
+            (number, sequence) -> assertThat(f.store.state().authorizationSequence(number)).isEqualTo(sequence));
       }
       assertEntriesRecordCurrentAuthorization(f);
     }
@@ -264,7 +268,8 @@ class Invariant10PermissionsAtCommitTest {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
       watch.set(step -> seen.add(
-          f.store.policies().activePolicies(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
+          f.store.policies().activePolicies(0).size() + " policies, permissions "
+              + f.store.policies().isUnchangedSince(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskFaultHook.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, permissions false"::equals);

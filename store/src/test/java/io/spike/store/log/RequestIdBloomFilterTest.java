@@ -28,7 +28,8 @@ class RequestIdBloomFilterTest {
   }
 
   private long countNew(long first, long last, long removed) {
-    return LongStream.rangeClosed(first, last).filter(sequence -> requests.isDefinitelyNew(key(sequence), removed)).count();
+    return LongStream.rangeClosed(first, last).filter(sequence -> requests.isDefinitelyNew(key(sequence), removed))
+        .count();
   }
 
   @Test

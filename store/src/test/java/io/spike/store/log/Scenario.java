@@ -169,7 +169,8 @@ final class Scenario {
       encrypted.add(encrypted(command, encrypted.isEmpty()));
     }
     return new Proposal(0, ALICE, new BlindedName(9, ++requests), control ? 0 : clock + FIVE_MINUTES,
-        control || system == null ? 0 : system.authorizationSequence(), control ? 0 : state.authorizationSequence(0), 1, encrypted);
+        control || system == null ? 0 : system.authorizationSequence(), control ? 0 : state.authorizationSequence(0), 1,
+        encrypted);
   }
 
   private EncryptedCommand encrypted(Command command, boolean first) {

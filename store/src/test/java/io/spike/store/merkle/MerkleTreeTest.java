@@ -202,7 +202,8 @@ class MerkleTreeTest {
       assertThat(Proofs.verifyInclusion(root, size, leaf, TreeHash.leaf(new byte[]{2}), path)).isFalse();
     }
     assertThat(medianNanosToVerify(root, size, large.inclusionProof(4_999_999, size))).isLessThan(1_000_000);
-    assertThat(Proofs.verifyConsistency(large.root(7_654_321), 7_654_321, root, size, large.consistencyProof(7_654_321, size)))
+    assertThat(
+        Proofs.verifyConsistency(large.root(7_654_321), 7_654_321, root, size, large.consistencyProof(7_654_321, size)))
         .isTrue();
   }
 

@@ -35,7 +35,9 @@ class TenantExportFormatTest {
             new MovedSecret.Version(versionNumber, 6, State.HIDDEN, Optional.of("{\"a\":\"b\"}".getBytes(UTF_8)), 41,
                 "spiffe://a/b"),
             new MovedSecret.Version(versionNumber + 1, 7, State.GONE, Optional.empty(), 42, "")));
-    return new TenantChunk(new ExportSource("key", "head", new LogPosition(1, 43), 8, "acme", new byte[ExportSource.FILE_ID_BYTES]), 3, true,
+    return new TenantChunk(
+        new ExportSource("key", "head", new LogPosition(1, 43), 8, "acme", new byte[ExportSource.FILE_ID_BYTES]), 3,
+        true,
         new TenantDescription("enterprise", Map.of("team", "a")), new byte[0], List.of(secret),
         List.of(new MovedPolicy("p", new PolicyText("^a$", "^b$", List.of(Permission.READ), PatternForm.FULL))),
         TenantSettings.of(TenantSetting.MAX_SECRETS, 9),

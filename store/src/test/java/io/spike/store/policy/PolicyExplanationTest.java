@@ -66,8 +66,9 @@ class PolicyExplanationTest {
         for (Permission permission : Permission.values()) {
           Explanation explanation = Explanation.of(List.of(set), ALICE, path, permission);
           assertThat(explanation.allowing()).isEqualTo(set.findAllowingPolicy(ALICE, path, permission));
-          explanation.nearMisses().forEach(near -> assertThat(near.policy().findSingleMismatch(ALICE, path, path, permission))
-              .contains(near.mismatch()));
+          explanation.nearMisses()
+              .forEach(near -> assertThat(near.policy().findSingleMismatch(ALICE, path, path, permission))
+                  .contains(near.mismatch()));
         }
       }
     }

@@ -112,7 +112,8 @@ class PolicyLintTest {
           for (String secretPath : secretPaths) {
             for (Permission permission : Permission.values()) {
               assertThat(others.findAllowingPolicy(caller, secretPath, permission).isEmpty()
-                  || ones.findAllowingPolicy(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text())
+                  || ones.findAllowingPolicy(caller, secretPath, permission).isPresent())
+                  .as("%s %s", one.text(), other.text())
                   .isTrue();
             }
           }

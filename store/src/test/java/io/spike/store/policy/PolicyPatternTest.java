@@ -35,8 +35,10 @@ class PolicyPatternTest {
 
   @Test
   void overlongOrDeeplyNestedPatternIsRejected() {
-    assertThat(PolicyPattern.validationError("p", "a".repeat(501), MAX)).isEqualTo("p must be 1 to 500 bytes long, not 501");
-    assertThat(PolicyPattern.validationError("p", "a".repeat(64 << 10), MAX)).startsWith("p must be 1 to 500 bytes long");
+    assertThat(PolicyPattern.validationError("p", "a".repeat(501), MAX))
+        .isEqualTo("p must be 1 to 500 bytes long, not 501");
+    assertThat(PolicyPattern.validationError("p", "a".repeat(64 << 10), MAX))
+        .startsWith("p must be 1 to 500 bytes long");
     assertThat(PolicyPattern.validationError("p", "(".repeat(60) + "a" + ")".repeat(60), MAX))
         .isEqualTo("p must nest groups at most 50 deep, not 60");
     assertThat(PolicyPattern.validationError("p", "(".repeat(10_000) + ")".repeat(10_000), 1 << 20))

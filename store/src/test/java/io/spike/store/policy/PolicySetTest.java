@@ -27,7 +27,8 @@ class PolicySetTest {
   @EnumSource(Permission.class)
   void policyGrantsListedPermissionsAndSuperPermissionImpliesAll(Permission requested) {
     for (Permission named : Permission.values()) {
-      assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).findAllowingPolicy(ALICE, "a", requested).isPresent())
+      assertThat(
+          one("^spiffe://spike\\.ist/alice$", "^a$", named).findAllowingPolicy(ALICE, "a", requested).isPresent())
           .isEqualTo(
               named == requested || named == Permission.SUPER
                   || (named == Permission.WRITE && requested == Permission.PUT));
@@ -37,8 +38,10 @@ class PolicySetTest {
 
   @Test
   void unanchoredPatternsMatchSubstrings() {
-    assertThat(one("spike", "db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ)).isPresent();
-    assertThat(one("spike", "^db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ)).isEmpty();
+    assertThat(one("spike", "db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ))
+        .isPresent();
+    assertThat(one("spike", "^db", Permission.READ).findAllowingPolicy(ALICE, "prod/db/creds", Permission.READ))
+        .isEmpty();
     assertThat(one("alice$", "db", Permission.READ).findAllowingPolicy(ALICE + "2", "db", Permission.READ)).isEmpty();
   }
 
@@ -138,7 +141,8 @@ class PolicySetTest {
         List<ActivePolicy> expected = policies.stream()
             .filter(p -> p.permits(requested) && p.matches(caller, root + inner, inner)).toList();
         assertThat(set.findAllowingPolicy(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
-        set.findAllowingPolicy(caller, root + inner, requested).ifPresent(found -> assertThat(expected).contains(found));
+        set.findAllowingPolicy(caller, root + inner, requested)
+            .ifPresent(found -> assertThat(expected).contains(found));
         assertThat(set.findAllowingPolicy(caller, root + inner, requested))
             .isEqualTo(set.findAllowingPolicy(caller, root + inner, requested));
         allowed += expected.isEmpty() ? 0 : 1;
@@ -159,7 +163,8 @@ class PolicySetTest {
     assertThat(policies.findAllowingPolicy(ALICE, "a", 0, Permission.READ)).isEmpty();
     policies.set(0, policies.of(0, "").with(policy("q", "alice", "^b$", PatternForm.FULL, Permission.READ)));
     assertThat(policies.findAllowingPolicy(ALICE, "b", 0, Permission.READ)).isPresent();
-    assertThat(policies.findAllowingPolicy(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path")
+    assertThat(policies.findAllowingPolicy(ALICE, "b" + "b".repeat(500), 0, Permission.READ))
+        .as("longer than any valid path")
         .isEmpty();
   }
 
@@ -170,7 +175,8 @@ class PolicySetTest {
     policies.set(7, PolicySet.of("pepsi", List.of(policy("own", "bob", "^db$", PatternForm.INNER, Permission.READ))));
     assertThat(policies.findAllowingPolicy(ALICE, "tenants/pepsi/db", 7, Permission.READ)).isPresent();
     assertThat(policies.findAllowingPolicy(ALICE, "tenants/coke/db", 8, Permission.READ)).isPresent();
-    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ)).isPresent();
+    assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/pepsi/db", 7, Permission.READ))
+        .isPresent();
     assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "tenants/coke/db", 8, Permission.READ)).isEmpty();
     assertThat(policies.findAllowingPolicy("spiffe://spike.ist/bob", "db", 0, Permission.READ)).isEmpty();
   }

@@ -35,7 +35,8 @@ class SpiffeIdPatternsTest {
       "^spiffe:\\/\\/a/\\p{Ll}+$ true", "^\\Qspiffe://a.b/c\\E$ true", "^spiffe://a/ true"})
   void onlyExtendedRegexSyntaxRequiresHigherFeatureLevel(String pattern, boolean isNew) {
     assertThat(SpiffeIdPatterns.validationError(pattern)).isNull();
-    assertThat(text(pattern, "^a$").minFeatureLevel()).isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
+    assertThat(text(pattern, "^a$").minFeatureLevel())
+        .isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
   }
 
   @ParameterizedTest
@@ -76,7 +77,8 @@ class SpiffeIdPatternsTest {
       boolean accepted = SpiffeIdPatterns.validationError(pattern) == null;
       for (String id : IDS) {
         boolean found = re2.matcher(id).find();
-        assertThat(set.findAllowingPolicy(id, "db", Permission.READ).isPresent()).as("%s on %s", pattern, id).isEqualTo(found);
+        assertThat(set.findAllowingPolicy(id, "db", Permission.READ).isPresent()).as("%s on %s", pattern, id)
+            .isEqualTo(found);
         assertThat(accepted && re2.matcher(id.substring("spiffe://".length())).find()).as(pattern).isFalse();
         matches += found ? 1 : 0;
         if (accepted && set.findAllowingPolicy(id, ReservedPaths.ACL, Permission.READ).isPresent()) {

@@ -294,8 +294,10 @@ class SecretDeciderTest {
     Decision.Accepted accepted = (Decision.Accepted) decision;
     SecretEvent event = (SecretEvent) accepted.event();
     sequence++;
-    Header header = new Header(1, sequence, secret == null ? 0 : secret.lastSequence(), 0, event.kind(), BlindedName.NONE,
-        BlindedName.NONE, BlindedName.NONE, 0, 1, 1000 + sequence, 0, 0, 0, 0, 1, 1, accepted.version(), accepted.generation(),
+    Header header = new Header(1, sequence, secret == null ? 0 : secret.lastSequence(), 0, event.kind(),
+        BlindedName.NONE,
+        BlindedName.NONE, BlindedName.NONE, 0, 1, 1000 + sequence, 0, 0, 0, 0, 1, 1, accepted.version(),
+        accepted.generation(),
         0, List.of(), List.of());
     secret = Secret.evolve(secret, header, event);
   }

@@ -142,7 +142,8 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Encrypts mutations under the given request ID. */
   public byte[] encrypt(int tenant, String requestId, Mutation... mutations) {
-    return store.requestProposals().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
+    return store.requestProposals().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(),
+        List.of(mutations));
   }
 
   /** A mutation that writes {@code json} at {@code path}. */

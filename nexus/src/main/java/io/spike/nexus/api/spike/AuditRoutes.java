@@ -31,7 +31,8 @@ public final class AuditRoutes {
         route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.logPublicKey().map(key -> key + "\n")).servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_PROVE, (call, request) -> proofs.prove(call, request.sequence()))
-            .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null).servedEvenIfNotReady(),
+            .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null)
+            .servedEvenIfNotReady(),
         route(AuditEndpoints.AUDIT_SPAN,
             (call, request) -> proofs.proveSpan(call, request.first(), request.last(), request.support()))
             .validatedBy(AuditRoutes::validationError),

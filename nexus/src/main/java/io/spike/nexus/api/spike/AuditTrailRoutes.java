@@ -51,7 +51,8 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, UnusedItemReport unused, TenantLifecycle tenants,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, UnusedItemReport unused,
+      TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(

@@ -21,7 +21,8 @@ public final class BackupRoutes {
           return Responses.octets(new HttpResponse.StreamedBody(saved.value().length(), saved.value().bytes()),
               saved.position());
         }),
-        rawRoute(OperatorEndpoints.RESTORE_BACKUP, (call, chunk) -> Responses.emptySuccess(backups.restoreChunk(call, chunk)))
+        rawRoute(OperatorEndpoints.RESTORE_BACKUP,
+            (call, chunk) -> Responses.emptySuccess(backups.restoreChunk(call, chunk)))
             .authorizedBeforeBodyOn(Routes.BACKUP_RESTORE).servedEvenIfNotReady());
   }
 }

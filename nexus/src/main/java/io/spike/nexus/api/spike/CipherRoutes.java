@@ -52,9 +52,11 @@ public final class CipherRoutes {
     CipherRoutes routes = new CipherRoutes(cipher, keyImport);
     CipherStreams streams = new CipherStreams(cipher);
     return List.of(
-        route(CipherEndpoints.ENCRYPT, routes::encrypt).authorizedOn(ReservedPaths.CIPHER).validatedBy(routes::validationError),
+        route(CipherEndpoints.ENCRYPT, routes::encrypt).authorizedOn(ReservedPaths.CIPHER)
+            .validatedBy(routes::validationError),
         streams.encryptRoute(),
-        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).authorizedOn(ReservedPaths.CIPHER).validatedBy(routes::validationError)
+        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).authorizedOn(ReservedPaths.CIPHER)
+            .validatedBy(routes::validationError)
             .authorizedBeforeBodyOn(ReservedPaths.CIPHER),
         streams.decryptRoute(),
         route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).validatedBy(CipherRoutes::validationError));

@@ -95,13 +95,15 @@ final class CipherStreams {
           + Byte.toUnsignedInt(blob[0]) + ": expected " + CipherFormat.VERSION + " or " + CipherFormat.VERSION_OF_0_8);
     }
     if (blob.length < CipherFormat.HEAD_BYTES) {
-      return Responses.plainTextBadRequest("crypto_failed_to_read_nonce", "the ciphertext is truncated: its nonce is incomplete");
+      return Responses.plainTextBadRequest("crypto_failed_to_read_nonce",
+          "the ciphertext is truncated: its nonce is incomplete");
     }
     if (blob.length > MAX_BUFFERED_BYTES) {
       Result<Optional<Blob>> decrypted = cipher.decrypt(call, fullBody(blob, 1, body));
       return decrypted.value()
           .map(
-              large -> Responses.octets(new HttpResponse.StreamedBody(large.length(), large.bytes()), decrypted.position()))
+              large -> Responses.octets(new HttpResponse.StreamedBody(large.length(), large.bytes()),
+                  decrypted.position()))
           .orElseGet(CipherStreams::decryptionFailed);
     }
     call.restartDeadline();

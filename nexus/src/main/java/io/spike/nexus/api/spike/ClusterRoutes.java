@@ -50,11 +50,13 @@ public final class ClusterRoutes {
         route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.logState().position()))
             .servedEvenIfNotReady(),
         route(OperatorEndpoints.MEMBERS,
-            (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.logState().position())).servedEvenIfNotReady(),
+            (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.logState().position()))
+            .servedEvenIfNotReady(),
         memberRoute(OperatorEndpoints.ADD_MEMBER, members::add),
         memberRoute(OperatorEndpoints.REMOVE_MEMBER, members::remove),
         memberRoute(OperatorEndpoints.OPERATOR_TRANSFER, members::transferLeadership),
         rawRoute(OperatorEndpoints.HEALTH, (_, _) -> Responses.json(Health.httpStatus(node),
-            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.logState().position())).servedEvenIfNotReady());
+            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.logState().position()))
+            .servedEvenIfNotReady());
   }
 }

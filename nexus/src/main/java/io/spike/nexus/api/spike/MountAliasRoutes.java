@@ -25,7 +25,8 @@ public final class MountAliasRoutes {
             (call, request) -> aliases
                 .put(call, request.tenant(), request.path(), request.folder(), request.createOnly(), request.dryRun())
                 .map(changed -> new PutMountAnswer(changed, null)))
-            .authorizedOn(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())),
+            .authorizedOn(request -> resource(request.tenant()))
+            .validatedBy(request -> validationError(request.tenant())),
         route(MountEndpoints.LIST_MOUNTS,
             (call, request) -> aliases.list(call, request.tenant()).map(MountAliasRoutes::response))
             .authorizedOn(request -> resource(request.tenant()))
@@ -34,7 +35,8 @@ public final class MountAliasRoutes {
         route(MountEndpoints.DELETE_MOUNT,
             (call, request) -> new Result<>(new EmptyAnswer(null),
                 aliases.delete(call, request.tenant(), request.path())))
-            .authorizedOn(request -> resource(request.tenant())).validatedBy(request -> validationError(request.tenant())));
+            .authorizedOn(request -> resource(request.tenant()))
+            .validatedBy(request -> validationError(request.tenant())));
   }
 
   private static String resource(String tenant) {

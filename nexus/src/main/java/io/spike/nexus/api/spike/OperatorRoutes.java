@@ -53,11 +53,15 @@ public final class OperatorRoutes {
     OperatorRoutes routes = new OperatorRoutes(recovery, keys, verification);
     return List.of(
         rawRoute(OperatorEndpoints.OPERATOR_RECOVER, (call, _) -> routes.recover(call)).servedEvenIfNotReady(),
-        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).validatedBy(routes::validationError).servedEvenIfNotReady(),
-        rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.emptySuccess(sealing.seal(call))).servedEvenIfNotReady(),
-        rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.emptySuccess(sealing.unseal(call))).servedEvenIfNotReady(),
+        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).validatedBy(routes::validationError)
+            .servedEvenIfNotReady(),
+        rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.emptySuccess(sealing.seal(call)))
+            .servedEvenIfNotReady(),
+        rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.emptySuccess(sealing.unseal(call)))
+            .servedEvenIfNotReady(),
         route(OperatorEndpoints.OPERATOR_ROTATE, routes::rotate).validatedBy(OperatorRoutes::validationError),
-        route(OperatorEndpoints.VERIFY, routes::verify).validatedBy(OperatorRoutes::validationError).servedEvenIfNotReady());
+        route(OperatorEndpoints.VERIFY, routes::verify).validatedBy(OperatorRoutes::validationError)
+            .servedEvenIfNotReady());
   }
 
   private HttpResponse recover(Call call) throws Exception {

@@ -76,7 +76,8 @@ public final class PolicyCheckRoutes {
   }
 
   private Result<ExplainAnswer> explain(Call call, ExplainRequest request) throws Exception {
-    Result<PolicyChecks.ExplainedDecision> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
+    Result<PolicyChecks.ExplainedDecision> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()),
+        request.path(),
         Permission.ofWireName(request.action()).orElseThrow());
     return new Result<>(response(explained.value().decision(),
         explained.value().explanation(), explained.position().clusterEpoch()), explained.position());
@@ -92,7 +93,8 @@ public final class PolicyCheckRoutes {
       case AuthorizationDecision.Denied(String rule, boolean always) -> new ExplainAnswer(false, rule, null, always
           ? List.of()
           : explanation.nearMisses().stream()
-              .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description())).toList(),
+              .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description()))
+              .toList(),
           null);
     };
   }

@@ -39,11 +39,13 @@ public final class PolicyRoutes {
   public static List<SpikeRoute<?>> of(Policies policies) {
     PolicyRoutes routes = new PolicyRoutes(policies);
     return List.of(
-        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).authorizedOn(ReservedPaths.ACL).auditedAs(PutPolicyRequest::name)
+        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).authorizedOn(ReservedPaths.ACL)
+            .auditedAs(PutPolicyRequest::name)
             .validatedBy(request -> draft(request).validationError()),
         route(PolicyEndpoints.GET_POLICY, routes::get).authorizedOn(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
-        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).authorizedOn(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
+        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).authorizedOn(ReservedPaths.ACL)
+            .auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.LIST_POLICIES, routes::list).authorizedOn(ReservedPaths.ACL),
         route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)
@@ -100,7 +102,8 @@ public final class PolicyRoutes {
     long epoch = page.position().clusterEpoch();
     List<PolicyHistoryAnswer.Change> changes = page.value().changes().stream()
         .map(change -> new PolicyHistoryAnswer.Change(change.revision().version(), change.revision().deleted(),
-            new Position(epoch, change.revision().sequence()), Clocks.instant(change.revision().time()), change.actor()))
+            new Position(epoch, change.revision().sequence()), Clocks.instant(change.revision().time()),
+            change.actor()))
         .toList();
     return new Result<>(new PolicyHistoryAnswer(changes, page.value().next(), null), page.position());
   }

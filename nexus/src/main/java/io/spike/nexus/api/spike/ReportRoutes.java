@@ -33,7 +33,8 @@ public final class ReportRoutes {
     ReportRoutes routes = new ReportRoutes(reports);
     return List.of(
         route(AuditEndpoints.AUDIT_DIFF, routes::diff).validatedBy(ReportRoutes::validationError),
-        route(AuditEndpoints.AUDIT_WHY, (call, request) -> reports.denialExplainer().explainDenial(call, request.reference()))
+        route(AuditEndpoints.AUDIT_WHY,
+            (call, request) -> reports.denialExplainer().explainDenial(call, request.reference()))
             .validatedBy(request -> request.reference().isEmpty() ? "reference must not be empty" : null),
         route(PolicyEndpoints.SIMULATE_POLICIES, routes::simulate).validatedBy(ReportRoutes::validationError));
   }
@@ -68,7 +69,8 @@ public final class ReportRoutes {
   }
 
   private Result<SimulateAnswer> simulate(Call call, SimulateRequest request) throws Exception {
-    PolicySimulation.Change change = new PolicySimulation.Change(request.policies().stream().map(PolicyRoutes::draft).toList(),
+    PolicySimulation.Change change = new PolicySimulation.Change(
+        request.policies().stream().map(PolicyRoutes::draft).toList(),
         request.deleted());
     return reports.simulation().run(call, change, request.since(), request.after());
   }

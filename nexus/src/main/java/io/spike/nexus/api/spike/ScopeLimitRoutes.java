@@ -30,9 +30,11 @@ public final class ScopeLimitRoutes {
             (call, request) -> scopeLimits
                 .change(call, request.name(), request.part(), TenantRoutes.settings(request.limits()))
                 .map(scope -> response(List.of(scope))))
-            .authorizedOn(Routes.TENANTS).auditedAs(ScopeLimitRoutes::scopePath).validatedBy(ScopeLimitRoutes::validationError),
+            .authorizedOn(Routes.TENANTS).auditedAs(ScopeLimitRoutes::scopePath)
+            .validatedBy(ScopeLimitRoutes::validationError),
         route(TenantEndpoints.LIST_SCOPES,
-            (call, request) -> scopeLimits.list(call, request.name()).map(ScopeLimitRoutes::response)).authorizedOn(Routes.TENANTS)
+            (call, request) -> scopeLimits.list(call, request.name()).map(ScopeLimitRoutes::response))
+            .authorizedOn(Routes.TENANTS)
             .auditedAs(TenantPartRequest::name));
   }
 
@@ -53,14 +55,16 @@ public final class ScopeLimitRoutes {
       return "limits must contain at least one limit";
     }
     String limits = TenantRoutes.validationError(request.limits());
-    return limits != null || SUPPORTED_LIMITS.stream().map(TenantLimit::wire).toList().containsAll(request.limits().keySet())
-        ? limits
-        : "a scope supports only these limits: "
-            + SUPPORTED_LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "));
+    return limits != null
+        || SUPPORTED_LIMITS.stream().map(TenantLimit::wire).toList().containsAll(request.limits().keySet())
+            ? limits
+            : "a scope supports only these limits: "
+                + SUPPORTED_LIMITS.stream().map(TenantLimit::wire).collect(Collectors.joining(", "));
   }
 
   private static TenantPartsAnswer response(List<StoredScopes.Scope> scopes) {
     return new TenantPartsAnswer(scopes.stream().map(scope -> new TenantPartsAnswer.Part(scope.folder(),
-        TenantRoutes.limits(scope.limits()), TenantRoutes.usageByLimit(scope.usage(), SUPPORTED_LIMITS))).toList(), null);
+        TenantRoutes.limits(scope.limits()), TenantRoutes.usageByLimit(scope.usage(), SUPPORTED_LIMITS))).toList(),
+        null);
   }
 }

@@ -63,7 +63,8 @@ public final class SecretEditRoutes {
         routes.versionChangeRoute(SecretEndpoints.DESTROY_VERSIONS, Action.DESTROY));
   }
 
-  private SpikeRoute<RemoveVersionsRequest> versionChangeRoute(Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
+  private SpikeRoute<RemoveVersionsRequest> versionChangeRoute(
+      Endpoint<RemoveVersionsRequest, RemoveVersionsAnswer> endpoint,
       Action action) {
     return route(endpoint, (call, request) -> {
       Result<Long> current = secrets.changeVersions(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
@@ -106,7 +107,8 @@ public final class SecretEditRoutes {
     RawJson data = RawJson.of(Objects.requireNonNull(request.data()));
     Map<String, RawJson> members = data.members();
     if (!request.patch()) {
-      return response(call, path, replaceAllValues(call, path, data.bytes(), request.cas()), members.keySet(), List.of());
+      return response(call, path, replaceAllValues(call, path, data.bytes(), request.cas()), members.keySet(),
+          List.of());
     }
     Result<SecretService.VersionWithMetadata> written = secrets.patch(call, path, VersionSelection.CURRENT,
         json -> requireSizeLimit(RawJson.of(json).patched(data)),
@@ -117,7 +119,8 @@ public final class SecretEditRoutes {
   }
 
   /** @param keys those of the new version; null for a patch, which loses only the keys that it removes */
-  private Result<WriteSecretAnswer> response(Call call, TenantPath path, Result<SecretService.VersionWithMetadata> written,
+  private Result<WriteSecretAnswer> response(Call call, TenantPath path,
+      Result<SecretService.VersionWithMetadata> written,
       @Nullable Set<String> keys, List<String> removedKeys) throws Exception {
     SecretState.Version version = written.value().version();
     try (SecretValue replaced = secrets.valuesReplacedBy(call, path, version)) {
@@ -140,7 +143,8 @@ public final class SecretEditRoutes {
   }
 
   /** Wipes {@code json}. */
-  private Result<SecretService.VersionWithMetadata> replaceAllValues(Call call, TenantPath path, byte[] json, OptionalLong cas)
+  private Result<SecretService.VersionWithMetadata> replaceAllValues(Call call, TenantPath path, byte[] json,
+      OptionalLong cas)
       throws Exception {
     try {
       return secrets.write(call, path, VersionSelection.CURRENT, requireSizeLimit(json), cas);

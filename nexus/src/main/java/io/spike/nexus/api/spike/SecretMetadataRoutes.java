@@ -54,7 +54,8 @@ public final class SecretMetadataRoutes {
     return secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT, 0).map(described -> {
       MetadataFields secretMetadata = described.secret().metadata();
       long lifetime = secretMetadata.lifetime(Long.MAX_VALUE);
-      return new ReadMetadataResponse(described.secret().currentVersionNumber(), described.secret().selectedVersionNumber(VersionSelection.NEWEST),
+      return new ReadMetadataResponse(described.secret().currentVersionNumber(),
+          described.secret().selectedVersionNumber(VersionSelection.NEWEST),
           new SecretSettings(secretMetadata.maxVersions(),
               secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata()),
           described.secret().info(request.path()), null);

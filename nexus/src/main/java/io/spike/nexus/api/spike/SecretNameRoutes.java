@@ -44,7 +44,8 @@ public final class SecretNameRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
-        route(SecretEndpoints.SECRET_NAMES, routes::listNames).authorizedOn(ReservedPaths.SECRETS).auditedAs(ListNamesRequest::prefix)
+        route(SecretEndpoints.SECRET_NAMES, routes::listNames).authorizedOn(ReservedPaths.SECRETS)
+            .auditedAs(ListNamesRequest::prefix)
             .validatedBy(request -> limitError(request.limit())),
         route(SecretEndpoints.SECRET_DETAILS, routes::details).authorizedOn(GetSecretRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())));

@@ -68,7 +68,8 @@ public final class SecretRoutes {
         route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).authorizedOn(ReservedPaths.SECRETS),
         route(SecretEndpoints.METADATA, routes::metadata).authorizedOn(GetSecretRequest::path)
             .validatedBy(SecretRoutes::validationError),
-        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion).authorizedOn(ImportRequest::path)
+        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion)
+            .authorizedOn(ImportRequest::path)
             .validatedBy(ImportRequest::validationError));
   }
 
@@ -136,7 +137,8 @@ public final class SecretRoutes {
       versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
           version.isReadable() ? null : Clocks.instant(deleted)));
     }
-    SecretMetadata metadata = new SecretMetadata(secret.currentVersionNumber(), secret.oldestVersionNumber(), Clocks.instant(secret.createdTime()),
+    SecretMetadata metadata = new SecretMetadata(secret.currentVersionNumber(), secret.oldestVersionNumber(),
+        Clocks.instant(secret.createdTime()),
         Clocks.instant(secret.updatedTime()), found.value().maxVersions());
     return new Result<>(new SecretMetadataAnswer(versions, metadata, null),
         found.position());

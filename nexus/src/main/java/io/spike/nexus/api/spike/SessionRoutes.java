@@ -55,7 +55,9 @@ public final class SessionRoutes {
             .authenticatedBy(_ -> Optional.empty()),
         SpikeRoute.rawRoute(AuthEndpoints.AUTHORIZE, (_, request) -> routes.authorize(request))
             .authenticatedBy(_ -> Optional.empty()),
-        SpikeRoute.httpRequestRoute(AuthEndpoints.CODE_LOGIN, routes::redeemAuthorizationCode, (_, login) -> routes.login(login))
+        SpikeRoute
+            .httpRequestRoute(AuthEndpoints.CODE_LOGIN, routes::redeemAuthorizationCode,
+                (_, login) -> routes.login(login))
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, (request, _) -> {
           var _ = Route.bodyReader(AuthEndpoints.LOGOUT.requestCodec()::decode).read(request, Map.of());
@@ -86,7 +88,8 @@ public final class SessionRoutes {
         issuer.issuer(), null));
   }
 
-  private Logins.VerifiedLogin redeemAuthorizationCode(HttpRequest request, Map<String, String> variables) throws Exception {
+  private Logins.VerifiedLogin redeemAuthorizationCode(HttpRequest request, Map<String, String> variables)
+      throws Exception {
     CodeLoginRequest login = Route.bodyReader(AuthEndpoints.CODE_LOGIN.requestCodec()::decode).read(request, variables);
     if (login.code().isEmpty() || login.codeVerifier().isEmpty()) {
       throw Failure.badRequest("code and codeVerifier are required");

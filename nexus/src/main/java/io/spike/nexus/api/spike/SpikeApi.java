@@ -49,7 +49,8 @@ public final class SpikeApi implements Api {
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
     for (SpikeRoute<?> route : allRoutes) {
       List<SpikeRoute<?>> candidates = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
-      if (candidates.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.requiresOctetStream()))) {
+      if (candidates.stream()
+          .anyMatch(other -> serves(other, route.method(), route.action(), route.requiresOctetStream()))) {
         throw new IllegalArgumentException(route.method() + " " + route.path() + " is registered twice");
       }
       candidates.add(route);
@@ -121,7 +122,8 @@ public final class SpikeApi implements Api {
   }
 
   private static boolean serves(SpikeRoute<?> route, String method, String action, boolean isOctetStream) {
-    return route.requiresOctetStream() == isOctetStream && route.action().equals(action) && route.method().equals(method);
+    return route.requiresOctetStream() == isOctetStream && route.action().equals(action)
+        && route.method().equals(method);
   }
 
   private static String action(HttpRequest request) {

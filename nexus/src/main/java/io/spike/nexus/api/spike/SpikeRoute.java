@@ -49,7 +49,8 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   /** For a handler that needs more of the HTTP request than its body. */
-  static <Q> SpikeRoute<Q> httpRequestRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source, Route.Handler<Q> handler) {
+  static <Q> SpikeRoute<Q> httpRequestRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source,
+      Route.Handler<Q> handler) {
     return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), handler));
   }
 
@@ -60,7 +61,8 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   /** For a long-lived GET, which reads its query parameters and reserves no memory for a body. */
-  static <Q> SpikeRoute<Q> queryRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source, Route.Handler<Q> handler) {
+  static <Q> SpikeRoute<Q> queryRoute(Endpoint<?, ?> endpoint, Route.RequestReader<Q> source,
+      Route.Handler<Q> handler) {
     return bind(endpoint, new Route<>(operation(endpoint), source, _ -> endpoint.path(), _ -> endpoint.path(),
         _ -> null, handler, null, false, null, true, null));
   }

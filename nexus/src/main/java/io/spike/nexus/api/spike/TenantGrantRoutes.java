@@ -27,7 +27,8 @@ public final class TenantGrantRoutes {
             (call, request) -> response(
                 grants.grantAccess(call, request.name(), request.reason().strip(),
                     Duration.ofSeconds(request.seconds()))))
-            .authorizedOn(Routes.TENANTS).auditedAs(TenantGrantRequest::name).validatedBy(TenantGrantRoutes::validationError),
+            .authorizedOn(Routes.TENANTS).auditedAs(TenantGrantRequest::name)
+            .validatedBy(TenantGrantRoutes::validationError),
         route(TenantEndpoints.LIST_GRANTS, (call, request) -> response(grants.list(call, request.name())))
             .authorizedOn(Routes.TENANTS).auditedAs(TenantGrantRequest::name));
   }

@@ -35,9 +35,11 @@ public final class TenantKeyRoutes {
   public static List<SpikeRoute<?>> of(TenantHeldKeyService keys, TenantLifecycle lifecycle) {
     TenantKeyRoutes routes = new TenantKeyRoutes(keys, lifecycle);
     return List.of(
-        route(TenantEndpoints.HOLD_TENANT_KEY, routes::switchToTenantHeldKey).authorizedOn(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+        route(TenantEndpoints.HOLD_TENANT_KEY, routes::switchToTenantHeldKey).authorizedOn(Routes.TENANTS)
+            .auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::shareSetError),
-        route(TenantEndpoints.RETURN_TENANT_KEY, routes::switchToRootKey).authorizedOn(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+        route(TenantEndpoints.RETURN_TENANT_KEY, routes::switchToRootKey).authorizedOn(Routes.TENANTS)
+            .auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::validationError),
         route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).authorizedOn(Routes.TENANTS)
             .auditedAs(TenantKeyRequest::name)
@@ -70,7 +72,8 @@ public final class TenantKeyRoutes {
   }
 
   private Result<TenantAnswer> switchToTenantHeldKey(Call call, TenantKeyRequest request) throws Exception {
-    keys.switchToTenantHeldKey(call, request.name(), Math.toIntExact(request.threshold()), List.copyOf(shards(request).values()));
+    keys.switchToTenantHeldKey(call, request.name(), Math.toIntExact(request.threshold()),
+        List.copyOf(shards(request).values()));
     return tenantResponse(call, request.name());
   }
 

@@ -45,10 +45,13 @@ public final class TenantMoveRoutes {
   public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
     TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
     return List.of(
-        route(TenantEndpoints.TENANT_RESTORE, routes::restore).authorizedOn(request -> TenantRestore.representativePath(request.path()))
+        route(TenantEndpoints.TENANT_RESTORE, routes::restore)
+            .authorizedOn(request -> TenantRestore.representativePath(request.path()))
             .auditedAs(TenantRestoreRequest::path).validatedBy(TenantMoveRoutes::validationError),
-        route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n")).servedEvenIfNotReady(),
-        route(TenantEndpoints.TENANT_EXPORT, routes::export).authorizedOn(request -> TenantRestore.representativePath(tenantPathPrefix(request)))
+        route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n"))
+            .servedEvenIfNotReady(),
+        route(TenantEndpoints.TENANT_EXPORT, routes::export)
+            .authorizedOn(request -> TenantRestore.representativePath(tenantPathPrefix(request)))
             .auditedAs(TenantMoveRoutes::tenantPathPrefix).validatedBy(TenantMoveRoutes::validationError),
         route(TenantEndpoints.TENANT_IMPORT, routes::importChunk).authorizedOn(Routes.TENANTS)
             .validatedBy(request -> request.part() == null ? "part is required" : null));
@@ -75,7 +78,8 @@ public final class TenantMoveRoutes {
         request.after());
     return new Result<>(new TenantExportAnswer(chunk.value().encrypted(),
         chunk.value().next(), chunk.value().secrets(), chunk.value().versions(),
-        chunk.value().omissions().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason())).toList(),
+        chunk.value().omissions().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason()))
+            .toList(),
         null), chunk.position());
   }
 
@@ -120,7 +124,8 @@ public final class TenantMoveRoutes {
     Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Request(request.path(),
         AsOf.parse(request.to()), position(request.seen()), request.after(), request.dryRun()));
     return new Result<>(new TenantRestoreAnswer(position(page.value().to()),
-        position(page.value().concurrencyBaseline()), page.value().changes(), page.value().nextPath(), null), page.position());
+        position(page.value().concurrencyBaseline()), page.value().changes(), page.value().nextPath(), null),
+        page.position());
   }
 
   private static Position position(LogPosition position) {

@@ -67,9 +67,11 @@ public final class TypedSecretRoutes {
   private static @Nullable String validationError(WriteTypedRequest request) {
     return request.attributes() == null
         ? "attributes must be a JSON object"
-        : Stream.of(SecretPaths.validationError(request.path()), AttributeRules.check(request.path(), request.attributes()),
-            AttributeRules.time("creationTimestamp", request.creationTimestamp()),
-            AttributeRules.time("lastUpdated", request.lastUpdated())).filter(Objects::nonNull).findFirst()
+        : Stream
+            .of(SecretPaths.validationError(request.path()), AttributeRules.check(request.path(), request.attributes()),
+                AttributeRules.time("creationTimestamp", request.creationTimestamp()),
+                AttributeRules.time("lastUpdated", request.lastUpdated()))
+            .filter(Objects::nonNull).findFirst()
             .orElse(null);
   }
 

@@ -39,7 +39,8 @@ public final class WatchRoutes {
     return List.of(SpikeRoute.queryRoute(SecretEndpoints.WATCH,
         (request, _) -> new WatchRequest(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
             request.query("include").orElse(""), request.query("since").orElse("")),
-        new WatchRoutes(watches)::watch).authorizedOn(WatchRoutes::auditSubject).validatedBy(WatchRoutes::validationError));
+        new WatchRoutes(watches)::watch).authorizedOn(WatchRoutes::auditSubject)
+        .validatedBy(WatchRoutes::validationError));
   }
 
   private static String auditSubject(WatchRequest request) {
@@ -83,7 +84,8 @@ public final class WatchRoutes {
   }
 
   private HttpResponse watch(Call call, WatchRequest request) throws Exception {
-    Result<Watch> watch = watches.watch(call, request.path(), parseFrom(request), parseInclude(request), parseSince(request));
+    Result<Watch> watch = watches.watch(call, request.path(), parseFrom(request), parseInclude(request),
+        parseSince(request));
     return Responses.jsonLines(new JsonLinesStream<>(watch.value(), WatchCodecs.LINE) {
       @Override
       List<WatchLine> nextItems() throws Exception {

@@ -16,16 +16,18 @@ final class AuthMethodRoutes {
   private AuthMethodRoutes() {}
 
   static Map<String, Map<String, Route<?>>> of(Issuers issuers) {
-    return Map.of("sys/auth", Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, (call, request) -> {
-      SortedMap<String, String> descriptions = new TreeMap<>();
-      BUILT_IN.forEach(name -> descriptions.put(name, ""));
-      issuers.visibleNames(call, request.namespace()).forEach(name -> descriptions.put(name, "SPIKE trusted issuer"));
-      return VaultEnvelope.dataAndTopLevel(call, request,
-          out -> descriptions.forEach((name, description) -> out.name(name + "/")
-              .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
-              .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
-              .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
-              .name("max_lease_ttl").number(0).endObject().endObject()));
-    })));
+    return Map.of("sys/auth",
+        Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, (call, request) -> {
+          SortedMap<String, String> descriptions = new TreeMap<>();
+          BUILT_IN.forEach(name -> descriptions.put(name, ""));
+          issuers.visibleNames(call, request.namespace())
+              .forEach(name -> descriptions.put(name, "SPIKE trusted issuer"));
+          return VaultEnvelope.dataAndTopLevel(call, request,
+              out -> descriptions.forEach((name, description) -> out.name(name + "/")
+                  .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
+                  .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
+                  .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
+                  .name("max_lease_ttl").number(0).endObject().endObject()));
+        })));
   }
 }

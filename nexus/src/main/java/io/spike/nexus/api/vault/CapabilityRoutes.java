@@ -104,7 +104,8 @@ final class CapabilityRoutes {
     return capabilities.isEmpty() ? List.of("deny") : capabilities.stream().sorted().toList();
   }
 
-  private static void addIfAllowed(List<String> capabilities, boolean canRead, boolean canWrite, String... capabilityNames) {
+  private static void addIfAllowed(List<String> capabilities, boolean canRead, boolean canWrite,
+      String... capabilityNames) {
     Stream.of(capabilityNames).filter(word -> word.equals("read") ? canRead : canWrite).forEach(capabilities::add);
   }
 }

@@ -55,8 +55,9 @@ final class LoginRoutes {
         (call, request) -> routes.lookup(call, request, ownToken(request)));
     Route<?> renew = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.renew(call, request, requiredToken(request)));
-    Route<?> renewSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE, (call, request) -> routes.renew(call, request,
-        ownToken(request).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
+    Route<?> renewSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
+        (call, request) -> routes.renew(call, request,
+            ownToken(request).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
     Route<?> revoke = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
         (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
     Route<?> revokeSelf = VaultRequest.anyCallerRoute(Operation.TOKEN_CHANGE,
@@ -165,7 +166,8 @@ final class LoginRoutes {
     Token token = found.get();
     long creationTtl = seconds(tokens.creationTtl(tokenText.get()));
     return VaultEnvelope.data(call, request, null, out -> {
-      writeLookup(out, tokenText.get(), token.id().toString(), type(token), seconds(token.expiresAt() - now()), creationTtl,
+      writeLookup(out, tokenText.get(), token.id().toString(), type(token), seconds(token.expiresAt() - now()),
+          creationTtl,
           SecretRoutes.formatTime(token.expiresAt()), token.renewable());
       out.name("path").string(loginPath(token.login()));
       out.name("explicit_max_ttl")

@@ -51,13 +51,15 @@ final class MetadataRoutes {
             "POST", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::write),
             "PATCH", VaultRequest.secretRoute(Operation.SECRET_METADATA_UPDATE, routes::patch),
             "DELETE", VaultRequest.secretRoute(Operation.SECRET_DESTROY,
-                (call, request) -> VaultEnvelope.emptySuccess(call, request, secrets.remove(call, request.secretPath()))),
+                (call, request) -> VaultEnvelope.emptySuccess(call, request,
+                    secrets.remove(call, request.secretPath()))),
             "LIST", list,
             "SCAN", scan),
         "metadata", Map.of("LIST", list, "SCAN", scan),
         "metadata/", Map.of("LIST", list, "SCAN", scan),
         "config", Map.of(
-            "GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, index.requireIndexReached(routes::readConfig)),
+            "GET",
+            VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, index.requireIndexReached(routes::readConfig)),
             "POST", VaultRequest.tenantRoute(Operation.TENANT_DEFAULTS_UPDATE, routes::writeConfig)));
   }
 
@@ -76,7 +78,8 @@ final class MetadataRoutes {
       out.name("delete_version_after").string(Durations.format(secretMetadata.lifetime(Long.MAX_VALUE)))
           .name("max_versions").number(secretMetadata.maxVersions())
           .name("oldest_version").number(first > 1 ? first : 0).name("updated_time")
-          .string(SecretRoutes.formatTime(versions.isEmpty() ? secretMetadata.updated() : versions.getLast().stored().created()))
+          .string(SecretRoutes
+              .formatTime(versions.isEmpty() ? secretMetadata.updated() : versions.getLast().stored().created()))
           .name("versions").beginObject();
       for (SecretState.Version version : versions) {
         out.name(Long.toString(version.number())).beginObject()
@@ -113,7 +116,8 @@ final class MetadataRoutes {
     if (isCasMandated) {
       request.warn(CAS_MANDATED_WARNING);
     }
-    MetadataRules.credentialWarning(change.apply(MetadataFields.NONE).customMetadata().keySet()).ifPresent(request::warn);
+    MetadataRules.credentialWarning(change.apply(MetadataFields.NONE).customMetadata().keySet())
+        .ifPresent(request::warn);
     return VaultEnvelope.emptySuccess(call, request,
         secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, requestDigest(request)));
   }

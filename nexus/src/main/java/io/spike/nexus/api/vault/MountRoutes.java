@@ -38,7 +38,8 @@ final class MountRoutes {
     return Map.of(
         "sys/internal/ui/mounts/{path...}",
         Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::preflight)),
-        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::listForUi)),
+        "sys/internal/ui/mounts",
+        Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::listForUi)),
         "sys/mounts", Map.of("GET", mounts),
         "sys/mounts/{path...}", Map.of(
             "GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::read),
@@ -85,7 +86,8 @@ final class MountRoutes {
   private HttpResponse preflight(Call call, VaultRequest request) throws Exception {
     Optional<String> found = findMount(call, request);
     return (found.isPresent() ? found : findMountWithNamespacePrefix(call, request))
-        .map(mount -> VaultEnvelope.data(call, request, null, out -> writeMountFields(out.name("path").string(mount), mount)))
+        .map(mount -> VaultEnvelope.data(call, request, null,
+            out -> writeMountFields(out.name("path").string(mount), mount)))
         .orElseGet(() -> VaultFailures.error(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + request.path() + "/\""));
@@ -98,7 +100,8 @@ final class MountRoutes {
     }
     return mount.isPresent() && isTune(request, mount.get())
         ? VaultEnvelope.dataAndTopLevel(call, request,
-            out -> out.name("default_lease_ttl").number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS)
+            out -> out.name("default_lease_ttl").number(LEASE_TTL_SECONDS).name("max_lease_ttl")
+                .number(LEASE_TTL_SECONDS)
                 .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
                 .name("version").string("2").endObject())
         : badRequest("No secret engine mount at " + request.path().replaceFirst("/tune$", "") + "/");
@@ -160,6 +163,7 @@ final class MountRoutes {
         .string(uuid).name("plugin_version").string("")
         .name("running_plugin_version").string("v0.20.0+builtin").name("running_sha256").string("")
         .name("deprecation_status").string("supported").name("config").beginObject().name("default_lease_ttl")
-        .number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS).name("force_no_cache").bool(false).endObject();
+        .number(LEASE_TTL_SECONDS).name("max_lease_ttl").number(LEASE_TTL_SECONDS).name("force_no_cache").bool(false)
+        .endObject();
   }
 }

@@ -60,7 +60,8 @@ final class SecretRoutes {
         "destroy/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_DESTROY, Action.DESTROY)));
   }
 
-  private HttpResponse changeVersions(Call call, VaultRequest request, Action action, List<Long> versions) throws Exception {
+  private HttpResponse changeVersions(Call call, VaultRequest request, Action action, List<Long> versions)
+      throws Exception {
     return VaultEnvelope.emptySuccess(call, request,
         secrets.changeVersions(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions))
             .position());
@@ -89,7 +90,8 @@ final class SecretRoutes {
   }
 
   /** An unreadable version is a 404 whose body gives the reason. */
-  private static HttpResponse response(Call call, VaultRequest request, LogPosition position, SecretService.VersionWithMetadata found,
+  private static HttpResponse response(Call call, VaultRequest request, LogPosition position,
+      SecretService.VersionWithMetadata found,
       String name,
       @Nullable RawJson data) {
     return VaultEnvelope.data(found.value() == null ? 404 : 200, call, request, position, out -> {
@@ -99,7 +101,8 @@ final class SecretRoutes {
     });
   }
 
-  private static void writeVersionMetadata(JsonOutput out, SortedMap<String, String> customMetadata, SecretState.Version version) {
+  private static void writeVersionMetadata(JsonOutput out, SortedMap<String, String> customMetadata,
+      SecretState.Version version) {
     out.name("created_time").string(formatTime(version.stored().created())).name("custom_metadata");
     writeCustomMetadata(out, customMetadata);
     out.name("deletion_time").string(deletionTime(version)).name("destroyed").bool(version.isDestroyed())
@@ -133,7 +136,9 @@ final class SecretRoutes {
         request.queryNumber("version"));
     try (SecretService.VersionWithMetadata secret = found.value()) {
       return response(call, request, found.position(), secret, "subkeys",
-          secret.value() == null ? null : keysWithoutValues(RawJson.of(secret.value().json()), depth == 0 ? -1 : depth));
+          secret.value() == null
+              ? null
+              : keysWithoutValues(RawJson.of(secret.value().json()), depth == 0 ? -1 : depth));
     }
   }
 
@@ -191,7 +196,8 @@ final class SecretRoutes {
     }
   }
 
-  private static HttpResponse writeResponse(Call call, VaultRequest request, Result<SecretService.VersionWithMetadata> result) {
+  private static HttpResponse writeResponse(Call call, VaultRequest request,
+      Result<SecretService.VersionWithMetadata> result) {
     SecretService.VersionWithMetadata written = result.value();
     String warning = AttributeRules.validityWarning(written.metadata().attributes(), Instant.now());
     if (!warning.isEmpty()) {
@@ -207,14 +213,15 @@ final class SecretRoutes {
       return refusal.get();
     }
     RawJson patch = data(request);
-    Result<SecretService.VersionWithMetadata> result = secrets.patch(call, request.secretPath(), VersionSelection.NEWEST, old -> {
-      byte[] json = RawJson.of(old).patched(patch);
-      if (json.length > Limits.MAX_VALUE_BYTES) {
-        Crypto.wipe(json);
-        throw VaultFailures.TOO_LARGE;
-      }
-      return json;
-    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), parseCas(request));
+    Result<SecretService.VersionWithMetadata> result = secrets.patch(call, request.secretPath(),
+        VersionSelection.NEWEST, old -> {
+          byte[] json = RawJson.of(old).patched(patch);
+          if (json.length > Limits.MAX_VALUE_BYTES) {
+            Crypto.wipe(json);
+            throw VaultFailures.TOO_LARGE;
+          }
+          return json;
+        }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), parseCas(request));
     SecretService.VersionWithMetadata written = result.value();
     return !written.version().isReadable()
         ? VaultEnvelope.data(404, call, request, result.position(),

@@ -31,10 +31,13 @@ final class StatusRoutes {
     Route<?> health = statusRoute((_, request) -> routes.health(request));
     return Map.of(
         "sys/health", Map.of("GET", health, "HEAD", health),
-        "sys/seal-status", Map.of("GET", statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200, routes::writeSealStatus))),
-        "sys/leader", Map.of("GET", statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200, routes::writeLeaderStatus))),
+        "sys/seal-status",
+        Map.of("GET", statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200, routes::writeSealStatus))),
+        "sys/leader",
+        Map.of("GET", statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200, routes::writeLeaderStatus))),
         "sys/init", Map.of("GET",
-            statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200, out -> out.name("initialized").bool(routes.isInitialized()))),
+            statusRoute((_, _) -> VaultEnvelope.withoutEnvelope(200,
+                out -> out.name("initialized").bool(routes.isInitialized()))),
             "POST", statusRoute((_, _) -> VaultFailures.error(400, "api_bad_request",
                 "initialization through this API is not supported: run 'spike bootstrap'"))));
   }

@@ -81,7 +81,8 @@ final class TokenParameters {
   static void warnIfCapped(VaultRequest request, String parameterName, long requested, long granted) {
     if (seconds(requested) > seconds(granted)) {
       request.warn(
-          parameterName + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
+          parameterName + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted)
+              + "\"; "
               + parameterName + " value is capped accordingly");
     }
   }

@@ -46,7 +46,8 @@ enum UnsupportedRoutes {
 
   /** The fallback route for an unmatched path. */
   static Route<?> route(String path) {
-    UnsupportedRoutes feature = List.of(values()).stream().filter(each -> each.matches(path)).findFirst().orElse(ENGINES);
+    UnsupportedRoutes feature = List.of(values()).stream().filter(each -> each.matches(path)).findFirst()
+        .orElse(ENGINES);
     return VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
         (call, _) -> feature.rejectionResponse(path, call.principal().has(Role.SUPERUSER)));
   }

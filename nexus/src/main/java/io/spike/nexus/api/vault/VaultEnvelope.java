@@ -22,7 +22,8 @@ final class VaultEnvelope {
     return data(200, call, request, position, data);
   }
 
-  static HttpResponse data(int status, Call call, VaultRequest request, @Nullable LogPosition position, FieldWriter data) {
+  static HttpResponse data(int status, Call call, VaultRequest request, @Nullable LogPosition position,
+      FieldWriter data) {
     JsonOutput out = begin(call).name("data").beginObject();
     data.accept(out);
     return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());

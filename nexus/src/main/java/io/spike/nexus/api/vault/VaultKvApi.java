@@ -44,7 +44,8 @@ public final class VaultKvApi implements Api {
   private static final String ROOT = "/v1/";
   /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
   private static final String SPIKE_SDK_PATH = "/v1/auth/initialization";
-  private static final Set<String> UNAUTHENTICATED_PATHS = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
+  private static final Set<String> UNAUTHENTICATED_PATHS = Set.of("sys/health", "sys/seal-status", "sys/leader",
+      "sys/init");
   private static final String NAMESPACE_HEADER = "X-Vault-Namespace";
   private static final String WRAP_TTL_HEADER = "X-Vault-Wrap-TTL";
   private static final Set<String> TRUE_VALUES = Set.of("1", "t", "T", "TRUE", "true", "True");
@@ -108,7 +109,9 @@ public final class VaultKvApi implements Api {
       requireReady(notReady);
       return webhook.find(request, namespace);
     }
-    Optional<RouteMatch<?>> login = method(request).equals("POST") ? issuerLogin.find(namespace, path) : Optional.empty();
+    Optional<RouteMatch<?>> login = method(request).equals("POST")
+        ? issuerLogin.find(namespace, path)
+        : Optional.empty();
     if (login.isPresent()) {
       return login.get();
     }
@@ -124,7 +127,8 @@ public final class VaultKvApi implements Api {
   }
 
   private static boolean needsAlias(HttpRequest request, NamespacedPath address) {
-    return !ExternalSecretsWebhook.handlesPath(request.path()) && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment(address.path));
+    return !ExternalSecretsWebhook.handlesPath(request.path())
+        && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment(address.path));
   }
 
   private RouteMatch<?> matchAliasPath(HttpRequest request, String path) {
@@ -136,7 +140,9 @@ public final class VaultKvApi implements Api {
       }
       MountResolver.ResolvedAlias alias = found.get();
       return AliasPaths.prependAliasFolder(
-          match(request, new NamespacedPath(alias.tenant(), MountRoutes.DEFAULT_MOUNT + alias.remainingPath()), Optional.empty()), alias);
+          match(request, new NamespacedPath(alias.tenant(), MountRoutes.DEFAULT_MOUNT + alias.remainingPath()),
+              Optional.empty()),
+          alias);
     });
   }
 
@@ -171,7 +177,9 @@ public final class VaultKvApi implements Api {
 
     /** Status and login paths need no prior authentication. */
     RouteMatch<?> match(Route<?> route, Map<String, String> variables) {
-      Route<?> chosen = UNAUTHENTICATED_PATHS.contains(path) || LoginRoutes.isLogin(path) ? route.withoutAuthentication() : route;
+      Route<?> chosen = UNAUTHENTICATED_PATHS.contains(path) || LoginRoutes.isLogin(path)
+          ? route.withoutAuthentication()
+          : route;
       return new RouteMatch<>(chosen, variables);
     }
   }
@@ -187,11 +195,13 @@ public final class VaultKvApi implements Api {
     String namespace = isWebhook ? ExternalSecretsWebhook.tenant(request) : namespace(request);
     String firstSegment = firstSegment(path);
     if (!isWebhook && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment)
-        && MountRules.BUILT_IN_MOUNTS.contains(firstSegment(path.substring(Math.min(path.length(), firstSegment.length() + 1))))) {
+        && MountRules.BUILT_IN_MOUNTS
+            .contains(firstSegment(path.substring(Math.min(path.length(), firstSegment.length() + 1))))) {
       path = path.substring(firstSegment.length() + 1);
       namespace = namespace.isEmpty() ? firstSegment : namespace + "/" + firstSegment;
     }
-    return new NamespacedPath(namespace.isEmpty() && canReadTokens ? authenticator.restrictedTenant(request) : namespace, path);
+    return new NamespacedPath(
+        namespace.isEmpty() && canReadTokens ? authenticator.restrictedTenant(request) : namespace, path);
   }
 
   @Override
@@ -256,7 +266,9 @@ public final class VaultKvApi implements Api {
    */
   @Override
   public ReadMode readMode(Operation operation, HttpRequest request) throws Failure {
-    return needsAlias(request, parseNamespacedPath(request, false)) ? new ReadMode(Consistency.LOCAL, null) : ReadMode.DEFAULT;
+    return needsAlias(request, parseNamespacedPath(request, false))
+        ? new ReadMode(Consistency.LOCAL, null)
+        : ReadMode.DEFAULT;
   }
 
   @Override
@@ -276,7 +288,8 @@ public final class VaultKvApi implements Api {
 
   @Override
   public void addHeaders(HttpResponse response, ResponseContext origin, BiConsumer<String, String> add) {
-    add.accept(VaultIndexCheck.HEADER, new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
+    add.accept(VaultIndexCheck.HEADER,
+        new Position(origin.position().clusterEpoch(), origin.position().sequence()).toString());
     add.accept(Headers.REQUEST_ID, origin.requestId());
     add.accept("Strict-Transport-Security", "max-age=31536000; includeSubDomains");
     if (response.status() == 503) {
