@@ -32,8 +32,9 @@ import java.util.function.Supplier;
 public final class AccessRecordCrypto {
 
   private static final int SYSTEM = 0;
-  /** Prefix of a pending record: which key decrypts it. */
+  /** First byte of a pending record, which says what decrypts it: here the tenant's name key, which never rotates. */
   private static final byte BY_NAME_KEY = 1;
+  /** The key pair whose public half lets a sealed node encrypt what it can decrypt only once unsealed. */
   private static final byte BY_SEAL_TIME_KEY = 2;
 
   private final LogStore log;
@@ -131,7 +132,7 @@ public final class AccessRecordCrypto {
   /**
    * Builds the control proposal that stores a tenant's access records.
    *
-   * @param caller this node, with the reason as policy
+   * @param caller this node; its {@code policy} field holds the reason for the audit record
    * @param node the node's name
    * @param processStart identifies the node's process start
    * @param firstNumber number of the first record; the others are consecutive

@@ -46,7 +46,10 @@ public final class Backups {
     this.unsealed = unsealed;
   }
 
-  /** Whether backups are possible yet: the log must be able to record the start of a new cluster epoch. */
+  /**
+   * Whether backups are possible yet: the log must be able to record the start of a new cluster epoch, which each
+   * restore begins.
+   */
   public boolean isSupported() {
     return log.state().requireCluster().featureLevel() >= FeatureLevel.CLUSTER_EPOCHS;
   }
@@ -77,7 +80,7 @@ public final class Backups {
     }
   }
 
-  /** Replica comparison also pins rows, for a few seconds. */
+  /** Retries while the only database snapshot is in use, as it is for a few seconds when replicas compare rows. */
   private LogCopy copy() throws InterruptedException {
     while (true) {
       Optional<LogCopy> copy = log.copy();

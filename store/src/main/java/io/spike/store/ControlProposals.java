@@ -29,7 +29,8 @@ import java.util.Optional;
 
 /**
  * Builds the Raft proposals that nodes submit to run the cluster, such as seal, unseal, membership changes and signed
- * checkpoints. Key rotations have their own classes. Thread-safe.
+ * checkpoints. Key rotations have their own classes. A Keeper is a server that holds one Shamir shard of the root key.
+ * Thread-safe.
  *
  * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */
@@ -50,7 +51,10 @@ public final class ControlProposals {
     return encrypt(caller, new ClusterEvent.ShardsDistributed(rootEpoch));
   }
 
-  /** Raises the log's feature level by one; {@code caller} is this node, with the reason as policy. */
+  /**
+   * Raises the log's feature level by one; {@code caller} is this node; its {@code policy} field holds the reason for
+   * the audit record.
+   */
   public byte[] raiseFeatureLevel(Caller caller) {
     return encrypt(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
   }
@@ -97,7 +101,7 @@ public final class ControlProposals {
   /**
    * Signs and records the current Merkle tree head.
    *
-   * @param caller this node, with the reason as policy
+   * @param caller this node; its {@code policy} field holds the reason for the audit record
    * @throws IllegalStateException if the cluster is not initialized or the log key cannot be decrypted
    */
   public byte[] checkpoint(Caller caller) {

@@ -14,8 +14,8 @@ import java.nio.file.Path;
  * One node's store: owns the replicated log and the components that read it and build proposals for it.
  *
  * <p>Thread-safe. Components that need a key throw {@link SealedException} while the store is sealed, and for a tenant
- * that is unsealed in the log but whose keys this node does not have yet. A read is at least as new as any view that
- * {@link #state()} returned before it.
+ * that is unsealed in the log but whose keys this node does not have yet. A read is at least as new as any
+ * {@link LogState} that {@link #state()} returned before it.
  */
 public final class EventStore implements AutoCloseable {
 
@@ -170,7 +170,7 @@ public final class EventStore implements AutoCloseable {
     return metadataLimits;
   }
 
-  /** Scopes that have their own limits. */
+  /** Tenant folders that have their own quotas. */
   public StoredScopes scopes() {
     return scopes;
   }
@@ -200,7 +200,7 @@ public final class EventStore implements AutoCloseable {
     return auditIndex(directory, AuditIndex.PolicyOwners.RECORDS_TENANT);
   }
 
-  /** The newest published view. */
+  /** The log's newest position and in-memory state, as readers see them. */
   public LogState state() {
     return log.state();
   }

@@ -74,9 +74,10 @@ public final class ExpiredRecords {
   }
 
   /**
-   * Builds the control proposal that removes the records of these entries, at most {@link RetentionState#MAX_ENTRIES_PER_REMOVAL}.
+   * Builds the control proposal that removes the records of these entries, at most
+   * {@link RetentionState#MAX_ENTRIES_PER_REMOVAL}.
    *
-   * @param caller this node, with the reason as policy
+   * @param caller this node; its {@code policy} field holds the reason for the audit record
    */
   public byte[] buildRemovalProposal(Category category, List<Long> entries, Caller caller) {
     UnsealedState unsealedState = unsealed.get();

@@ -19,8 +19,8 @@ import java.util.List;
  * @param keys keys of the target tenant
  * @param scopes at least as new as {@code authorizedState}; if a scope is newer, the log rejects what was authorized
  *     before it
- * @param authorizedState the view that the commands were authorized against
- * @param nextTenant the number for a tenant that they create
+ * @param authorizedState the log state that the commands were authorized against
+ * @param nextTenant the number for a tenant that the commands create
  */
 record LiveEncryptionContext(LogStore log, TenantKeys keys, TenantScopes scopes, LogState authorizedState,
     int nextTenant)

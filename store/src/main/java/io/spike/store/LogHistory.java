@@ -37,7 +37,7 @@ public final class LogHistory {
    * The store as of an entry. For a sequence in the middle of a proposal's entries, as of the entry before that
    * proposal.
    *
-   * @param sequence an entry in the current view
+   * @param sequence an entry that this node has applied
    * @throws IllegalArgumentException for any other sequence
    */
   public PointInTimeView asOf(long sequence) {

@@ -75,12 +75,12 @@ public final class PointInTimeView {
     return policies.explain(caller, path, permission, sequence);
   }
 
-  /** The first SPIKE path that began with {@code prefix} and is not before {@code from}. */
+  /** The first full path that began with {@code prefix} and is not before {@code from}. */
   public Optional<String> firstPath(String prefix, String from) {
     return secrets.firstPath(prefix, from, sequence);
   }
 
-  /** SPIKE paths that began with {@code prefix}, sorted as strings. */
+  /** Full paths that began with {@code prefix}, sorted as strings. */
   public List<String> paths(String prefix) {
     return secrets.paths(prefix, sequence);
   }

@@ -60,7 +60,7 @@ public final class PrunableValues {
   /** Identifies a secret. */
   private record SecretId(int tenant, BlindedName stream) {}
 
-  /** A secret's unreadable versions: hidden ones, and dropped ones with the entry that dropped them. */
+  /** A secret's unreadable versions: soft-deleted ones, and dropped ones with the entry that dropped them. */
   private record UnreadableVersions(TreeSet<Long> softDeleted, Map<Long, Long> dropped) {}
 
   /** The newest entry that is at least as old as the history period, in log time; 0 if none. */
@@ -110,7 +110,9 @@ public final class PrunableValues {
     }
   }
 
-  /** Prunes the remaining values. A version that was restored, or hidden again after {@code cutoff}, is not due. */
+  /**
+   * Prunes the remaining values. A version that was restored, or soft-deleted again after {@code cutoff}, is not due.
+   */
   private Optional<Mutation> buildPruneMutation(UnsealedState unsealedState, SecretId secret,
       UnreadableVersions unreadable, long cutoff) {
     Secret head = log.secret(secret.tenant, secret.stream).orElseThrow();

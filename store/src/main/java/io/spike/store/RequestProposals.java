@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encrypts callers' requests into proposals, and finds the entries that they wrote. Thread-safe; throws
- * {@link SealedException} if this node does not have the tenant's keys.
+ * Encrypts callers' requests into Raft proposals, and finds what an earlier request wrote, to recognize a retry.
+ * Thread-safe; throws {@link SealedException} if this node does not have the tenant's keys.
  */
 public final class RequestProposals {
 
@@ -39,7 +39,7 @@ public final class RequestProposals {
    * @param tenant tenant number; 0 for a {@link TenantMutation}
    * @param requestId as the client sent it
    * @param validUntil nanoseconds since 1970
-   * @param authorizedState the view that the mutations were authorized against
+   * @param authorizedState the log state that the mutations were authorized against
    */
   public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedState,
       List<Mutation> mutations) {

@@ -207,7 +207,7 @@ public final class RootRotation {
         "cannot load the share set of root epoch " + Integer.toUnsignedString(rootEpoch) + ": " + failure);
   }
 
-  /** All root epochs, newest first, read from the log's unencrypted facts. */
+  /** All root epochs, newest first, read from the log's unencrypted events. */
   public List<RootEpoch> epochs() {
     List<RootEpoch> epochs = new ArrayList<>();
     for (long sequence = cluster().lastSequence(); sequence != 0;) {

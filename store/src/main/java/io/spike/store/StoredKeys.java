@@ -33,7 +33,7 @@ public final class StoredKeys {
     return unsealing.requireUnsealed().keys().root().key();
   }
 
-  /** The cipher keys of a tenant that this view knows; still owned by the store. */
+  /** The cipher keys of an existing tenant; still owned by the store. */
   public CipherKeys cipherKeys(int tenant) {
     return unsealing.requireUnsealed().keys().cipherKeysOf(tenant)
         .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));

@@ -31,8 +31,10 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Reads and evaluates current and past policies. Thread-safe; throws {@link SealedException} while sealed, or if it
- * needs the policies of a tenant whose keys this node does not have yet.
+ * Reads and evaluates current and past policies. The policies of the system tenant (number 0, run by the operators)
+ * apply to all tenants. A full path starts with {@code tenants/<name>/}, unless it belongs to the system tenant.
+ * Thread-safe; throws {@link SealedException} while sealed, or if it needs the policies of a tenant whose keys this
+ * node does not have yet.
  */
 public final class StoredPolicies {
 
@@ -50,7 +52,7 @@ public final class StoredPolicies {
    * The active policy that grants the permission; empty if none does.
    *
    * @param caller SPIFFE ID
-   * @param path SPIKE path as the caller sent it, valid or not
+   * @param path full path as the caller sent it, valid or not
    */
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
     UnsealedState unsealedState = unsealing.requireUnsealed();
@@ -72,8 +74,8 @@ public final class StoredPolicies {
   }
 
   /**
-   * Checks only the permissions that {@link #findAllowingPolicy} uses for {@code path}: those of the system tenant and of the
-   * path's tenant. A change in another tenant therefore does not force a read to be retried.
+   * Checks only the permissions that {@link #findAllowingPolicy} uses for {@code path}: those of the system tenant and
+   * of the path's tenant. A change in another tenant therefore does not force a read to be retried.
    */
   public boolean isUnchangedSince(LogState view, String path) {
     if (log.hasSamePermissionsAs(view)) {
@@ -98,7 +100,9 @@ public final class StoredPolicies {
     return unsealedState.readTenant(tenant, () -> unsealedState.policies().of(tenant));
   }
 
-  /** Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes. */
+  /**
+   * Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes.
+   */
   public Explanation explain(String caller, String path, Permission permission) {
     int tenant = tenantOf(unsealing.requireUnsealed(), path);
     return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path,

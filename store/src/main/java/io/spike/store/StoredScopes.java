@@ -101,7 +101,7 @@ public final class StoredScopes {
    * The secrets that existed before a scope was created.
    *
    * @param end sequence of the scope's first entry
-   * @param paths SPIKE paths of the secrets in it
+   * @param paths full paths of the secrets in it
    */
   private record ExistingSecrets(String folder, long end, List<String> paths) {}
 

@@ -17,8 +17,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads the current state, values and paths of secrets. Thread-safe; throws {@link SealedException} while sealed, and
- * for a tenant whose keys this node does not have yet. Listings that span tenants omit such a tenant.
+ * Reads the current state, values and paths of secrets. A full path starts with {@code tenants/<name>/}, unless it
+ * belongs to the system tenant. Thread-safe; throws {@link SealedException} while sealed, and for a tenant whose keys
+ * this node does not have yet. Listings that span tenants omit such a tenant.
  */
 public final class StoredSecrets {
 
@@ -58,13 +59,13 @@ public final class StoredSecrets {
     });
   }
 
-  /** SPIKE paths that begin with {@code prefix}, sorted as strings, as of {@code view}. */
+  /** Full paths that begin with {@code prefix}, sorted as strings, as of {@code view}. */
   public List<String> paths(String prefix, LogState view) {
     return paths(prefix, view.sequence());
   }
 
   /**
-   * SPIKE paths that begin with {@code prefix}, sorted as strings, of secrets whose first entry is at or before {@code
+   * Full paths that begin with {@code prefix}, sorted as strings, of secrets whose first entry is at or before {@code
    * upTo}.
    */
   List<String> paths(String prefix, long upTo) {
@@ -72,7 +73,7 @@ public final class StoredSecrets {
   }
 
   /**
-   * The first SPIKE path, as of {@code view}, that begins with {@code prefix} and does not sort before {@code from}.
+   * The first full path, as of {@code view}, that begins with {@code prefix} and does not sort before {@code from}.
    * Does not scan the other secrets.
    */
   public Optional<String> firstPath(String prefix, String from, LogState view) {
@@ -84,7 +85,7 @@ public final class StoredSecrets {
   }
 
   /**
-   * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
+   * Whether {@code condition} holds for any full path that begins with {@code prefix}. Tests paths in order and stops
    * at the first match.
    */
   public boolean hasMatchingPath(String prefix, Predicate<String> condition) {

@@ -54,9 +54,9 @@ public final class TenantChunks {
   }
 
   /**
-   * The origin of the chunks that export a tenant as of an entry.
+   * Describes the source of the chunks that export a tenant as of an entry.
    *
-   * @param sequence an entry in the current view
+   * @param sequence an entry that this node has applied
    * @param fileId {@link ExportSource#FILE_ID_BYTES} bytes, the same for all chunks of one file
    */
   public ExportSource buildExportSource(String tenant, long sequence, byte[] fileId) {
@@ -148,11 +148,11 @@ public final class TenantChunks {
     }
   }
 
-  private static boolean isSigned(ExportSource origin, byte[] text, byte[] signature) {
-    return SignedCheckpoint.parse(origin.checkpoint()).filter(signedHead -> {
+  private static boolean isSigned(ExportSource source, byte[] text, byte[] signature) {
+    return SignedCheckpoint.parse(source.checkpoint()).filter(signedHead -> {
       String name = signedHead.checkpoint().origin();
-      return LogKey.publicKey(name, origin.logKey())
+      return LogKey.publicKey(name, source.logKey())
           .filter(key -> signedHead.isSignedBy(key) && Ed25519.verify(key, text, signature)).isPresent();
-    }).filter(signedHead -> signedHead.checkpoint().size() >= origin.position().sequence()).isPresent();
+    }).filter(signedHead -> signedHead.checkpoint().size() >= source.position().sequence()).isPresent();
   }
 }

@@ -40,7 +40,7 @@ public final class TenantErasure {
   /**
    * Builds the control proposal that removes a tenant's next keys, or the payloads of its next entries.
    *
-   * @param caller this node, with the reason as policy
+   * @param caller this node; its {@code policy} field holds the reason for the audit record
    * @return empty once nothing is left in the state; files may still hold the data
    * @throws SealedException while the store is sealed
    */
@@ -52,7 +52,7 @@ public final class TenantErasure {
     long upTo = Math.min(tenant.lifecycle().erasureSequence(),
         tenant.lifecycle().clearedUpTo() + ErasureDecider.MAX_ENTRIES);
     return Optional
-        .of(encrypter(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
+        .of(proposalBuilder(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }
 
   private Optional<byte[]> proposeKeyRemoval(Tenant tenant, Caller caller) {
@@ -62,8 +62,8 @@ public final class TenantErasure {
       List<WrappedKey> others = keys.stream().filter(key -> !ErasureDecider.isKeyOfTenant(key, tenant.number()))
           .toList();
       if (others.size() < keys.size()) {
-        found[0] = encrypter(tenant, caller, new TenantEvent.TenantKeysErased(tenant.number(), sequence)).keys(others)
-            .encrypt();
+        found[0] = proposalBuilder(tenant, caller, new TenantEvent.TenantKeysErased(tenant.number(), sequence))
+            .keys(others).encrypt();
       }
       return found[0] == null;
     });
@@ -77,16 +77,17 @@ public final class TenantErasure {
    * @param nodes names of all members
    */
   public Optional<byte[]> proposeCertificate(Tenant tenant, Caller caller, Collection<String> nodes) {
-    var erasures = log.purgedSequenceByNode();
-    boolean purged = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.lastSequence());
+    var purgedSequences = log.purgedSequenceByNode();
+    boolean purged = nodes.stream().allMatch(node -> purgedSequences.getOrDefault(node, 0L) >= tenant.lastSequence());
     return purged
         ? Optional.of(
-            encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.lastSequence()))
+            proposalBuilder(tenant, caller,
+                new TenantEvent.TenantErasureCertified(tenant.number(), tenant.lastSequence()))
                 .reason("its keys and values are in no file of " + String.join(", ", nodes)).encrypt())
         : Optional.empty();
   }
 
-  private ControlProposalBuilder encrypter(Tenant tenant, Caller caller, TenantEvent.ErasureStep event) {
+  private ControlProposalBuilder proposalBuilder(Tenant tenant, Caller caller, TenantEvent.ErasureStep event) {
     UnsealedState unsealedState = unsealed.get();
     return new ControlProposalBuilder(unsealedState.keys().root(), SealManager.requireKeys(unsealedState, SYSTEM),
         caller, event)

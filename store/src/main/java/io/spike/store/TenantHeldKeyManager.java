@@ -47,17 +47,17 @@ public final class TenantHeldKeyManager {
    */
   public Mutation switchToTenantHeldKey(int number, String name, ShareCommitments shareSet, SecretBytes key) {
     byte[] clusterId = cluster().clusterId();
-    try (TenantHeldKey holders = new TenantHeldKey(key.duplicate(), clusterId)) {
+    try (TenantHeldKey heldKey = new TenantHeldKey(key.duplicate(), clusterId)) {
       UnsealedState unsealedState = unsealing.requireUnsealed();
       return buildRewrapMutation(number, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId),
           shareSet.stored(),
-          (type, tenant, epoch, plainKey) -> holders.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
+          (type, tenant, epoch, plainKey) -> heldKey.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
     }
   }
 
   /**
-   * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of {@link
-   * #hold}.
+   * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of
+   * {@link #switchToTenantHeldKey}.
    */
   public Mutation switchToRootKey(int number, String name) {
     return buildRewrapMutation(number, name, 0, new byte[0], List.of(),
@@ -138,8 +138,8 @@ public final class TenantHeldKeyManager {
   }
 
   /**
-   * Stages a tenant-held key, until {@link #unstageKey}, so that this node has it as soon as the entry from {@link
-   * #hold} is applied.
+   * Stages a tenant-held key, until {@link #unstageKey}, so that this node has it as soon as the entry from
+   * {@link #switchToTenantHeldKey} is applied.
    *
    * @param key the caller keeps ownership
    */

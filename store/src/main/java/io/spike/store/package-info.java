@@ -1,6 +1,6 @@
 /**
- * The event store: events, deciders and evolvers, envelope encryption, the event log, heads and projections. No
- * networking.
+ * The event store: commands and events, envelope encryption, the event log, the current state of each object, and what
+ * is derived from them. No networking.
  */
 @NullMarked
 package io.spike.store;

@@ -9,8 +9,9 @@ import io.spike.store.proposal.Refusal;
 import java.util.Optional;
 
 /**
- * Accepts or rejects audit commands when they are applied. A node's access records are accepted once each, ordered by
- * process start and record number; records are removed only when they are past their retention. Pure; needs no key.
+ * Accepts or rejects audit commands when they are applied. A node's access records (audit records of served requests)
+ * are accepted once each, ordered by process start and record number; records are removed only when they are past their
+ * retention. Pure; needs no key.
  */
 final class AccessDecider {
 

@@ -21,7 +21,7 @@ import java.util.Map;
  *
  * @param firstNumber number of the first record; the others are consecutive
  * @param seed 32 random bytes from which the salts are derived, not copied
- * @param records at least one, from {@link AccessRecord#encode}, not copied; a record is empty if it was folded into an
+ * @param records at least one, from {@link AccessRecord#encode}, not copied; a record is empty if it was merged into an
  *     earlier one
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

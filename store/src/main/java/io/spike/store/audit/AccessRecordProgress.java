@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * The last access record (audit record of a served request) that the log holds from one node for one tenant, used to
  * reject duplicates. Records are ordered by the node's process start, then by number. Immutable.
  *
- * @param lastSequence sequence of the stream's newest entry, 0 for none
+ * @param lastSequence sequence of the newest log entry with such records, 0 for none
  * @param processStart the newest process start that has records, 0 for none
  * @param highestNumber the highest record number of that start
  */
 public record AccessRecordProgress(long lastSequence, long processStart, long highestNumber) {
 
-  /** Format 1 of subject audit is that of a caller's stream, see {@link AuditHeadCodec}. */
+  /** Format 1 belongs to {@link AuditHeadCodec}, which shares this key space. */
   private static final int FORMAT = 2;
 
   public static final AccessRecordProgress EMPTY = new AccessRecordProgress(0, 0, 0);

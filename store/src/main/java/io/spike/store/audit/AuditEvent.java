@@ -20,7 +20,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Audit events: denials, access records and their retention. Each event is also its own command. */
+/**
+ * Audit events: denied requests, access records (of served requests) and their retention. Each event is also the
+ * command that proposes it.
+ */
 public sealed interface AuditEvent extends Event, Command {
 
   /**
@@ -168,22 +171,22 @@ public sealed interface AuditEvent extends Event, Command {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    fold.putHead(switch (this) {
+  default void evolve(Header header, MutableState state) {
+    state.putHead(switch (this) {
       case AccessDenied _ -> AuditHeadCodec.encode(header.sequence());
       case AccessRecorded e -> AccessRecordProgress.evolve(header, e).encode();
-      case RetentionChanged e -> RetentionState.decodeOrEmpty(fold.head()).apply(header.sequence(), e).encode();
-      case RecordsRemoved e -> RetentionState.decodeOrEmpty(fold.head()).apply(header.sequence(), e).encode();
+      case RetentionChanged e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();
+      case RecordsRemoved e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();
     });
     if (this instanceof RecordsRemoved removed) {
       removed.entries().forEach(entry -> {
         if (removed.records() == RetentionState.RecordKind.ANSWERS) {
-          fold.removeValue(entry);
+          state.removeValue(entry);
         } else {
-          fold.removeDescriptor(entry);
+          state.removeDescriptor(entry);
         }
       });
-      fold.recordRemoval();
+      state.recordRemoval();
     }
   }
 

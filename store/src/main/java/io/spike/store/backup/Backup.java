@@ -6,7 +6,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogPosition;
 
 /**
- * A backup's summary. Arrays are not copied.
+ * A summary of a backup file, returned when one is written or read. Arrays are not copied.
  *
  * @param cluster the cluster state at the time: its identity and which shards unseal it
  * @param position position of the last entry

@@ -41,7 +41,7 @@ public final class BackupFile {
   /** Signs with the log key. */
   public interface Signer {
     /** Signs the tree head. */
-    SignedCheckpoint sign(io.spike.store.checkpoint.Checkpoint signedCheckpoint);
+    SignedCheckpoint sign(io.spike.store.checkpoint.Checkpoint checkpoint);
 
     /** Signs a text, which must be distinguishable from everything else this key signs. */
     byte[] sign(byte[] text);

@@ -5,7 +5,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * The head of the Merkle tree at one size, as C2SP tlog-checkpoint writes it.
+ * The size and root hash of the Merkle tree over the log's entries, in the C2SP tlog-checkpoint format. Once signed, it
+ * lets an auditor detect a rewritten log.
  *
  * @param origin names the log, and the key that signs it
  * @param size leaves that it covers, from 1

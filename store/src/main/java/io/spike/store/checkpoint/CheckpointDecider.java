@@ -52,7 +52,7 @@ public final class CheckpointDecider {
     return log.entry(sequence).orElseThrow().header().kind().subject() == Subject.LOG;
   }
 
-  /** Whether any entry after {@code covered} up to {@code end} is not of the log's own stream. */
+  /** Whether any entry after {@code covered} up to {@code end} is neither a checkpoint nor a state root. */
   public static boolean hasOtherEntries(long covered, long end, LongPredicate isBookkeeping) {
     for (long sequence = covered + 1; sequence <= end; sequence++) {
       if (!isBookkeeping.test(sequence)) {

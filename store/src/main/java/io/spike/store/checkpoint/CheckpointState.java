@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
  * The stored state of the log's checkpoints: the newest signed Merkle tree head and the entry that recorded it.
  * Immutable.
  *
- * @param lastSequence sequence of the stream's newest entry, 0 for none
- * @param treeSize of the newest checkpoint, 0 for none
+ * @param lastSequence sequence of the entry with the newest checkpoint, 0 for none
+ * @param treeSize number of entries covered by the newest checkpoint, 0 for none
  * @param time log time of the entry with the newest checkpoint, nanoseconds since 1970-01-01T00:00:00Z, 0 for none
  * @param checkpoint the newest, as {@link SignedCheckpoint#note} writes it; empty for none
  */

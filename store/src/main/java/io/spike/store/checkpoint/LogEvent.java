@@ -86,21 +86,21 @@ public sealed interface LogEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    byte[] head = fold.head();
+  default void evolve(Header header, MutableState state) {
+    byte[] head = state.head();
     switch (this) {
       case Checkpointed e -> {
         CheckpointState old = head == null ? CheckpointState.EMPTY : CheckpointState.decode(head);
-        fold.putHead(old.evolve(header, e).encode());
+        state.putHead(old.evolve(header, e).encode());
       }
       case StateRootRecorded e -> {
         // Apply takes the root from this same state, so a mismatch can only show up in a replay of the event log.
-        if (e.sequence() != fold.sequence() || !Arrays.equals(e.root(), fold.stateRoot())) {
+        if (e.sequence() != state.sequence() || !Arrays.equals(e.root(), state.stateRoot())) {
           throw new IllegalStateException("entry " + header.sequence() + " records a state root for sequence "
               + e.sequence() + " that does not match the preceding entries");
         }
         StateRootHead old = head == null ? StateRootHead.EMPTY : StateRootHead.decode(head);
-        fold.putHead(old.evolve(header, e).encode());
+        state.putHead(old.evolve(header, e).encode());
       }
     }
   }

@@ -4,7 +4,10 @@ import io.spike.store.entry.ScrubRange;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Encodes and decodes an optional {@link ScrubRange}. Stateless. */
+/**
+ * Encodes and decodes an optional {@link ScrubRange}, the database rows that replicas compare to detect corruption.
+ * Stateless.
+ */
 final class ScrubRangeCodec {
 
   private static final byte NONE = 0;

@@ -13,7 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A checkpoint with the one signature of its log (C2SP signed-note).
+ * A checkpoint (size and root hash of the log's Merkle tree) with the signature of the cluster's log key, in the C2SP
+ * signed-note format.
  *
  * @param checkpoint what is signed; its origin is the key's name
  * @param keyHash 4 bytes, not copied

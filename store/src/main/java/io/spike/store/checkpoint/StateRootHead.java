@@ -14,7 +14,7 @@ import java.util.Optional;
  * Tracks replica comparisons: when the state root (a hash of the state) was last recorded, and how far the scrub, a
  * byte-by-byte comparison of all rows, has progressed. Immutable.
  *
- * @param lastSequence sequence of the stream's newest entry, 0 for none
+ * @param lastSequence sequence of the newest entry that recorded a state root, 0 for none
  * @param time its log time, nanoseconds since 1970-01-01T00:00:00Z, 0 for none
  * @param scrubStartTime log time at which the newest pass of the scrub began, 0 for none
  * @param scrubRange the newest range of that pass

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param largestTenant the largest tenant number assigned
  * @param logPublicKey raw Ed25519
  * @param sealPublicKey raw X25519
- * @param lastSequence sequence of the newest entry of this stream
+ * @param lastSequence sequence of the newest cluster event in the log
  * @param lastRemovalSequence sequence of the newest entry that permanently removed a value or wrapped keys; 0 for none
  * @param sealed whether an operator sealed the cluster, so that no node may hold a key
  * @param recoveryShardsEpoch the latest root epoch for which recovery shards were issued, 0 for none
@@ -95,12 +95,12 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return root.number();
   }
 
-  /** n of the current share set. */
+  /** The number of shards of the current root key. */
   public int shares() {
     return root.shares();
   }
 
-  /** k of the current share set. */
+  /** The number of shards needed to reconstruct the current root key. */
   public int threshold() {
     return root.threshold();
   }
@@ -110,7 +110,7 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
     return root.keyCheck();
   }
 
-  /** Commitments of shards 1..n of the current share set. */
+  /** Commitments of shards 1..The number of shards of the current root key. */
   public List<byte[]> shardCommitments() {
     return root.shardCommitments();
   }
@@ -186,10 +186,10 @@ public record Cluster(byte[] clusterId, RootEpoch root, @Nullable Rotation rotat
   }
 
   /** Records that a tenant with this number was created; the cluster's stream has no entry for that. */
-  public static void addTenant(MutableState fold, int number) {
-    byte[] head = fold.head(Subject.CLUSTER, BlindedName.NONE);
+  public static void addTenant(MutableState state, int number) {
+    byte[] head = state.head(Subject.CLUSTER, BlindedName.NONE);
     Cluster cluster = requireInitialized(head == null ? null : Cluster.decode(head));
-    fold.putHead(Subject.CLUSTER, BlindedName.NONE, cluster.withTenant(number).encode());
+    state.putHead(Subject.CLUSTER, BlindedName.NONE, cluster.withTenant(number).encode());
   }
 
   private Cluster withTenant(int number) {

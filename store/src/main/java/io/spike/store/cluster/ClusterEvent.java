@@ -20,15 +20,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Cluster events: identity, keys, seal and feature level. Each event is also its own command. */
+/**
+ * Log events that change cluster-wide state: identity, root key, seal, membership and feature level. Each event is also
+ * the command that proposes it. A share set is the Shamir shards of one root key; each Keeper, a separate server, holds
+ * one of them.
+ */
 public sealed interface ClusterEvent extends Event, Command {
 
   /**
    * The cluster was initialized.
    *
    * @param clusterId 16 bytes
-   * @param shares n
-   * @param threshold k
+   * @param shares number of shards, n
+   * @param threshold number of shards needed to reconstruct the key, k
    * @param keyCheck 32 bytes, HMAC under a key derived from the root key
    * @param shardCommitments 32 bytes for each of shards 1..n
    * @param logPublicKey raw Ed25519, 32 bytes
@@ -159,8 +163,8 @@ public sealed interface ClusterEvent extends Event, Command {
    * root key wrapped by the other.
    *
    * @param rootEpoch the new epoch
-   * @param shares n
-   * @param threshold k
+   * @param shares number of shards, n
+   * @param threshold number of shards needed to reconstruct the key, k
    * @param keyCheck key-check value of the new root key, 32 bytes
    * @param shardCommitments 32 bytes for each of the new shards 1..n
    * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
@@ -316,19 +320,19 @@ public sealed interface ClusterEvent extends Event, Command {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    byte[] head = fold.head();
+  default void evolve(Header header, MutableState state) {
+    byte[] head = state.head();
     Cluster old = head == null ? null : Cluster.decode(head);
-    fold.putHead(Cluster.evolve(old, header, this, fold.keyRowCount()).encode());
+    state.putHead(Cluster.evolve(old, header, this, state.keyRowCount()).encode());
     switch (this) {
-      case Initialized _ -> fold.createSystemTenant();
+      case Initialized _ -> state.createSystemTenant();
       // The seal is an input to every authorization, so earlier decisions must be made again.
-      case Sealed _,Unsealed _ -> fold.markPermissionsChanged(0);
-      case KeysRewrapped e -> e.entries().forEach(fold::removeKeys);
-      case RootRotationClosed _ -> fold.removeKeys(Cluster.requireInitialized(old).root().startSequence());
+      case Sealed _,Unsealed _ -> state.markPermissionsChanged(0);
+      case KeysRewrapped e -> e.entries().forEach(state::removeKeys);
+      case RootRotationClosed _ -> state.removeKeys(Cluster.requireInitialized(old).root().startSequence());
       case FeatureLevelRaised e -> {
         if (e.level() == FeatureLevel.USAGE_TRACKING) {
-          fold.recountUsage();
+          state.recountUsage();
         }
       }
       case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _ -> {

@@ -27,10 +27,10 @@ public final class ClusterProposals {
    * Builds the proposal that initializes the cluster. Generates tenant 0's keys, the log key and the seal-time key.
    *
    * @param root the root key of epoch 1, for a fresh random cluster ID
-   * @param threshold k
+   * @param threshold number of shards needed to reconstruct the key, k
    * @param shardCommitments commitments of shards 1..n
    * @param coefficients c1..c(k-1) of the share set, 32 bytes each, big-endian; the caller wipes them
-   * @param caller this node, with the reason as policy
+   * @param caller this node; its {@code policy} field holds the reason for the audit record
    */
   public static byte[] initialize(RootKey root, int threshold, List<byte[]> shardCommitments, byte[] coefficients,
       Caller caller) {

@@ -1,8 +1,9 @@
 package io.spike.store.cluster;
 
 /**
- * Defines what a log may contain. Every node decides by the log's level, not by its own version, so that mixed versions
- * agree. An entry raises the level once all members support the next one.
+ * The versions of the log format, called feature levels, which allow rolling upgrades. Every node decides by the log's
+ * level, not by its own version, so that mixed versions agree. An entry raises the level once all members support the
+ * next one.
  *
  * <p>Level 1: the {@link io.spike.store.entry.EntryKind}s of that level. Level 2: denials name the node. Level 3: a new
  * tenant must take the next number, an entry adds keys only for its own tenant, imported version numbers must leave

@@ -7,10 +7,10 @@ import java.util.List;
  * modified.
  *
  * @param number the root epoch, from 1
- * @param shares n of its share set
- * @param threshold k of its share set
- * @param keyCheck the root key's key-check value
- * @param shardCommitments commitments of shards 1..n
+ * @param shares number of its Shamir shards, n
+ * @param threshold number of shards needed to reconstruct it
+ * @param keyCheck a MAC by which the root key is recognized
+ * @param shardCommitments hashes of shards 1..n
  * @param startSequence sequence of the entry that introduced it
  */
 public record RootEpoch(int number, int shares, int threshold, byte[] keyCheck, List<byte[]> shardCommitments,

@@ -11,7 +11,7 @@ public final class EntryCodec {
 
   private EntryCodec() {}
 
-  /** The stored bytes: header, u32 length of the facts, facts. */
+  /** The stored bytes: header, u32 length of the event data, event data. */
   public static byte[] encode(Entry entry) {
     byte[] eventData = entry.event().encodeData();
     ByteBuffer out = ByteBuffer.allocate(HeaderCodec.size(entry.header()) + 4 + eventData.length);
@@ -24,7 +24,10 @@ public final class EntryCodec {
     return HeaderCodec.logTime(stored);
   }
 
-  /** The header of a stored entry, without reading the facts; throws {@link IllegalArgumentException} as {@link #decode} does. */
+  /**
+   * The header of a stored entry, without reading the event data; throws {@link IllegalArgumentException} as
+   * {@link #decode} does.
+   */
   public static Header header(byte[] stored) {
     try {
       return HeaderCodec.read(ByteBuffer.wrap(stored));

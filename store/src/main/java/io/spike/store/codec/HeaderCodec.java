@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes and decodes a {@link Header} as specified in docs/verify.md. Stateless. */
+/** Encodes and decodes the {@link Header} of a log entry as specified in docs/verify.md. Stateless. */
 final class HeaderCodec {
 
   /** The only format so far. */
@@ -52,7 +52,10 @@ final class HeaderCodec {
     return ByteBuffer.wrap(stored).getLong(LOG_TIME_OFFSET);
   }
 
-  /** Reads what {@link #write} wrote; throws {@link IllegalArgumentException} for an unknown format, kind or part. */
+  /**
+   * Reads what {@link #write} wrote; throws {@link IllegalArgumentException} for an unknown format, kind or payload
+   * type.
+   */
   static Header read(ByteBuffer in) {
     int format = Short.toUnsignedInt(in.getShort());
     if (format != FORMAT) {

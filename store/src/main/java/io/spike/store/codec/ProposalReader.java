@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what {@link Proposal#encode} wrote. Stateless. */
+/** Decodes and checks a proposal from a Raft entry, as {@link Proposal#encode} wrote it. Stateless. */
 public final class ProposalReader {
 
   private static final int MAX_COMMANDS = 1000;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * One tenant's decrypted keys for encryption as a service (the cipher API, like Vault's transit engine): its own, by
- * epoch, and decrypt-only keys imported from a deployment of SPIKE's Go implementation. Owns them and wipes them on
+ * epoch, and decrypt-only keys imported from a Go SPIKE deployment. Owns them and wipes them on
  * close. Thread-safe.
  *
  * <p>Never includes the root key or another tenant's key, so cipher data and store data cannot be decrypted with each

@@ -1,6 +1,8 @@
 package io.spike.store.crypto;
 
-/** Wraps keys so that they can be stored. */
+/**
+ * Wraps (encrypts) keys with the root key, and the tenant's own key if it holds one, so that the log can store them.
+ */
 @FunctionalInterface
 public interface KeyWrapping {
 

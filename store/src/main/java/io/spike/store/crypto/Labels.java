@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 /**
  * All HKDF info strings and HMAC or hash labels of the storage format.
  *
- * <p>Labels are permanent: a changed derivation gets a new version in its string, never a new meaning. HKDF is
+ * <p>Labels are permanent: a changed derivation gets a new version in its string, never a new meaning. The name key is
+ * the per-tenant key that hashes paths and identities; a share set is the Shamir polynomial of a root key. HKDF is
  * HKDF-SHA-256 (RFC 5869) with the cluster ID as salt.
  */
 public enum Labels {

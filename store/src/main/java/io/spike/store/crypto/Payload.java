@@ -11,8 +11,9 @@ import java.util.Arrays;
  * One encrypted field of a log entry, such as a secret's value. The entry keeps a salted hash of it, the commitment, so
  * the payload can be erased or re-encrypted without changing the entry.
  *
- * <p>Plaintext = salt (32) ‖ u32 length ‖ content ‖ zero padding; commitment = SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32
- * length ‖ content); stored payload = u8 suite ‖ u32 epoch ‖ (suite 1: nonce ‖ ciphertext ‖ tag, suite 0: plaintext).
+ * <p>Plaintext = salt (32) ‖ u32 length ‖ content ‖ zero padding; commitment = SHA-256(0x02 ‖ u8 payload type ‖ salt ‖
+ * u32 length ‖ content); stored payload = u8 suite ‖ u32 epoch ‖ (suite 1: nonce ‖ ciphertext ‖ tag, suite 0:
+ * plaintext).
  *
  * @param size bytes of the padded plaintext
  * @param commitment 32 bytes, not copied

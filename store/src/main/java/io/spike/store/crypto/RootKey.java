@@ -6,8 +6,8 @@ import java.security.MessageDigest;
 /**
  * The root key of one epoch and the keys derived from it for one cluster. Owns the key bytes and wipes them on close.
  *
- * <p>The root key itself is never hashed: the hash would be the first coefficient of SPIKE's deterministic polynomial,
- * and a single shard would then reveal the key.
+ * <p>The root key itself is never hashed: the hash would be the first coefficient of Go SPIKE's deterministic Shamir
+ * polynomial, and a single shard would then reveal the key.
  */
 public final class RootKey implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A key encrypted with the root key. An entry's keys payload (part 3) is a list of these.
+ * A key encrypted with the root key. An entry's keys payload is a list of these.
  *
  * @param tenant the key's tenant, 0 for the system tenant and for cluster keys
  * @param keyEpoch epoch of the key itself, 0 if it has none
@@ -30,7 +30,7 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
     SEAL_TIME(5),
     /** The coefficients of a share set, 32 bytes each, encrypted with the share set key instead of the wrap key. */
     SHARE_SET(6),
-    /** A cipher key imported from a Go deployment; decrypt-only. */
+    /** A cipher key imported from a Go SPIKE deployment; decrypt-only. */
     IMPORTED_CIPHER(7),
     /**
      * A root key wrapped by another root key: the link between them during a rotation. Its key epoch is its own root
@@ -94,7 +94,10 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
         .put((byte) type.code).array();
   }
 
-  /** The content of a part 3: u16 count, then each as u8 type, u32 tenant, u32 epochs of key and root, u16 length, bytes. */
+  /**
+   * The content of a keys payload: u16 count, then each as u8 type, u32 tenant, u32 epochs of key and root, u16 length,
+   * bytes.
+   */
   public static byte[] encode(List<WrappedKey> keys) {
     ByteBuffer out = ByteBuffer.allocate(2 + keys.stream().mapToInt(k -> 15 + k.encrypted.length).sum());
     out.putShort((short) keys.size());

@@ -3,9 +3,11 @@ package io.spike.store.entry;
 import java.util.Locale;
 
 /**
- * The kinds of entries. Codes are part of the storage format, and a kind's meaning and fact layout never change. A new
- * layout needs a new kind, which decodes to the same {@link Event} and is not written until the log reaches its feature
- * level (docs/contributing/changing-the-log.md).
+ * The kinds of log entries. A control entry is one that a node proposes to run the cluster, for itself or for an
+ * operator (see {@link #isControl}); a Keeper is a server that holds one Shamir shard of the root key. Codes are part
+ * of the storage format, and a kind's meaning and data layout never change. A new layout needs a new kind, which
+ * decodes to the same {@link Event} and is not written until the log reaches its feature level
+ * (docs/contributing/changing-the-log.md).
  */
 public enum EntryKind {
   /** The cluster was initialized with its identity and keys. Control entry. */
@@ -66,7 +68,7 @@ public enum EntryKind {
   /** Values that were unreadable for the history period were permanently removed; the versions remain. */
   SECRET_PRUNED(37, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /**
-   * As {@link #SECRET_DESTROYED}, but the facts also name entries, so that values of dropped versions are removed too.
+   * As {@link #SECRET_DESTROYED}, but the event also names entries, so that values of dropped versions are removed too.
    */
   SECRET_DESTROYED_BY_ENTRY(38, Subject.SECRET, PayloadLayout.DESCRIPTOR, false),
   /** A metadata record was written: a secret's metadata or a token's expiry. */
@@ -75,9 +77,9 @@ public enum EntryKind {
   POLICY_WRITTEN(48, Subject.POLICY, PayloadLayout.VALUE, false),
   /** A policy is no longer active. */
   POLICY_DELETED(49, Subject.POLICY, PayloadLayout.DESCRIPTOR, false),
-  /** Requests were denied for lack of permission; the facts do not name the node. */
+  /** Requests were denied for lack of permission; the event does not name the node. */
   ACCESS_DENIED(64, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false),
-  /** Requests were denied for lack of permission by the node named in the facts. */
+  /** Requests were denied for lack of permission by the node named in the event. */
   ACCESS_DENIED_BY_NODE(65, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 2),
   /** A batch of one node's access records for a tenant. Control entry in that tenant. */
   ACCESS_RECORDED(66, Subject.AUDIT, PayloadLayout.VALUE, true),
@@ -118,7 +120,10 @@ public enum EntryKind {
     this.minFeatureLevel = minFeatureLevel;
   }
 
-  /** The name in docs/verify.md: {@code SECRET_WRITTEN} is {@code SecretWritten}; layouts of one event share it. Never changes. */
+  /**
+   * The name in docs/verify.md: {@code SECRET_WRITTEN} is {@code SecretWritten}; layouts of one event share it. Never
+   * changes.
+   */
   public String label() {
     if (this == ACCESS_DENIED_BY_NODE) {
       return ACCESS_DENIED.label();

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  * anything that has to be erasable. The entries about one object, such as a secret, form a stream; the object's stored
  * current state is the stream's head.
  *
- * <p>Each subject has its own sealed type in its package, so that its evolver cannot receive another subject's events.
+ * <p>Each subject has its own sealed type in its package, so that the code that updates its state cannot receive
+ * another subject's events.
  */
 public interface Event {
 
   EntryKind kind();
 
-  /** The bytes of the facts, without their length, as docs/verify.md lays them out under the kind. */
+  /** The event data, without its length, as docs/verify.md lays it out under the kind. */
   byte[] encodeData();
 
   /** The cluster epoch of this event's entry, given that of the previous entry. */
@@ -36,6 +37,6 @@ public interface Event {
     return Usage.NONE;
   }
 
-  /** Folds this event into the heads that it affects; must handle every event that was ever accepted. */
-  void evolve(Header header, MutableState fold);
+  /** Applies this event to the heads that it affects; must handle every event that was ever accepted. */
+  void evolve(Header header, MutableState state);
 }

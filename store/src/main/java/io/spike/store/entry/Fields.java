@@ -15,7 +15,7 @@ public final class Fields {
 
   private Fields() {}
 
-  /** Reads the format number that every head begins with; throws for any but {@code expectedFormat}. */
+  /** Reads the format number that every stored state begins with; throws for any but {@code expectedFormat}. */
   public static void requireFormat(ByteBuffer in, int expectedFormat, String description) {
     int format = in.getShort();
     if (format != expectedFormat) {
@@ -23,6 +23,7 @@ public final class Fields {
     }
   }
 
+  /** The bytes that {@link #putNumbers} writes. */
   public static int size(List<Long> numbers) {
     return 4 + 8 * numbers.size();
   }

@@ -2,7 +2,7 @@ package io.spike.store.entry;
 
 /** The source of the root key that unsealed the store. Codes are part of the storage format and never reused. */
 public enum KeySource {
-  /** Shards that the Keepers held. */
+  /** Shards from the Keepers, the servers that each hold one Shamir shard of the root key. */
   KEEPERS(1),
   /** Recovery shards that operators kept. */
   RECOVERY_SHARDS(2);

@@ -3,10 +3,11 @@ package io.spike.store.entry;
 import java.util.Arrays;
 
 /**
- * A header's description of one payload: enough to verify it, but nothing of its content.
+ * How a log entry's header describes one of its separately stored payloads, such as a secret's value: enough to verify
+ * it, but nothing of its content.
  *
  * @param size bytes of the padded plaintext
- * @param commitment SHA-256(0x02 ‖ u8 part ‖ salt ‖ u32 length ‖ content), 32 bytes, not copied
+ * @param commitment SHA-256(0x02 ‖ u8 payload type ‖ salt ‖ u32 length ‖ content), 32 bytes, not copied
  */
 public record PayloadInfo(PayloadType type, int size, byte[] commitment) {
 

@@ -1,7 +1,7 @@
 package io.spike.store.entry;
 
 /**
- * Identifies one payload of an entry.
+ * Identifies one encrypted payload of a log entry; a lookup key, not a cryptographic one.
  *
  * @param type {@link PayloadType#DESCRIPTOR} or {@link PayloadType#VALUE}
  */

@@ -1,6 +1,9 @@
 package io.spike.store.entry;
 
-/** The removable payloads of an entry. Codes are part of the storage format. */
+/**
+ * The types of payload: data that is stored next to a log entry and, unlike the entry, can be removed. Codes are part
+ * of the storage format.
+ */
 public enum PayloadType {
   /** Who, what, why: protobuf Descriptor. */
   DESCRIPTOR(1),
@@ -22,7 +25,7 @@ public enum PayloadType {
     return code;
   }
 
-  /** The part of a stored code; throws {@link IllegalArgumentException} for an unknown one. */
+  /** The type of a stored code; throws {@link IllegalArgumentException} for an unknown one. */
   public static PayloadType of(int code) {
     return switch (code) {
       case 1 -> DESCRIPTOR;

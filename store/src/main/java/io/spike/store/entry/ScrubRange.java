@@ -3,8 +3,9 @@ package io.spike.store.entry;
 import java.util.HexFormat;
 
 /**
- * A range of rows that all nodes compare byte by byte. It starts at a key in one column family and continues through
- * the following families until {@code limit} bytes of keys and values are read. The last row is read in full.
+ * A range of database rows that all nodes compare byte by byte to detect corruption, which is called a scrub. It starts
+ * at a key in one column family and continues through the following families until {@code limit} bytes of keys and
+ * values are read. The last row is read in full.
  *
  * @param family its number in docs/verify.md, 1 to {@value #FAMILIES}
  * @param from the first key, not copied

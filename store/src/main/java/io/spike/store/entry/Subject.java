@@ -19,7 +19,7 @@ public enum Subject {
   NODE(8),
   /** A trusted issuer, of the system tenant or of another one. */
   ISSUER(9),
-  /** Tenant usage. Has no entries of its own: its heads, in tenant 0, change with other subjects' entries. */
+  /** Tenant usage. Has no entries of its own: its counters, stored in tenant 0, change with other subjects' entries. */
   USE(26),
   /** Metadata records of secrets and tokens. */
   NOTE(39);

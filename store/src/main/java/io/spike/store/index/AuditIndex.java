@@ -41,7 +41,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditIndex.class);
   private static final int SYSTEM = 0;
-  /** Maximum rows per write; a frame may hold thousands of records. */
+  /** Maximum rows per write; one entry may hold thousands of records. */
   private static final int MAX_ROWS = 50_000;
   /** Increment when the row format changes; an index of another format is rebuilt. */
   private static final int FORMAT = 6;
@@ -56,7 +56,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private final Supplier<UnsealedState> unsealed;
   private final PolicyOwners owners;
   private final UnindexedTenants skippedTenants;
-  private final IndexPurger removals;
+  private final IndexPurger purger;
   private volatile long position;
   private volatile int rebuildCount;
   /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
@@ -78,7 +78,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   private AuditIndex(IndexDatabase rows, LogStore log, Supplier<UnsealedState> unsealed, PolicyOwners owners) {
     this.owners = owners;
-    this.removals = new IndexPurger(rows);
+    this.purger = new IndexPurger(rows);
     this.rows = rows;
     this.log = log;
     this.unsealed = unsealed;
@@ -250,7 +250,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     if (entry.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
       removed.entries().forEach(sequence -> remove(sequence, unsealedState, names));
     } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
-      removals.eraseTenant(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
+      purger.eraseTenant(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
     }
   }
 
@@ -263,7 +263,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     if (keys.isPresent() && !entryRecords.isEmpty()) {
       IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
       deletions.remove(entryRecords, record -> blindedRequestId(record, header, keys.get()));
-      deletions.write(removals.deletionMarker());
+      deletions.write(purger.deletionMarker());
     }
   }
 
@@ -272,7 +272,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
    * that feeds the index.
    */
   public void purgeRemoved() {
-    removals.compact();
+    purger.compact();
   }
 
   private static Optional<TenantKeys> keys(UnsealedState unsealedState, int tenant) {
@@ -318,7 +318,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
     return rebuildCount;
   }
 
-  /** A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed. */
+  /**
+   * A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed.
+   */
   public IndexReader newReader() {
     return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), skippedTenants.tenants());
   }

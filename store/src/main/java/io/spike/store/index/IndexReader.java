@@ -26,7 +26,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds records in the {@linkplain AuditIndex audit index}. Serves one query on one thread. */
+/**
+ * Finds records in the {@linkplain AuditIndex audit index}. A gap record marks audit records that are missing; an
+ * overflow record only counts denials that were too many to record. Serves one query on one thread.
+ */
 public final class IndexReader {
 
   private static final int SYSTEM = 0;
@@ -87,8 +90,8 @@ public final class IndexReader {
   }
 
   /**
-   * The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none. The search is
-   * bounded: if it gives up, a match is assumed where it stopped.
+   * The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none.
+   * The search is bounded: if it gives up, a match is assumed where it stopped.
    */
   public OptionalLong newestOverflowTime(AuditFilter filter) {
     return DenialOverflows.secondaryIndexes(filter, unsealedState.tenants(), names).stream()

@@ -7,9 +7,9 @@ import java.util.Comparator;
  * An indexed audit record: an action or a denial.
  *
  * @param node the node that responded; empty for a record derived from an entry that names no node
- * @param access who, what, when and why; a secret's path is the full SPIKE path
- * @param targetTenant for a system tenant record about another tenant, such as one that an operator sealed, that tenant's
- *     name; otherwise empty
+ * @param access who, what, when and why; a secret's path is the full path
+ * @param targetTenant for a system tenant record about another tenant, such as one that an operator sealed, that
+ *     tenant's name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
  */
 public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String targetTenant,

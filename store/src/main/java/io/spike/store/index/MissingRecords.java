@@ -9,7 +9,7 @@ import java.util.function.LongFunction;
 
 /**
  * A gap in the audit log: a range of access record numbers that is missing between two log entries from the same node.
- * Both ends are inclusive.
+ * Each node numbers its access records (of served requests) consecutively. Both ends are inclusive.
  */
 record MissingRecords(long first, long last) {
 

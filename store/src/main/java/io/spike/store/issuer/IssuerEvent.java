@@ -37,9 +37,9 @@ public sealed interface IssuerEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    fold.putHead(new IssuerHead(header.sequence(), this instanceof IssuerWritten).encode());
-    fold.markPermissionsChanged(header.tenant());
+  default void evolve(Header header, MutableState state) {
+    state.putHead(new IssuerHead(header.sequence(), this instanceof IssuerWritten).encode());
+    state.markPermissionsChanged(header.tenant());
   }
 
   static IssuerEvent read(EntryKind kind) {

@@ -6,7 +6,10 @@ import io.spike.store.proposal.Proposal.EncryptedPayload;
 import java.util.List;
 import java.util.Optional;
 
-/** A newly applied entry with its payloads. */
+/**
+ * A log entry that was just applied, with its encrypted payloads still in memory, so that listeners need not read them
+ * back.
+ */
 public record AppliedEntry(Entry entry, List<EncryptedPayload> payloads) implements StoredEntry {
 
   @Override

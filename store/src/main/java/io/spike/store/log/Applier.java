@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Applier {
 
-  /** How far valid-until may be ahead of log time, in nanoseconds. */
+  /** How far a proposal's expiry may be ahead of log time, in nanoseconds. */
   static final long MAX_VALIDITY_NANOS = 10L * 60 * 1_000_000_000;
 
   private final int maxFeatureLevel;
@@ -91,8 +91,8 @@ final class Applier {
 
   private Outcome apply(Proposal proposal) {
     boolean control = ProposalValidator.isControl(proposal);
-    if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot mutation) {
-      comparisonRequest = mutation;
+    if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot request) {
+      comparisonRequest = request;
     }
     Refusal notReady = checkReadiness(control, proposal);
     if (notReady != null) {
@@ -319,13 +319,13 @@ final class Applier {
         command.payloads().stream().map(EncryptedPayload::info).toList());
     Entry entry = new Entry(header, event);
     byte[] stored = EntryCodec.encode(entry);
-    EntryApplier.EntryEffects step = EntryApplier.evolve(state, entry, stored, command.payloads(),
+    EntryApplier.EntryEffects effects = EntryApplier.evolve(state, entry, stored, command.payloads(),
         command.command().reencryptedPayloads(), transaction,
         deduplication);
-    step.changes().forEach(transaction::stage);
+    effects.changes().forEach(transaction::stage);
     transaction.stage(Change.put(Family.ENTRIES, RowKeys.entry(sequence), stored));
-    MerkleTreeWriter.appendLeaf(transaction, sequence, step.leaf()).forEach(transaction::stage);
-    state = step.state();
+    MerkleTreeWriter.appendLeaf(transaction, sequence, effects.leaf()).forEach(transaction::stage);
+    state = effects.state();
     appliedEntries.add(new AppliedEntry(entry, command.payloads()));
   }
 }

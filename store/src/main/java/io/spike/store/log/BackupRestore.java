@@ -35,7 +35,7 @@ final class BackupRestore {
   private final GuardedDatabase rows;
   private final Supplier<LogState> state;
 
-  /** @param state supplies the log's published view, which a {@link Completion} changes */
+  /** @param state supplies the log's published state, which a {@link Completion} changes */
   BackupRestore(GuardedDatabase rows, Supplier<LogState> state) {
     this.rows = rows;
     this.state = state;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the chunks of a backup in order, without retaining them and without a key. They must be consistent with each
- * other, and their entries must match the log's newest signed checkpoint. Not thread-safe.
+ * other, and their entries must match the log's newest checkpoint, a signed Merkle tree root. Not thread-safe.
  */
 public final class ChunkVerifier {
 

@@ -44,7 +44,9 @@ final class DeduplicationWindow {
 
   private final Scan store;
   private final List<RequestRecord> fetched = new ArrayList<>();
+  /** The key at which the next scan by age starts. */
   private byte[] from = {RowKeys.BY_AGE};
+  /** No record that is still to be fetched is older than this log time; spares scans that would find nothing due. */
   private long oldestTimeBound = Long.MIN_VALUE;
   /** The log time of the batch's first entry, refused or not. */
   private long batchStartTime = Long.MAX_VALUE;
@@ -72,7 +74,10 @@ final class DeduplicationWindow {
     nextIndex = 0;
   }
 
-  /** Sequence of the newest record that batches before this one removed, and with it every older one; 0 when there was none. */
+  /**
+   * Sequence of the newest record that batches before this one removed, and with it every older one; 0 when there was
+   * none.
+   */
   long expiredUpTo() {
     return expiredUpTo;
   }

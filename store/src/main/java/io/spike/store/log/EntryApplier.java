@@ -39,13 +39,13 @@ final class EntryApplier implements MutableState {
   private final Entry entry;
   private final Header header;
   private final Iterator<byte[]> replacements;
-  private final Transaction view;
+  private final Transaction rows;
   private final byte[] headKey;
   private final List<Change> changes = new ArrayList<>();
   private LogState state;
 
   /**
-   * The result of folding an entry.
+   * The result of applying an entry.
    *
    * @param state the new state, still at the previous Raft position
    * @param leaf the entry's Merkle leaf, 32 bytes
@@ -54,11 +54,11 @@ final class EntryApplier implements MutableState {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record EntryEffects(LogState state, byte[] leaf, List<Change> changes) {}
 
-  private EntryApplier(LogState state, Entry entry, List<byte[]> replacements, Transaction view) {
+  private EntryApplier(LogState state, Entry entry, List<byte[]> replacements, Transaction rows) {
     this.state = state;
     this.entry = entry;
     this.replacements = replacements.iterator();
-    this.view = view;
+    this.rows = rows;
     this.header = entry.header();
     this.headKey = RowKeys.head(header.tenant(), header.kind().subject(), header.stream());
   }
@@ -69,13 +69,14 @@ final class EntryApplier implements MutableState {
    * @param before the state before it
    * @param bytes the stored entry
    * @param stored its stored payloads; missing ones were removed later
-   * @param replacements the stored payloads of a *PayloadsResealed*, in its order; none if they are unavailable
-   * @param view reads the heads as they were before the entry
+   * @param replacements the stored payloads of a *PayloadsReencrypted* event, in its order; none if they are
+   *     unavailable
+   * @param rows reads the heads as they were before the entry
    * @param deduplication returns, and then skips, the records that expire with this entry
    */
   static EntryEffects evolve(LogState before, Entry entry, byte[] bytes, List<EncryptedPayload> stored,
-      List<byte[]> replacements, Transaction view, DeduplicationWindow deduplication) {
-    return new EntryApplier(before, entry, replacements, view).apply(bytes, stored, deduplication);
+      List<byte[]> replacements, Transaction rows, DeduplicationWindow deduplication) {
+    return new EntryApplier(before, entry, replacements, rows).apply(bytes, stored, deduplication);
   }
 
   private EntryEffects apply(byte[] bytes, List<EncryptedPayload> stored, DeduplicationWindow deduplication) {
@@ -132,7 +133,7 @@ final class EntryApplier implements MutableState {
 
   @Override
   public void recountUsage() {
-    UsageCounter.of(view, sequence -> valueBytes(entry(sequence)))
+    UsageCounter.of(rows, sequence -> valueBytes(entry(sequence)))
         .forEach((tenant, use) -> putHead(Subject.USE, Usage.stream(tenant), use.encode()));
   }
 
@@ -188,12 +189,12 @@ final class EntryApplier implements MutableState {
 
   @Override
   public byte @Nullable [] head() {
-    return view.get(Family.HEADS, headKey);
+    return rows.get(Family.HEADS, headKey);
   }
 
   @Override
   public byte @Nullable [] head(Subject subject, BlindedName stream) {
-    return view.get(Family.HEADS, RowKeys.head(0, subject, stream));
+    return rows.get(Family.HEADS, RowKeys.head(0, subject, stream));
   }
 
   @Override
@@ -278,7 +279,7 @@ final class EntryApplier implements MutableState {
   }
 
   private Header entry(long sequence) {
-    return EntryCodec.header(Objects.requireNonNull(view.get(Family.ENTRIES, RowKeys.entry(sequence)),
+    return EntryCodec.header(Objects.requireNonNull(rows.get(Family.ENTRIES, RowKeys.entry(sequence)),
         "an entry that another entry depends on is missing"));
   }
 }

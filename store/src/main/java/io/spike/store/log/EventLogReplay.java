@@ -15,11 +15,11 @@ import java.util.Set;
 /**
  * Rebuilds the state by replaying the event log from its first entry, to verify a backup or reconstruct an earlier
  * state. It reads no encrypted payload, so it yields the same state root (hash of the state) regardless of what has
- * been erased. Not thread-safe; use once.
+ * been erased. A head is the stored current state of one object, such as a secret. Not thread-safe; use once.
  */
 public final class EventLogReplay {
 
-  /** Entries folded per write. Larger batches improve the locality of head reads and writes. */
+  /** Entries replayed per write. Larger batches improve the locality of head reads and writes. */
   private static final int BATCH = 4096;
 
   private final LogStore log;
@@ -53,8 +53,8 @@ public final class EventLogReplay {
   }
 
   /**
-   * Replays into {@code scratch} and leaves the {@code keptFamilies} families, which include the heads, as they were after the
-   * last entry.
+   * Replays into {@code scratch} and leaves the {@code keptFamilies} families, which include the heads, as they were
+   * after the last entry.
    */
   static LogState replay(LogStore log, long upTo, Database scratch, Set<Family> keptFamilies) throws IOException {
     EventLogReplay replay = new EventLogReplay(log, scratch, keptFamilies);
@@ -95,11 +95,11 @@ public final class EventLogReplay {
         ? log.entryBytes(ByteBuffer.wrap(key).getLong()).orElse(null)
         : heads.get(family, key), heads::getAll, headKeys), heads::scan);
     for (int i = 0; i < entries.size(); i++) {
-      EntryApplier.EntryEffects step = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(), List.of(),
-          changes, deduplication);
-      // Folding later entries needs only the heads.
-      step.changes().stream().filter(change -> keptFamilies.contains(change.family())).forEach(changes::stage);
-      state = step.state();
+      EntryApplier.EntryEffects effects = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(),
+          List.of(), changes, deduplication);
+      // Replaying later entries needs only the heads.
+      effects.changes().stream().filter(change -> keptFamilies.contains(change.family())).forEach(changes::stage);
+      state = effects.state();
     }
     heads.write(changes.changes());
   }

@@ -78,7 +78,7 @@ final class GuardedDatabase {
     }
   }
 
-  private Database open() {
+  private Database requireOpen() {
     if (database == null) {
       throw new StoreClosedException("store " + directory + " is closed");
     }
@@ -89,7 +89,7 @@ final class GuardedDatabase {
   <T> T read(Function<Database, T> read) {
     lock.readLock().lock();
     try {
-      return read.apply(open());
+      return read.apply(requireOpen());
     } finally {
       lock.readLock().unlock();
     }
@@ -98,7 +98,7 @@ final class GuardedDatabase {
   byte @Nullable [] get(Family family, byte[] key) {
     lock.readLock().lock();
     try {
-      return open().get(family, key);
+      return requireOpen().get(family, key);
     } finally {
       lock.readLock().unlock();
     }
@@ -115,22 +115,22 @@ final class GuardedDatabase {
   void scan(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
     lock.readLock().lock();
     try {
-      open().scan(family, prefix, from, row);
+      requireOpen().scan(family, prefix, from, row);
     } finally {
       lock.readLock().unlock();
     }
   }
 
   void write(List<Change> changes) throws IOException {
-    withReadLock(() -> open().write(changes));
+    withReadLock(() -> requireOpen().write(changes));
   }
 
   void flush() throws IOException {
-    withReadLock(() -> open().flush());
+    withReadLock(() -> requireOpen().flush());
   }
 
   void copyTo(Path copy) throws IOException {
-    withReadLock(() -> open().copyTo(copy));
+    withReadLock(() -> requireOpen().copyTo(copy));
   }
 
   private void withReadLock(Work work) throws IOException {
@@ -154,7 +154,7 @@ final class GuardedDatabase {
     }
     lock.readLock().lock();
     try {
-      StoreSnapshot current = new StoreSnapshot(open().snapshot(), lock.readLock());
+      StoreSnapshot current = new StoreSnapshot(requireOpen().snapshot(), lock.readLock());
       openSnapshot = current;
       return current;
     } finally {
@@ -165,8 +165,8 @@ final class GuardedDatabase {
   void purgeRemoved() throws IOException {
     awaitSnapshotClosed();
     withReadLock(() -> {
-      open().compact(Family.PAYLOADS);
-      open().compact(Family.KEYS);
+      requireOpen().compact(Family.PAYLOADS);
+      requireOpen().compact(Family.KEYS);
     });
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * accepts. Arrays are not copied.
  *
  * @param backupId the backup ID, 32 bytes, the same in all chunks
- * @param number from 0
+ * @param number position of the chunk in the backup, from 0
  * @param rows the rows to write; none in the last chunk
  * @param state the {@link Family#META} row in the last chunk; otherwise empty
  */

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A point-in-time copy of a log, to be split into {@link LogChunk} chunks. Like the log, it holds only ciphertext and
- * blinded names. Not thread-safe.
+ * A point-in-time copy of a log, to be written to a backup as {@link LogChunk}s. Like the log, it holds only ciphertext
+ * and blinded names. Not thread-safe.
  */
 public final class LogCopy implements AutoCloseable {
 
-  /** Heads first, so that a reader has the checkpoint before the entries that it covers. */
+  /**
+   * Heads (the stored current state of objects) first, so that a reader has the checkpoint before the entries that it
+   * covers.
+   */
   private static final List<Family> FAMILIES = List.of(Family.HEADS, Family.KEYS, Family.REQUESTS, Family.PAYLOADS,
       Family.ENTRIES);
   /**

@@ -254,14 +254,14 @@ public abstract class LogReads {
    * reported.
    */
   public Map<String, Long> purgedSequenceByNode() {
-    Map<String, Long> erasures = new HashMap<>();
+    Map<String, Long> purgedSequences = new HashMap<>();
     byte[] prefix = RowKeys.headPrefix(0, Subject.NODE);
     rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
       NodeErasure node = NodeErasure.decode(value);
-      erasures.put(node.node(), node.purgedUpTo());
+      purgedSequences.put(node.node(), node.purgedUpTo());
       return true;
     });
-    return erasures;
+    return purgedSequences;
   }
 
   public StateRootHead stateRootHead() {

@@ -269,7 +269,7 @@ public final class LogStore extends LogReads implements Replica {
       lastRemovalIndex = at.index();
     }
     // Before the view is published, so that the comparison point is known once this position is visible.
-    applier.comparisonRequest().ifPresent(mutation -> notifyComparisonPoint(next, mutation.scrub()));
+    applier.comparisonRequest().ifPresent(command -> notifyComparisonPoint(next, command.scrub()));
     state = next;
     sequenceWaiters.advanceTo(next.sequence());
     return reply;

@@ -21,14 +21,14 @@ final class MerkleTreeWriter {
 
   private MerkleTreeWriter() {}
 
-  static MerkleTree tree(Transaction view) {
-    return new MerkleTree((level, index) -> view.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
+  static MerkleTree tree(Transaction rows) {
+    return new MerkleTree((level, index) -> rows.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
   }
 
   /** Stages the nodes that the entry at {@code sequence} completes. */
-  static List<Change> appendLeaf(Transaction view, long sequence, byte[] leaf) {
+  static List<Change> appendLeaf(Transaction rows, long sequence, byte[] leaf) {
     List<Change> changes = new ArrayList<>();
-    for (Node node : tree(view).append(sequence - 1, leaf)) {
+    for (Node node : tree(rows).append(sequence - 1, leaf)) {
       changes.add(Change.put(Family.MERKLE, RowKeys.merkleNode(node.level(), node.index()), node.hash()));
     }
     return changes;

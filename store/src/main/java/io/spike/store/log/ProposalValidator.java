@@ -19,8 +19,8 @@ final class ProposalValidator {
   private ProposalValidator() {}
 
   /**
-   * Whether this is a control entry: no expiry, no authorization sequences, and in the system tenant unless it is an
-   * audit entry.
+   * Whether this is a control proposal, which a node submits to run the cluster: no expiry, no authorization sequences,
+   * and in the system tenant unless it is an audit entry.
    */
   static boolean isControl(Proposal proposal) {
     return proposal.commands().getFirst().command().kind().isControl();
@@ -50,17 +50,17 @@ final class ProposalValidator {
 
   private static boolean hasValidPayloads(EncryptedCommand encrypted, boolean control, int ordinal) {
     Command command = encrypted.command();
-    PayloadLayout content = command.kind().content();
+    PayloadLayout layout = command.kind().content();
     return command.kind().isControl() == control
         && command.fixedStream().orElse(encrypted.stream()).equals(encrypted.stream())
-        && content.permits(PayloadType.DESCRIPTOR, encrypted.payload(PayloadType.DESCRIPTOR).isPresent())
-        && content.permits(PayloadType.VALUE, encrypted.payload(PayloadType.VALUE).isPresent())
-        && content.permits(PayloadType.KEYS, encrypted.payload(PayloadType.KEYS).isPresent())
+        && layout.permits(PayloadType.DESCRIPTOR, encrypted.payload(PayloadType.DESCRIPTOR).isPresent())
+        && layout.permits(PayloadType.VALUE, encrypted.payload(PayloadType.VALUE).isPresent())
+        && layout.permits(PayloadType.KEYS, encrypted.payload(PayloadType.KEYS).isPresent())
         && encrypted.payload(PayloadType.REQUEST).isPresent() == (!control && ordinal == 0)
-        && encrypted.payloads().stream().allMatch(payload -> hasValidPayloads(encrypted, payload));
+        && encrypted.payloads().stream().allMatch(payload -> isValidPayload(encrypted, payload));
   }
 
-  private static boolean hasValidPayloads(EncryptedCommand command, EncryptedPayload payload) {
+  private static boolean isValidPayload(EncryptedCommand command, EncryptedPayload payload) {
     return switch (payload.info().type()) {
       case DESCRIPTOR, VALUE -> Payload.suite(payload.stored()) == Payload.AES_256_GCM
           && Payload.epoch(payload.stored()) == command.keyEpoch();

@@ -18,7 +18,7 @@ final class RequestBloomFilter {
   private static final int RECORDS_PER_FILTER = 1 << 19;
   private static final int MAX_FILTERS = 16;
 
-  private final int records;
+  private final int recordsPerFilter;
   private final int maxFilters;
   private final Deque<Filter> filters = new ArrayDeque<>();
   /** Records up to this sequence may be in the store and in no filter. */
@@ -59,10 +59,13 @@ final class RequestBloomFilter {
     this(sequence, RECORDS_PER_FILTER, MAX_FILTERS);
   }
 
-  /** As {@link #RequestBloomFilter(long)}, with at most {@code maxFilters} filters of {@code records} each, a power of two from 4 on. */
+  /**
+   * As {@link #RequestBloomFilter(long)}, with at most {@code maxFilters} filters of {@code records} each, a power of
+   * two from 4 on.
+   */
   RequestBloomFilter(long sequence, int records, int maxFilters) {
     unfilteredUpTo = sequence;
-    this.records = records;
+    this.recordsPerFilter = records;
     this.maxFilters = maxFilters;
   }
 
@@ -85,7 +88,9 @@ final class RequestBloomFilter {
     return true;
   }
 
-  /** Called with each change that was written, in the order of keys; {@code expiredUpTo} as in {@link #isDefinitelyNew}. */
+  /**
+   * Called with each change that was written, in the order of keys; {@code expiredUpTo} as in {@link #isDefinitelyNew}.
+   */
   void onWritten(Change change, long expiredUpTo) {
     byte[] key = change.value();
     if (change.family() != Family.REQUESTS || change.key()[0] != RowKeys.BY_AGE || key == null) {
@@ -94,11 +99,11 @@ final class RequestBloomFilter {
     while (!filters.isEmpty() && filters.getFirst().lastSequence <= expiredUpTo) {
       filters.removeFirst();
     }
-    if (filters.isEmpty() || filters.getLast().records == records) {
+    if (filters.isEmpty() || filters.getLast().records == recordsPerFilter) {
       if (filters.size() == maxFilters) {
         unfilteredUpTo = filters.removeFirst().lastSequence;
       }
-      filters.addLast(new Filter(records));
+      filters.addLast(new Filter(recordsPerFilter));
     }
     Filter filter = filters.getLast();
     filter.add(hash(key));

@@ -15,9 +15,9 @@ final class RowKeys {
   static final byte[] STATE = {'s', 't', 'a', 't', 'e'};
   /** The {@code meta} row that exists while a backup is being restored into an empty log. */
   static final byte[] RESTORE_PROGRESS = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
-  /** First byte of window rows by request. */
+  /** First byte of deduplication rows keyed by request ID. */
   static final byte BY_REQUEST = 0;
-  /** First byte of window rows by age. */
+  /** First byte of deduplication rows keyed by age. */
   static final byte BY_AGE = 1;
 
   private RowKeys() {}

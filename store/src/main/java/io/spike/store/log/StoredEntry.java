@@ -5,7 +5,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import java.util.Optional;
 
-/** An entry with its stored payloads: the input to all projections. */
+/** A log entry with access to its encrypted payloads: the input to all projections, the state derived from the log. */
 public interface StoredEntry {
 
   /** The entry, which never changes. */

@@ -41,7 +41,7 @@ final class Transaction {
     return change == null ? base.apply(family, key) : change.value();
   }
 
-  /** Scans all heads, grouped by tenant, except that staged heads come last. */
+  /** Scans all heads (the stored current state of objects), grouped by tenant, except that staged heads come last. */
   void forEachHead(BiConsumer<byte[], byte[]> each) {
     Map<ByteBuffer, Change> changed = staged.getOrDefault(Family.HEADS, Map.of());
     rows.scan(Family.HEADS, new byte[0], new byte[0], (key, value) -> {

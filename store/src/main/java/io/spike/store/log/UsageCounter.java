@@ -19,6 +19,7 @@ final class UsageCounter {
   private final Map<Integer, Usage> usageByTenant = new TreeMap<>();
   private final LongUnaryOperator valueBytes;
   private int tenant;
+  /** The first {@link #count} elements are the entries that hold the current tenant's values. */
   private long[] valueSequences = new long[1024];
   private int count;
 

@@ -8,8 +8,8 @@ import io.spike.store.tenant.TenantSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the usage of a tenant or scope against its limits. Only growth is rejected, since a limit may be below current
- * usage.
+ * Checks the usage of a tenant or scope (a folder with its own quotas) against its limits. Only growth is rejected,
+ * since a limit may be below current usage.
  */
 public final class UsageLimits {
 

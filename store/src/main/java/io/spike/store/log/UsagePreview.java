@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a proposal would change in the replicated usage counters if it were applied now. Writes nothing. */
+/**
+ * What a proposal would change in the replicated usage counters if it were applied now. Lets a node check quotas before
+ * it proposes. Writes nothing.
+ */
 public final class UsagePreview {
 
   private UsagePreview() {}

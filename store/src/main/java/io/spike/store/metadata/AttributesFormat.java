@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a secret's attributes to and from their stored form. */
+/**
+ * Converts a secret's attributes (type, workload binding, labels, validity period) and imported timestamps to and from
+ * their stored form.
+ */
 final class AttributesFormat {
 
   private AttributesFormat() {}

@@ -28,8 +28,8 @@ public sealed interface MetadataEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    fold.putHead(MetadataHead.encode(header.sequence()));
+  default void evolve(Header header, MutableState state) {
+    state.putHead(MetadataHead.encode(header.sequence()));
   }
 
   static MetadataEvent read(EntryKind kind) {

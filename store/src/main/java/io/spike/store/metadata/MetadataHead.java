@@ -3,7 +3,10 @@ package io.spike.store.metadata;
 import io.spike.store.entry.Fields;
 import java.nio.ByteBuffer;
 
-/** Encodes the stored state of a metadata record: the sequence of the log entry that holds its current content. */
+/**
+ * Encodes the stored state of a metadata record, such as a secret's metadata or a token's expiry: the sequence of the
+ * log entry that holds its current content.
+ */
 public final class MetadataHead {
 
   private static final int FORMAT = 1;

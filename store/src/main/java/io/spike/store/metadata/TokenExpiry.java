@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.DecryptionException;
 
 /**
- * Overrides the expiry stated in a token.
+ * A stored record that overrides the expiry stated in an access token, for example to revoke it.
  *
  * @param expiresAt nanoseconds since 1970; 0 if the token was revoked
  */

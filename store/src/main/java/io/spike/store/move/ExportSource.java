@@ -3,10 +3,10 @@ package io.spike.store.move;
 import io.spike.store.log.LogPosition;
 
 /**
- * The source of a tenant export.
+ * Identifies the cluster and log position that a tenant export was taken from, so that the importer can verify it.
  *
- * @param logKey the source log's key, in C2SP format
- * @param checkpoint a head of that log, signed by this key, that covers the export position
+ * @param logKey the public signing key of the source log, in C2SP format
+ * @param checkpoint a Merkle tree head of that log, signed by this key, that covers the export position
  * @param position the position that the export is as of
  * @param time log time at that position, nanoseconds since 1970
  * @param tenant the tenant's name

@@ -23,15 +23,15 @@ import java.util.TreeMap;
 /**
  * One decrypted chunk of a tenant export. Wipes its values on close.
  *
- * @param number from 0
+ * @param number position of the chunk in the export, from 0
  * @param last whether this is the last chunk
  * @param description in the first chunk
  * @param metadata the encoded tenant-wide metadata, in the first chunk; not copied, empty for none
  * @param settings in the last chunk
- * @param scopes scope limits by folder, in the last chunk
+ * @param scopes folder quotas by folder, in the last chunk
  * @param history a page of the tenant's history in the source log, in a chunk of its own after the other data; not
  *     copied, empty for none
- * @param controls in the last chunk
+ * @param controls audit retention and key custody, in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,

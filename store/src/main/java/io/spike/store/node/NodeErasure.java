@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param node its name
  * @param purgedUpTo its files hold nothing that entries up to this sequence removed
- * @param lastSequence sequence of the stream's newest entry
+ * @param lastSequence sequence of the entry with its newest report
  */
 public record NodeErasure(String node, long purgedUpTo, long lastSequence) {
 

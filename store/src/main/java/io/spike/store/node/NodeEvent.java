@@ -55,8 +55,8 @@ public sealed interface NodeEvent extends Event, Command {
         byte[] head = log.head();
         long known = head == null ? 0 : NodeErasure.decode(head).purgedUpTo();
         // 0 withdraws earlier reports, because the node received files from another node.
-        boolean news = e.upTo() > known || e.upTo() == 0 && known > 0;
-        yield news && e.upTo() <= log.sequence() ? Decision.accept(e) : Decision.refuse(new Refusal.NothingNew());
+        boolean isNew = e.upTo() > known || e.upTo() == 0 && known > 0;
+        yield isNew && e.upTo() <= log.sequence() ? Decision.accept(e) : Decision.refuse(new Refusal.NothingNew());
       }
     };
   }
@@ -67,9 +67,9 @@ public sealed interface NodeEvent extends Event, Command {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
+  default void evolve(Header header, MutableState state) {
     switch (this) {
-      case NodeErased e -> fold.putHead(NodeErasure.evolve(header, e).encode());
+      case NodeErased e -> state.putHead(NodeErasure.evolve(header, e).encode());
     }
   }
 

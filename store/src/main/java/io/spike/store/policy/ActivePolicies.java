@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class ActivePolicies {
 
   private static final int SYSTEM = 0;
-  /** SPIKE's limit on the length of a secret path. */
+  /** Go SPIKE's limit on the length of a secret path. */
   private static final int MAX_PATH = 500;
   /** Size of the decision cache, shared by all tenants; a power of two. */
   private static final int CACHE_SIZE = 1 << 14;
@@ -45,7 +45,7 @@ public final class ActivePolicies {
    * The policy that allows the request, from the system tenant or the path's tenant.
    *
    * @param caller SPIFFE ID
-   * @param path SPIKE path as the caller sent it
+   * @param path full path as the caller sent it
    * @param tenant the path's tenant
    */
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {

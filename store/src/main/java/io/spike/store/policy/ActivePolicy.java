@@ -4,7 +4,10 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A compiled, active policy. Immutable. Times are nanoseconds since 1970. */
+/**
+ * A policy with its patterns compiled, ready to decide requests. Reserved paths stand for operations, such as managing
+ * policies, instead of secrets. Immutable. Times are nanoseconds since 1970.
+ */
 public final class ActivePolicy {
 
   private final String name;
@@ -95,7 +98,7 @@ public final class ActivePolicy {
   /**
    * Whether it matches this caller and path.
    *
-   * @param fullPath the SPIKE path
+   * @param fullPath the full path
    * @param relativePath the path relative to the policy's tenant
    */
   boolean matches(String caller, String fullPath, String relativePath) {
@@ -107,7 +110,7 @@ public final class ActivePolicy {
   /**
    * Whether it matches this caller and any path with this prefix.
    *
-   * @param fullPath the SPIKE path prefix
+   * @param fullPath the full path prefix
    * @param relativePath the prefix relative to the policy's tenant
    */
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {

@@ -1,6 +1,9 @@
 package io.spike.store.policy;
 
-/** Finds the end of a bracketed character class as RE2 does, so that no analysis mistakes syntax for a member of a class. */
+/**
+ * Finds the end of a bracketed character class in a policy's regular expression as RE2 does, so that no analysis
+ * mistakes syntax for a member of a class.
+ */
 final class CharacterClass {
 
   private CharacterClass() {}

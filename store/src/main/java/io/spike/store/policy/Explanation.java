@@ -10,7 +10,8 @@ import java.util.Optional;
  * Explains why policies allow or deny a request.
  *
  * @param allowing the allowing policy, the same one that the decision names
- * @param nearMisses if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR_MISSES}
+ * @param nearMisses if none allows it, the policies that miss by one condition, closest first; at most
+ *     {@link #MAX_NEAR_MISSES}
  */
 public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMisses) {
 
@@ -46,7 +47,7 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
    * Explains a request against these sets; earlier sets take precedence.
    *
    * @param caller SPIFFE ID
-   * @param path SPIKE path
+   * @param path full path
    */
   public static Explanation of(Collection<PolicySet> sets, String caller, String path, Permission permission) {
     List<NearMiss> nearMisses = new ArrayList<>();

@@ -13,7 +13,8 @@ import java.util.function.LongFunction;
 public record PastPolicy(long textSequence, long created) {
 
   /**
-   * The policy as of {@code sequence}; empty if it was not active then. Walks the stream back from its head.
+   * The policy as of {@code sequence}; empty if it was not active then. Walks the policy's log entries back from its
+   * current state, {@code head}.
    *
    * @param log returns the entry at an existing sequence
    */
@@ -32,8 +33,8 @@ public record PastPolicy(long textSequence, long created) {
   }
 
   /**
-   * One version, active or not; empty if it had not been written by {@code sequence}. Walks the stream back from its
-   * head.
+   * One version, active or not; empty if it had not been written by {@code sequence}. Walks the policy's log entries
+   * back from its current state, {@code head}.
    *
    * @param log as in {@link #of}
    */

@@ -12,12 +12,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * An RE2 pattern as an automaton over a reduced alphabet, with one representative for each class of characters that the
- * pattern does not distinguish. RE2 itself determines which characters an atom matches. Not thread-safe.
+ * Answers questions about all paths that a policy's RE2 pattern can match, such as whether one lies outside a folder.
+ * It is a nondeterministic automaton over a reduced alphabet, with one representative for each class of characters that
+ * the pattern does not distinguish. RE2 itself determines which characters an atom matches. Not thread-safe.
  */
 final class PatternAutomaton {
 
-  /** The order in which characters are tried, so that examples are short and look natural. */
+  /** The order in which characters are tried, so that the example paths shown to users look natural. */
   private static final String PREFERRED_CHARACTERS = "xabcdefghijklmnopqrstuvwyz0123456789-_./";
   private static final int LAST_ASCII = 0x7e;
   /** One non-ASCII letter, and the two that case-fold to ASCII letters. */
@@ -53,11 +54,12 @@ final class PatternAutomaton {
 
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, BitSet> atoms = new HashMap<>();
+  /** The sample alphabet, as code points; everything else refers to a character by its index here. */
   private final int[] characters;
   private final int[] representatives;
   private final int start;
 
-  /** @param distinct characters that the caller needs to distinguish */
+  /** @param distinct characters that each get a class of their own, such as those of a prefix to be tested */
   PatternAutomaton(String pattern, String distinct) throws UnsupportedPatternException {
     PatternTree tree = PatternTree.of(pattern);
     characters = IntStream
@@ -70,7 +72,7 @@ final class PatternAutomaton {
     representatives = representatives(distinct);
   }
 
-  /** The first character of each class that neither the pattern nor {@code distinct} distinguishes. */
+  /** The first character of each class that neither the pattern nor the caller distinguishes. */
   private int[] representatives(String distinct) {
     Map<String, Integer> kinds = new TreeMap<>();
     for (int i = 0; i < characters.length; i++) {
@@ -139,17 +141,17 @@ final class PatternAutomaton {
     return accepted;
   }
 
-  /** The numbers of the representative characters. */
+  /** The representative characters, as indexes for {@link #character} and {@link #next}. */
   int[] representatives() {
     return representatives;
   }
 
-  /** The character of a number. */
+  /** The character at an index. */
   String character(int number) {
     return Character.toString(characters[number]);
   }
 
-  /** The number of states, which bounds the cost of a step. */
+  /** The number of states, which bounds the cost of {@link #next}. */
   int size() {
     return steps.size();
   }
@@ -172,8 +174,8 @@ final class PatternAutomaton {
   }
 
   /**
-   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with {@code continues},
-   * continues.
+   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with
+   * {@code continues}, continues.
    */
   boolean isMatch(BitSet states, boolean continues) {
     BitSet all = continues ? states : closure(states, false, true);

@@ -5,7 +5,7 @@ package io.spike.store.policy;
  * written. Codes are part of the storage format.
  */
 public enum PatternForm {
-  /** The full SPIKE path, including {@code tenants/<t>/} for a tenant's secret. */
+  /** The full path, including {@code tenants/<t>/} for a tenant's secret. */
   FULL(1),
   /** The path inside the policy's own tenant. */
   INNER(2);

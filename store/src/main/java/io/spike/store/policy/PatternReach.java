@@ -28,7 +28,7 @@ public sealed interface PatternReach {
   /**
    * Searches for a matching path outside {@code root}.
    *
-   * @param pattern without a {@linkplain PolicyPattern#validationError fault}
+   * @param pattern without a {@linkplain PolicyPattern#validationError validation error}
    * @param root the prefix of inside paths; ends with a slash, or is empty for everywhere
    * @param form whether paths are full or tenant-relative
    */
@@ -45,7 +45,10 @@ public sealed interface PatternReach {
 
   String TENANTS = "tenants/";
 
-  /** The search state: everything that determines how a text can continue. */
+  /**
+   * The search state: everything that determines how a text can continue. {@code found} is whether the pattern has
+   * already matched, whatever follows; {@code position} is how far the text is on the way to a valid path.
+   */
   record SearchState(BitSet states, boolean found, int position) {}
 
   /** A text and the state that it leads to. */

@@ -5,7 +5,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The syntax tree of an RE2 pattern. Single-character atoms are kept as RE2 source text. */
+/**
+ * The syntax tree of a policy's RE2 pattern, for analyzing what it can match. Single-character atoms are kept as RE2
+ * source text.
+ */
 sealed interface PatternTree {
 
   /** One character that matches {@code atom}, itself a pattern. */

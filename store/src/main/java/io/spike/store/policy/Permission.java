@@ -3,7 +3,10 @@ package io.spike.store.policy;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** SPIKE's five policy permissions, and {@link #PUT}. Codes are part of the storage format and never reused. */
+/**
+ * What a policy can grant: the five permissions of Go SPIKE, and {@link #PUT}. Codes are part of the storage format and
+ * never reused.
+ */
 public enum Permission {
   /** Get a secret and its metadata. */
   READ(1, "read"),
@@ -15,7 +18,10 @@ public enum Permission {
   EXECUTE(4, "execute"),
   /** All of them. */
   SUPER(5, "super"),
-  /** Put or patch a secret: the part of {@link #WRITE} that cannot delete. Metadata is excluded, because it can expire versions. */
+  /**
+   * Put or patch a secret: the part of {@link #WRITE} that cannot delete. Metadata is excluded, because it can expire
+   * versions.
+   */
   PUT(6, "put");
 
   private final int code;
@@ -31,7 +37,7 @@ public enum Permission {
     return code;
   }
 
-  /** SPIKE's name on the wire. */
+  /** Its name in the API. */
   public String wireName() {
     return wireName;
   }
@@ -47,7 +53,7 @@ public enum Permission {
         .orElseThrow(() -> new IllegalArgumentException("permission " + code + " is unknown"));
   }
 
-  /** Looks up a permission by its exact SPIKE name. */
+  /** Looks up a permission by its exact name in the API. */
   public static Optional<Permission> ofWireName(String wireName) {
     return Arrays.stream(values()).filter(permission -> permission.wireName.equals(wireName)).findFirst();
   }

@@ -8,7 +8,7 @@ import io.spike.store.proto.ExpectedVersion;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Policy commands. */
+/** Commands that write or delete an access policy. Its name and text travel separately, encrypted. */
 public sealed interface PolicyCommand extends Command {
 
   /** The active version that the proposer saw, 0 for none; empty to skip the check. */

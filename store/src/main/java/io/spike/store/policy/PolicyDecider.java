@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Accepts or rejects policy writes and deletions when they are applied, and assigns version numbers. Pure. */
 final class PolicyDecider {
 
+  /** A recreated policy continues its version numbers, so it never starts a second generation. */
   private static final long GENERATION = 1;
 
   private PolicyDecider() {}

@@ -53,10 +53,10 @@ public sealed interface PolicyEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    byte[] head = fold.head();
-    fold.putHead((Policy.evolve(head == null ? null : Policy.decode(head), header, this)).encode());
-    fold.markPermissionsChanged(header.tenant());
+  default void evolve(Header header, MutableState state) {
+    byte[] head = state.head();
+    state.putHead((Policy.evolve(head == null ? null : Policy.decode(head), header, this)).encode());
+    state.markPermissionsChanged(header.tenant());
   }
 
   static PolicyEvent read(EntryKind kind, ByteBuffer in) {

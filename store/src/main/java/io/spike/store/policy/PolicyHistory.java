@@ -16,7 +16,7 @@ import java.util.function.LongFunction;
 public record PolicyHistory(List<Change> changes, long next) {
 
   /**
-   * One entry of the policy's stream.
+   * One log entry about the policy.
    *
    * @param time its log time, nanoseconds since 1970
    * @param deleted whether it deleted that version instead of writing it
@@ -28,12 +28,13 @@ public record PolicyHistory(List<Change> changes, long next) {
   }
 
   /**
-   * Walks the stream back from {@code from}, {@code limit} entries at most.
+   * Walks the entries of the policy whose current state is {@code head} back from {@code from}, {@code limit} entries
+   * at most.
    *
-   * @param from sequence of an entry of this stream; 0 for the newest
+   * @param from sequence of an entry of this policy; 0 for the newest
    * @param limit at least 1
    * @param log gives the entry of a sequence, one that exists
-   * @return empty when {@code from} is not an entry of this stream
+   * @return empty when {@code from} is not an entry of this policy
    */
   public static Optional<PolicyHistory> of(Policy head, long from, int limit, LongFunction<Entry> log) {
     if (from != 0 && (from < head.firstSequence() || from > head.lastSequence())) {

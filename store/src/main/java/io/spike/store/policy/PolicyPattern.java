@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RE2 pattern that matches anywhere in a text, as in SPIKE. Immutable.
+ * A policy's path or SPIFFE ID pattern: an RE2 expression that matches anywhere in a text, as in Go SPIKE. Immutable.
  *
  * <p>RE2/J compiles patterns that Go rejects, with unbounded memory use, so the size is checked first.
  */

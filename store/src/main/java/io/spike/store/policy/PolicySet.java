@@ -75,7 +75,7 @@ public final class PolicySet {
    * The policy that allows the request; empty if none does.
    *
    * @param caller SPIFFE ID
-   * @param path SPIKE path; for a tenant's set, a path in that tenant
+   * @param path full path; for a tenant's set, a path in that tenant
    */
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
     if (byName.isEmpty() || !path.startsWith(tenantPrefix)) {
@@ -91,8 +91,8 @@ public final class PolicySet {
   }
 
   /**
-   * Whether any policy grants the permission at or below {@code location}, a secret or folder path. Also true if that is
-   * undecidable.
+   * Whether any policy grants the permission at or below {@code location}, a secret or folder path. Also true if that
+   * is undecidable.
    *
    * @param location empty for everywhere
    */

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A policy's content: callers that match one pattern get these permissions on paths that match the other. Both are RE2
- * and, as in SPIKE, unanchored unless they contain anchors.
+ * and, as in Go SPIKE, unanchored unless they contain anchors.
  *
  * @param permissions as written, at least one
  */

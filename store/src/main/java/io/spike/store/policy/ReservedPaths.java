@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths that represent operations instead of secrets, and SPIKE's rule (its ADR-0033) for access to them: the
+ * The paths that represent operations instead of secrets, and Go SPIKE's rule (its ADR-0033) for access to them: the
  * policy's path pattern must match the whole path, and its identity pattern the whole ID.
  */
 public final class ReservedPaths {

@@ -10,17 +10,17 @@ public final class SpiffeIdPatterns {
 
   private static final String SCHEME = "spiffe://";
   private static final int MISMATCH = -1;
-  /** The subset of RE2 that SPIKE (Go) and feature levels 1 to 4 accept. */
+  /** The subset of RE2 that Go SPIKE and feature levels 1 to 4 accept. */
   private static final Pattern RESTRICTED = Pattern
       .compile("\\^?spiffe://[\\\\a-zA-Z0-9.*()+?\\[\\]-]+(/[\\\\/\\w.*()+?\\[\\]-]+)?\\$?");
 
   private SpiffeIdPatterns() {}
 
   /**
-   * Requires every alternative to begin with the scheme, so that a stray bar, as in {@code ^spiffe://a/web|pay$}, cannot admit
-   * identities of any trust domain. Returns null if it does.
+   * Requires every alternative to begin with the scheme, so that a stray bar, as in {@code ^spiffe://a/web|pay$},
+   * cannot admit identities of any trust domain. Returns null if it does.
    *
-   * @param pattern without a {@linkplain PolicyPattern#validationError fault}
+   * @param pattern without a {@linkplain PolicyPattern#validationError validation error}
    */
   public static @Nullable String validationError(String pattern) {
     return RESTRICTED.matches(pattern) || schemeLength(PatternTree.of(pattern), 0) == SCHEME.length()
@@ -29,13 +29,18 @@ public final class SpiffeIdPatterns {
             + "parentheses, as in ^spiffe://example\\.org/(web|pay)$";
   }
 
-  /** The feature level from which all nodes agree on what a policy with this pattern may do on {@link ReservedPaths}. */
+  /**
+   * The feature level from which all nodes agree on what a policy with this pattern may do on {@link ReservedPaths}.
+   */
   static int minFeatureLevel(String pattern) {
     // Older versions accept \z, but do not count it as an anchor.
     return RESTRICTED.matches(pattern) && !pattern.contains("\\z") ? FeatureLevel.FIRST : FeatureLevel.RE2_ID_PATTERNS;
   }
 
-  /** How much of the scheme every match has spelled out after {@code tree}, given {@code matchedLength} characters ahead of it. */
+  /**
+   * How much of the scheme every match has spelled out after {@code tree}, given {@code matchedLength} characters ahead
+   * of it.
+   */
   private static int schemeLength(PatternTree tree, int matchedLength) {
     if (matchedLength == MISMATCH || matchedLength == SCHEME.length()) {
       return matchedLength;

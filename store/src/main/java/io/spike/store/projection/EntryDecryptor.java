@@ -17,7 +17,7 @@ import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.io.IOException;
 
-/** Decrypts the payloads of entries with a key ring. Thread-safe. */
+/** Decrypts the payloads of log entries: the descriptor (who, what, why) and the value. Thread-safe. */
 public final class EntryDecryptor {
 
   private final KeyRing keys;

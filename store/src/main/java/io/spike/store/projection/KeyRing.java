@@ -126,7 +126,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
         heldKeySequences.put(tenant.number(), tenant.lifecycle().heldKeyShares().switchSequence());
       }
       if (tenant.isSealedOrErased()) {
-        close(tenant.number());
+        wipeTenant(tenant.number());
       } else if (isTenantHeldKeyMissing(tenant.number())) {
         unavailableTenants.add(tenant.number());
       }
@@ -152,11 +152,11 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
       case ClusterEvent.RootRotationClosed _ -> roots = roots.afterRotationClose();
       case TenantEvent.CipherKeyImported _,TenantEvent.CipherKeyRotated _,ClusterEvent.Initialized _,ClusterEvent.KeysRewrapped _,TenantEvent.TenantKeyRotated _ ->
         addKeysIfPresent(next);
-      case TenantEvent.TenantErased e -> close(e.tenant());
+      case TenantEvent.TenantErased e -> wipeTenant(e.tenant());
       case TenantEvent.TenantChanged e -> {
         Long sealed = e.changes().values().get(TenantSetting.SEALED);
         if (sealed != null && sealed == 1) {
-          close(e.tenant());
+          wipeTenant(e.tenant());
         } else if (sealed != null) {
           reloadTenant(e.tenant());
         }
@@ -188,7 +188,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   }
 
   /** Wipes a tenant's keys even while they are in use; requests that fail are authorized again. */
-  private synchronized void close(int tenant) {
+  private synchronized void wipeTenant(int tenant) {
     unavailableTenants.add(tenant);
     tenantHeldKeys.wipe(tenant);
     keys.remove(tenant);

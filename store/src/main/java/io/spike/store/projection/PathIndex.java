@@ -169,12 +169,12 @@ final class PathIndex {
   private boolean search(String prefix, String from, Predicate<SecretPath> condition) {
     View now = view;
     PriorityQueue<Cursor> cursors = new PriorityQueue<>(
-        Comparator.comparing(cursor -> cursor.nextPairToMerge.fullPath()));
+        Comparator.comparing(cursor -> cursor.path.fullPath()));
     now.sorted.forEach(paths -> advance(paths.from(from), cursors));
     advance(now.recent.tailMap(from, true).values().iterator(), cursors);
     for (Cursor first = cursors.poll(); first != null
-        && first.nextPairToMerge.fullPath().startsWith(prefix); first = cursors.poll()) {
-      if (condition.test(first.nextPairToMerge)) {
+        && first.path.fullPath().startsWith(prefix); first = cursors.poll()) {
+      if (condition.test(first.path)) {
         return true;
       }
       advance(first.rest, cursors);
@@ -183,7 +183,7 @@ final class PathIndex {
   }
 
   /** A position in sorted paths: the next path and all after it. */
-  private record Cursor(SecretPath nextPairToMerge, Iterator<SecretPath> rest) {}
+  private record Cursor(SecretPath path, Iterator<SecretPath> rest) {}
 
   private static void advance(Iterator<SecretPath> paths, PriorityQueue<Cursor> cursors) {
     if (paths.hasNext()) {

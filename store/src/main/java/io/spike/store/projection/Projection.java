@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * State derived from the event log. It can be discarded and rebuilt at any time.
  *
- * <p>There are two kinds. Those that every request needs extend {@link SynchronousProjection}, are listed in {@link UnsealedState}
- * and receive entries on the apply thread. Optional ones are registered with {@link Projections} and run on their own
- * threads, where they may be slow, fail and lag.
+ * <p>There are two kinds. Those that every request needs extend {@link SynchronousProjection}, are listed in
+ * {@link UnsealedState} and receive entries on the apply thread. Optional ones are registered with {@link Projections}
+ * and run on their own threads, where they may be slow, fail and lag.
  *
  * <p>One thread at a time updates a projection; it must handle concurrent readers itself.
  */
@@ -22,8 +22,8 @@ public interface Projection {
   long position();
 
   /**
-   * Discards its state and starts over in whichever way is fastest: from the heads of {@code now}, or empty at position
-   * 0 so that it receives the whole log. The log may grow meanwhile.
+   * Discards its state and starts over in whichever way is fastest: from the stored current state as of {@code now}, or
+   * empty at position 0 so that it receives the whole log. The log may grow meanwhile.
    */
   void rebuild(LogState now);
 

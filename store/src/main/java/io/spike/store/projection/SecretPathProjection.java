@@ -54,7 +54,7 @@ public final class SecretPathProjection extends SynchronousProjection {
   }
 
   /**
-   * SPIKE paths that begin with {@code prefix}, sorted as strings.
+   * Full paths that begin with {@code prefix}, sorted as strings.
    *
    * @param upTo only secrets whose first entry has at most this sequence
    */
@@ -63,14 +63,17 @@ public final class SecretPathProjection extends SynchronousProjection {
   }
 
   /**
-   * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
+   * Whether {@code condition} holds for any full path that begins with {@code prefix}. Tests paths in order and stops
    * at the first match.
    */
   public boolean anyMatch(String prefix, Predicate<String> condition) {
     return paths.anyMatch(prefix, condition);
   }
 
-  /** The first SPIKE path that begins with {@code prefix} and is not before {@code from}; {@code upTo} as for {@link #find}. */
+  /**
+   * The first full path that begins with {@code prefix} and is not before {@code from}; {@code upTo} as for
+   * {@link #find}.
+   */
   public Optional<String> first(String prefix, String from, long upTo) {
     return paths.first(prefix, from, upTo);
   }

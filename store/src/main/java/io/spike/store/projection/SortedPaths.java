@@ -7,7 +7,10 @@ import java.util.concurrent.RecursiveAction;
 import java.util.concurrent.RecursiveTask;
 import java.util.stream.IntStream;
 
-/** Many paths of secrets, sorted as strings. Immutable. */
+/**
+ * One sorted segment of the in-memory {@link PathIndex}: an ordering of the secret paths in several {@link PathRun}s,
+ * which are merged without copying their text. Immutable.
+ */
 final class SortedPaths {
 
   private static final int INDEX_BITS = Integer.numberOfTrailingZeros(PathRun.MAX_PATHS);

@@ -21,7 +21,7 @@ abstract class SynchronousProjection implements Projection {
     this.skipped = skipped;
   }
 
-  /** Loads the state from the heads as of {@code now} or later. */
+  /** Loads everything from the stored current state of objects, as of {@code now} or later. */
   abstract void updateFrom(LogState now);
 
   /** Processes the next entry. */

@@ -50,10 +50,10 @@ public final class TenantPolicies extends SynchronousProjection {
 
   @Override
   void updateFrom(LogState now) {
-    now.tenants().keySet().forEach(this::learn);
+    now.tenants().keySet().forEach(this::loadTenant);
   }
 
-  private void learn(int tenant) {
+  private void loadTenant(int tenant) {
     if (!keys.isUnavailable(tenant)) {
       List<ActivePolicy> policies = new ArrayList<>();
       log.forEachPolicy(tenant, policy -> {
@@ -118,7 +118,7 @@ public final class TenantPolicies extends SynchronousProjection {
   /** Reloads a tenant's active policies, after it may have been sealed or unsealed. */
   void reloadTenant(int tenant) {
     removeTenant(tenant);
-    learn(tenant);
+    loadTenant(tenant);
   }
 
   private void removeTenant(int tenant) {

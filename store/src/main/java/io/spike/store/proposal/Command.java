@@ -10,9 +10,9 @@ import java.util.OptionalLong;
  * A proposed change as the replicated state machine sees it: without names and values, which are encrypted. A decider
  * is the function that accepts or rejects it; a stream is the log entries about one object.
  *
- * <p>If the proposer knows all the facts, the command is the {@link io.spike.store.entry.Event} itself, and the decider
- * only accepts or rejects it. Otherwise it is a separate record from which the decider builds the event. Each subject
- * has its own sealed type in its package.
+ * <p>If the proposer already knows all of the event's data, the command is the {@link io.spike.store.entry.Event}
+ * itself, and the decider only accepts or rejects it. Otherwise it is a separate record from which the decider builds
+ * the event. Each subject has its own sealed type in its package.
  */
 public interface Command {
 
@@ -65,8 +65,8 @@ public interface Command {
   }
 
   /**
-   * The request fields covered by its fingerprint. A retry may see a different log state, so nothing that {@link
-   * #completed} adds is included.
+   * The request fields covered by its fingerprint. A retry may see a different log state, so nothing that
+   * {@link #resolve} adds is included.
    *
    * @param numbers usually version numbers
    * @param expectedVersion the version that the caller saw; empty for none

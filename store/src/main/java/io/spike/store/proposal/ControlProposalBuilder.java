@@ -34,7 +34,7 @@ public final class ControlProposalBuilder {
    *
    * @param root supplies the root epoch
    * @param keys keys of the target tenant, usually the system tenant
-   * @param caller with the reason as policy
+   * @param caller who proposes it; for a node, its {@code policy} field holds the reason
    */
   public ControlProposalBuilder(RootKey root, TenantKeys keys, Caller caller, Command command) {
     this.root = root;
@@ -86,12 +86,12 @@ public final class ControlProposalBuilder {
 
   /** The encrypted proposal. */
   public byte[] encrypt() {
-    PayloadEncrypter envelope = new PayloadEncrypter(root, keys, stream, command.kind(), request, 0,
+    PayloadEncrypter encrypter = new PayloadEncrypter(root, keys, stream, command.kind(), request, 0,
         new PayloadCipher());
     List<EncryptedPayload> payloads = new ArrayList<>();
-    payloads.add(envelope.encrypt(descriptor));
+    payloads.add(encrypter.encrypt(descriptor));
     if (value != null) {
-      payloads.add(envelope.encryptValue(value));
+      payloads.add(encrypter.encryptValue(value));
     }
     if (command.kind().content() == PayloadLayout.KEYS || !attachedKeys.isEmpty()) {
       payloads.add(PayloadEncrypter.keys(attachedKeys));

@@ -6,7 +6,7 @@ import io.spike.store.entry.Event;
 public sealed interface Decision {
 
   /**
-   * Accepted, with these facts.
+   * Accepted, with the event to append to the log.
    *
    * @param version the version written, 0 for none
    * @param generation the stream's generation, 0 if it has none

@@ -2,7 +2,10 @@ package io.spike.store.proposal;
 
 import java.util.List;
 
-/** Log state that is needed to encrypt a command but unknown to the requester. */
+/**
+ * Log state that is needed to encrypt a command but unknown to the requester, such as the next tenant number. A scope
+ * is a folder with its own quotas.
+ */
 public interface EncryptionContext {
 
   EncryptionContext EMPTY = new EncryptionContext() {

@@ -6,14 +6,18 @@ import io.spike.store.crypto.WrappedKey;
 import java.util.List;
 
 /**
- * A caller's write request in plaintext: a command and the data to encrypt with it. Paths are relative to the tenant.
+ * A caller's write request in plaintext: a command and the data to encrypt with it. The descriptor is the encrypted
+ * who, what and why of the resulting log entry. Paths are relative to the tenant.
  */
 public interface Mutation {
 
-  /** The path, or the name of a tenant or policy, that the descriptor will hold and the stream is blinded from. */
+  /**
+   * The path, or the name of a tenant or policy, which the descriptor will hold and whose keyed hash identifies the
+   * object in the log.
+   */
   String path();
 
-  /** The command that the decider sees, once it is {@link Command#resolve}. */
+  /** The command that the decider sees, after {@link Command#resolve}. */
   Command command();
 
   /** The value, for kinds that have one, and anything else that a retry must repeat exactly; not copied. */
@@ -36,7 +40,7 @@ public interface Mutation {
     return "";
   }
 
-  /** The wrapped keys, for kinds that have some; {@code command} is this mutation's completed command. */
+  /** The wrapped keys, for kinds that have some; {@code command} is this mutation's resolved command. */
   default List<WrappedKey> keys(KeyWrapping wrapping, Command command) {
     return List.of();
   }
@@ -57,8 +61,8 @@ public interface Mutation {
   }
 
   /**
-   * A mutation with a value that its caller must not learn. No other request has the same fingerprint, so the log never recognizes a
-   * retry, which would confirm a guess at the value.
+   * A mutation with a value that its caller must not learn. No other request has the same fingerprint, so the log never
+   * recognizes a retry, which would confirm a guess at the value.
    */
   static Mutation unrepeatable(String path, Command command, byte[] value) {
     return new Salted(path, command, value, Crypto.random(16));
@@ -77,7 +81,8 @@ public interface Mutation {
    * The first of the mutations that were derived from a request and the state. Requires {@link
    * io.spike.store.cluster.FeatureLevel#PRECONDITIONS}.
    *
-   * @param requestHash a hash of the request as its caller sent it. The log recognizes a retry by it, whatever mutations the retry has
+   * @param requestHash a hash of the request as its caller sent it. The log recognizes a retry by it, whatever
+   *     mutations the retry has
    * @param precondition the proposal is refused unless all of these are still current
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared

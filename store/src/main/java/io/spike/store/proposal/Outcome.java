@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The result of a proposal. Never holds a secret. */
+/** The replicated state machine's answer to a proposal: accepted into the log, or rejected. Never holds a secret. */
 public sealed interface Outcome {
 
   /**
    * Log time of the decision, in nanoseconds since 1970: that of the last accepted entry, or the time that the rejected
-   * proposal's first entry would have had. A retry must base its valid-until on it.
+   * proposal's first entry would have had. A retry must base its expiry on it.
    */
   long logTime();
 

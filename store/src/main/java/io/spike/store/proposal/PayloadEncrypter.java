@@ -22,9 +22,10 @@ import java.util.List;
  * authenticated data, so they cannot be moved to another log entry.
  */
 record PayloadEncrypter(RootKey root, TenantKeys keys, BlindedName stream, EntryKind kind,
-    BlindedName fingerprintPayload, int ordinal,
+    BlindedName request, int ordinal,
     PayloadCipher cipher) {
 
+  /** This and the following constants are the stored codes for a value's encoding. */
   private static final int JSON = 1;
   private static final int POLICY = 2;
   private static final int ACCESSES = 3;
@@ -67,7 +68,7 @@ record PayloadEncrypter(RootKey root, TenantKeys keys, BlindedName stream, Entry
 
   private EncryptedPayload encrypt(PayloadType type, byte[] content) {
     Payload.Context context = new Payload.Context(root.clusterId(), keys.tenant(), stream, kind, type,
-        fingerprintPayload,
+        request,
         ordinal);
     return payload(type, cipher.encrypt(keys.payloadKey(kind.subject()), keys.epoch(), context, content));
   }

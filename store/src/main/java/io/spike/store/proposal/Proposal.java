@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One or more encrypted commands of one tenant, applied atomically. Times are nanoseconds since 1970-01-01T00:00:00Z.
+ * What a node submits to Raft: one or more encrypted commands of one tenant, applied atomically. A blinded name is a
+ * keyed hash of the name. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
  * @param actor blinded SPIFFE ID
  * @param request blinded request ID
- * @param validUntil 0 for control entries
+ * @param validUntil when the proposal expires; 0 for control proposals, which a node submits to run the cluster
  * @param tenantAuthorization sequence of the tenant's permissions that the mutations were authorized against
  * @param systemAuthorization the same for the system tenant
  * @param rootEpoch root epoch known to the proposer

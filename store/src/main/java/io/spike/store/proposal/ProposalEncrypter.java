@@ -59,15 +59,15 @@ public final class ProposalEncrypter {
     EntryKind kind = command.kind();
     BlindedName stream = command.fixedStream().orElseGet(
         () -> stream(keys, kind.subject(), kind.subject() == Subject.AUDIT ? caller.spiffeId() : mutation.path()));
-    PayloadEncrypter envelope = new PayloadEncrypter(root, keys, stream, kind, request, ordinal, new PayloadCipher());
+    PayloadEncrypter encrypter = new PayloadEncrypter(root, keys, stream, kind, request, ordinal, new PayloadCipher());
     List<EncryptedPayload> payloads = new ArrayList<>();
     payloads
-        .add(envelope
+        .add(encrypter
             .encrypt(PayloadEncrypter.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
                 .setReason(mutation.reason())));
     if (kind.content() == PayloadLayout.VALUE
         || kind.content() == PayloadLayout.VALUE_IF_ANY && mutation.content().length > 0) {
-      payloads.add(envelope.encryptValue(mutation.content()));
+      payloads.add(encrypter.encryptValue(mutation.content()));
     }
     if (kind.content() == PayloadLayout.KEYS) {
       payloads.add(PayloadEncrypter.keys(mutation.keys(wrapping, command)));

@@ -23,7 +23,7 @@ public final class RecordedRequest {
     return outcome;
   }
 
-  /** Whether it was submitted as {@link Mutation.Planned} with this digest. */
+  /** Whether it was submitted as {@link Mutation.Planned} with this hash. */
   public boolean matchesRequestHash(byte[] requestHash) {
     return MessageDigest.isEqual(fingerprint, Fingerprint.ofRequestHash(keys, requestId, requestHash));
   }

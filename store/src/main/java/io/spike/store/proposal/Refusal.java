@@ -35,10 +35,10 @@ public sealed interface Refusal {
   /** The bytes are not a valid proposal at this feature level. */
   record Malformed() implements OfProposal {}
 
-  /** Valid-until is before log time: the proposal arrived too late. */
+  /** The proposal's expiry is before log time: the proposal arrived too late. */
   record Expired() implements OfProposal {}
 
-  /** Valid-until is more than ten minutes after log time. */
+  /** The proposal's expiry is more than ten minutes after log time. */
   record TooEarly() implements OfProposal {}
 
   /** Permissions changed since the mutation was authorized: authorize it again. */

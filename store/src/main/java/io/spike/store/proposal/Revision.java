@@ -7,7 +7,7 @@ import io.spike.store.entry.Subject;
  * A precondition of a proposal, like an etcd revision comparison: the secret or metadata record must not have changed
  * since this log entry.
  *
- * @param sequence the newest entry of its stream; 0 if it has none
+ * @param sequence the newest entry about it; 0 if it has none
  */
 public record Revision(int tenant, Subject subject, BlindedName stream, long sequence) {
 

@@ -1,10 +1,13 @@
 package io.spike.store.rocks;
 
-/** A point just before or after a change to the store's files. */
+/**
+ * A point just before or after a change to the store's files, at which tests inject faults through
+ * {@link DiskFaultHook}.
+ */
 public enum DiskStep {
   /** A batch is about to be written, to memory only. */
   BEFORE_BATCH,
-  /** A batch was written but is not in any reader's view yet. */
+  /** A batch was written but is not published to readers yet. */
   AFTER_BATCH,
   /** A flush is about to start. */
   BEFORE_FLUSH,

@@ -1,18 +1,21 @@
 package io.spike.store.rocks;
 
-/** The replicated column families. Names and codes are part of the storage format. */
+/**
+ * The RocksDB column families of the replicated store. The state root is the running hash of their changes that
+ * replicas compare. Names and codes are part of the storage format.
+ */
 public enum Family {
   /** This node's log state; outside the state root. */
   META("meta", 0),
   /** Sequence to entry; outside the state root, which hashes the leaf instead. */
   ENTRIES("entries", 0),
-  /** Stream to its current state. */
+  /** An object, such as a secret, to its current state, called its head. */
   HEADS("heads", 1),
   /** Sequence of an entry to its keys payload. */
   KEYS("keys", 2),
   /** The deduplication window of request IDs. */
   REQUESTS("requests", 3),
-  /** Sequence and part to ciphertext. */
+  /** Sequence and payload type to ciphertext. */
   PAYLOADS("payloads", 4),
   /** Level and index to the hash of a complete subtree; outside the state root, since it follows from the entries. */
   MERKLE("merkle", 0);

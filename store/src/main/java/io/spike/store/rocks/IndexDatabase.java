@@ -55,10 +55,10 @@ public final class IndexDatabase implements AutoCloseable {
       .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
   /** Shared for using the files, exclusive for replacing them. */
   private final ReadWriteLock filesLock = new ReentrantReadWriteLock();
-  /** Null if it could not be recreated; guarded by files. */
+  /** Null if it could not be recreated; guarded by {@link #filesLock}. */
   private @Nullable RocksDB db;
   private volatile boolean damaged;
-  /** Closed permanently; guarded by files. */
+  /** Closed permanently; guarded by {@link #filesLock}. */
   private boolean closed;
 
   /** One write; a null value deletes the row. Arrays are not copied. */
@@ -176,7 +176,10 @@ public final class IndexDatabase implements AutoCloseable {
     });
   }
 
-  /** Walks rows whose key starts with {@code prefix}, from {@code from} (not before the prefix) on, over one consistent view. */
+  /**
+   * Walks rows whose key starts with {@code prefix}, from {@code from} (not before the prefix) on, over one consistent
+   * view.
+   */
   public void scan(byte[] prefix, byte[] from, ScanVisitor visitor) {
     execute("cannot be read", db -> {
       // Without the bound, an iterator would step over all tombstones after the prefix to find the next live row.
@@ -207,7 +210,9 @@ public final class IndexDatabase implements AutoCloseable {
     return null;
   }
 
-  /** Rewrites all files without deleted rows. Reads and writes continue; {@link #close} and {@link #clear} cancel it. */
+  /**
+   * Rewrites all files without deleted rows. Reads and writes continue; {@link #close} and {@link #clear} cancel it.
+   */
   public void compact() {
     execute("cannot be compacted", rows -> {
       rows.compactRange(rows.getDefaultColumnFamily(), null, null, compaction);

@@ -131,24 +131,24 @@ public sealed interface ScopeEvent extends Event, Command {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
+  default void evolve(Header header, MutableState state) {
     long sequence = header.sequence();
-    byte[] head = fold.head();
+    byte[] head = state.head();
     BlindedName use = Usage.stream(header.tenant(), scope());
     if (head == null) {
-      fold.putHead(Subject.USE, use, Usage.NONE.encode());
+      state.putHead(Subject.USE, use, Usage.NONE.encode());
       // Proposals in flight do not name this scope, so they must be authorized and encrypted again.
-      fold.markPermissionsChanged(header.tenant());
+      state.markPermissionsChanged(header.tenant());
     }
     ScopeHead old = head == null ? new ScopeHead(sequence, 0, 0, TenantSettings.NONE) : ScopeHead.decode(head);
     switch (this) {
       case ScopeLimited e ->
-        fold.putHead(
+        state.putHead(
             new ScopeHead(old.firstSequence(), sequence, old.countSequence(), old.limits().with(e.changes)).encode());
       case ScopeCounted e -> {
-        fold.putHead(new ScopeHead(old.firstSequence(), sequence, sequence, old.limits()).encode());
-        byte[] since = fold.head(Subject.USE, use);
-        fold.putHead(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
+        state.putHead(new ScopeHead(old.firstSequence(), sequence, sequence, old.limits()).encode());
+        byte[] since = state.head(Subject.USE, use);
+        state.putHead(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
       }
     }
   }

@@ -6,10 +6,11 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 
 /**
- * The stored state of a scope, a tenant folder with its own quotas. Its {@link io.spike.store.entry.ResourceUsage} is stored
+ * The stored state of a scope, a tenant folder with its own quotas. Its {@link io.spike.store.entry.Usage} is stored
  * separately. Immutable.
  *
- * @param firstSequence sequence of its first entry, which holds its path; later entries name the scopes that they are in
+ * @param firstSequence sequence of its first entry, which holds its path; later entries name the scopes that they are
+ *     in
  * @param lastSequence sequence of its newest entry
  * @param countSequence sequence of the entry that recorded its prior usage; 0 if that is not counted yet
  * @param limits the limits that are set

@@ -14,7 +14,7 @@ public final class Throttle {
    * Starts now.
    *
    * @param bytesPerSecond maximum average rate
-   * @param limitSeconds {@link #bytesRead} returns false after this time
+   * @param limitSeconds {@link #acquire} returns false after this time
    */
   public Throttle(long bytesPerSecond, long limitSeconds) {
     this.bytesPerSecond = bytesPerSecond;

@@ -44,8 +44,8 @@ public final class PruneDecider {
     Set<Long> dropped = new HashSet<>();
     for (long drop : command.droppingEntries()) {
       Optional<Entry> entry = log.entry(drop).filter(found -> hasHistoryPeriodElapsed(found.header().logTime(), now));
-      if (entry.isPresent() && entry.get().event() instanceof SecretEvent.VersionAdded arrived) {
-        dropped.addAll(arrived.dropped());
+      if (entry.isPresent() && entry.get().event() instanceof SecretEvent.VersionAdded added) {
+        dropped.addAll(added.dropped());
       }
     }
     Map<Long, Version> present = new HashMap<>();

@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
  * The stored current state of a secret: its versions and the log entries that hold their encrypted values. Its stream
  * is the log entries about it. Immutable. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
- * <p>Version numbers follow the rules of SPIKE's state layer, except that a number is never reused.
+ * <p>Version numbers follow the rules of Go SPIKE, except that a number is never reused.
  *
  * @param generation counts the incarnations of this path, from 1
  * @param current the live version that reads return, 0 for none
- * @param oldest SPIKE's oldest version: the lowest live number as of the last delete or pruning, 0 for none
+ * @param oldest the oldest version as Go SPIKE reports it: the lowest live number as of the last delete or pruning, 0
+ *     for none
  * @param highest the largest number ever assigned
  * @param maxVersions number of versions kept
  * @param created when the first version was written, by the clock of the deployment that wrote it
@@ -119,7 +120,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
             .addTo(secret);
       case SecretEvent.SecretDeleted e -> requireExisting(secret).withSoftDeleted(header, e.versions());
       case SecretEvent.SecretUndeleted e -> requireExisting(secret).withUndeleted(header, e.versions());
-      case SecretEvent.ValuesRemoved e -> requireExisting(secret).destroyed(header, e.versions());
+      case SecretEvent.ValuesRemoved e -> requireExisting(secret).withDestroyed(header, e.versions());
     };
   }
 
@@ -157,7 +158,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return withUnreadableVersions(header, numbers, version -> version.withDeleted(header.logTime()));
   }
 
-  private Secret destroyed(Header header, List<Long> numbers) {
+  private Secret withDestroyed(Header header, List<Long> numbers) {
     return withUnreadableVersions(header, numbers, version -> version.withDestroyed(header.logTime()));
   }
 

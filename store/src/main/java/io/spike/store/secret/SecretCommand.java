@@ -138,7 +138,7 @@ public sealed interface SecretCommand extends Command {
   }
 
   /**
-   * Removes values that have been unreadable for the history period.
+   * Removes values that have been unreadable for the history period of 30 days.
    *
    * @param entries the entries that wrote the versions, ascending, never empty
    * @param droppingEntries the entries that dropped those versions that the secret no longer has

@@ -159,7 +159,7 @@ public final class SecretDecider {
   /**
    * Skips live, destroyed, unknown and negative versions; rejected if none is left.
    *
-   * <p>If no version is live, 0 and an empty list mean the highest soft-deleted version. SPIKE's own server skips 0 in
+   * <p>If no version is live, 0 and an empty list mean the highest soft-deleted version. Go SPIKE's server skips 0 in
    * that case, so its command's default can never restore anything.
    */
   public static Decision undelete(@Nullable Secret secret, SecretCommand.UndeleteVersions command) {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * The changes to a secret's versions that the log records. A version is dropped when a write exceeds the secret's limit
- * on versions.
+ * on versions. The history period is the 30 days for which the value of a dropped or soft-deleted version is kept.
  */
 public sealed interface SecretEvent extends Event {
 
@@ -182,17 +182,17 @@ public sealed interface SecretEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
-    byte[] head = fold.head();
+  default void evolve(Header header, MutableState state) {
+    byte[] head = state.head();
     Secret old = head == null ? null : Secret.decode(head);
-    fold.putHead(Secret.evolve(old, header, this).encode());
+    state.putHead(Secret.evolve(old, header, this).encode());
     if (this instanceof ValuesRemoved e) {
       // A version that is named by number and by entry is one change.
       SortedSet<Long> entries = new TreeSet<>(e.entries());
       Secret.requireExisting(old).versions(e.versions()).forEach(version -> entries.add(version.sequence()));
-      entries.forEach(fold::removeValue);
+      entries.forEach(state::removeValue);
       if (!entries.isEmpty()) {
-        fold.recordRemoval();
+        state.recordRemoval();
       }
     }
   }

@@ -21,8 +21,8 @@ public final class VersionEntries {
   /**
    * The entries that wrote these versions, by number; omits numbers that were never assigned.
    *
-   * <p>The head lists the entries of the versions that the secret still has. For the others, this walks back from the
-   * oldest of those.
+   * <p>The secret's current state, {@code head}, lists the entries of the versions that the secret still has. For the
+   * others, this walks back from the oldest of those.
    *
    * @param log returns the entry at an existing sequence
    */

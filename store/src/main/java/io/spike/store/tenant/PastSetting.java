@@ -4,7 +4,7 @@ import io.spike.store.entry.Entry;
 import java.util.function.LongFunction;
 
 /**
- * A tenant setting as of an earlier sequence.
+ * A tenant setting as of an earlier log entry.
  *
  * @param value 0 if it had never been set
  * @param setAtSequence sequence of the entry that set it, 0 for none
@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
 public record PastSetting(long value, long setAtSequence) {
 
   /**
-   * As of {@code sequence}. Walks the tenant's stream back from its head.
+   * As of {@code sequence}. Walks the tenant's log entries back from its current state, {@code head}.
    *
    * @param log gives the entry of a sequence, one that exists
    */

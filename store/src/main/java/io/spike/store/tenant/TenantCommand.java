@@ -13,7 +13,10 @@ import io.spike.store.proposal.LogView;
 import io.spike.store.proto.Renewed;
 import java.util.List;
 
-/** Commands on a tenant's record and keys. */
+/**
+ * Commands that create, change or erase a tenant, or rotate its keys. The tenant key encrypts its stored data; the
+ * cipher key serves the encryption API.
+ */
 public sealed interface TenantCommand extends Command
     permits TenantEvent.TenantCreated, TenantEvent.TenantKeyRetired, TenantEvent.CipherKeyImported,
     TenantEvent.TenantChanged, TenantEvent.TenantErased, TenantEvent.ErasureStep,

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Events on a tenant's record and keys. Those that are also {@link TenantCommand}s are proposed as they are. */
+/**
+ * Log events that create, change or erase a tenant, or its keys. The tenant key encrypts its stored data; the cipher
+ * key serves the encryption API. Those that are also {@link TenantCommand}s are proposed as they are.
+ */
 public sealed interface TenantEvent extends Event {
 
   /** Tenant {@code number}, greater than 0, was created with its first keys. */
@@ -304,38 +307,38 @@ public sealed interface TenantEvent extends Event {
   }
 
   @Override
-  default void evolve(Header header, MutableState fold) {
+  default void evolve(Header header, MutableState state) {
     if (this instanceof PayloadsReencrypted e) {
-      e.payloads().forEach(payload -> fold.replacePayload(payload, e.epoch()));
+      e.payloads().forEach(payload -> state.replacePayload(payload, e.epoch()));
     }
-    byte[] head = fold.head();
+    byte[] head = state.head();
     Tenant old = head == null ? null : Tenant.decode(head);
     long before = old == null ? 0 : old.lifecycle().clearedUpTo();
     Tenant tenant = Tenant.evolve(old, header, this);
-    fold.putHead(tenant.encode());
+    state.putHead(tenant.encode());
     switch (this) {
-      case TenantCreated e -> Cluster.addTenant(fold, e.number());
+      case TenantCreated e -> Cluster.addTenant(state, e.number());
       case PayloadsReencrypted _ -> {
         if (!tenant.isReencrypting()) {
-          fold.recordRemoval();
+          state.recordRemoval();
         }
       }
-      case TenantErased e -> fold.putHead(Subject.USE, Usage.stream(e.tenant()), Usage.NONE.encode());
-      case TenantKeysErased e -> fold.removeKeys(e.entry());
+      case TenantErased e -> state.putHead(Subject.USE, Usage.stream(e.tenant()), Usage.NONE.encode());
+      case TenantKeysErased e -> state.removeKeys(e.entry());
       case TenantPayloadsErased e -> {
-        fold.removePayloads(e.tenant(), before + 1, e.upTo());
+        state.removePayloads(e.tenant(), before + 1, e.upTo());
         if (e.upTo() == tenant.lifecycle().erasureSequence()) {
           // Rewrite files only once, when everything is gone; the keys were removed earlier.
-          fold.recordRemoval();
+          state.recordRemoval();
         }
       }
       case TenantKeysMoved e -> {
-        fold.recordRemoval();
-        e.entries().forEach(fold::removeKeys);
+        state.recordRemoval();
+        e.entries().forEach(state::removeKeys);
       }
       case TenantKeyRetired e -> {
-        fold.recordRemoval();
-        fold.removeKeys(e.entry());
+        state.recordRemoval();
+        state.removeKeys(e.entry());
       }
       case TenantKeyRotated _,CipherKeyImported _,CipherKeyRotated _,TenantChanged _,TenantErasureCertified _ -> {
       }

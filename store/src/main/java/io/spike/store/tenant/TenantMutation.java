@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Mutations that introduce keys for a tenant; the keys are generated at encryption. All are written to the system
+ * Write requests that introduce keys for a tenant; the keys are generated at encryption. All are written to the system
  * tenant.
  */
 public sealed interface TenantMutation extends Mutation {
@@ -109,7 +109,7 @@ public sealed interface TenantMutation extends Mutation {
   record MoveKeys(String path, TenantCommand.MoveKeys command, List<WrappedKey> keys) implements TenantMutation {
 
     @Override
-    public List<WrappedKey> keys(KeyWrapping wrapping, Command completed) {
+    public List<WrappedKey> keys(KeyWrapping wrapping, Command resolved) {
       return keys;
     }
 

@@ -18,7 +18,7 @@ public record TenantPath(String tenant, String path) {
   private static final Pattern RESERVED = Pattern.compile("/*tenants(/.*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   /**
-   * Splits a SPIKE path: exactly {@code tenants/<name>/<path>} names a tenant, everything else is the system tenant's.
+   * Splits a full path: exactly {@code tenants/<name>/<path>} names a tenant, everything else is the system tenant's.
    *
    * @throws IllegalArgumentException with one sentence, when the first segment is {@code tenants} in any case and the
    *     path is not of that form, or the path is empty
@@ -45,7 +45,7 @@ public record TenantPath(String tenant, String path) {
     return prefix.startsWith("tenants/") ? find(prefix + "-").map(TenantPath::tenant).orElse("") : "";
   }
 
-  /** The SPIKE path. */
+  /** The path as callers send it: {@code tenants/<name>/<path>}, or just the path in the system tenant. */
   public String fullPath() {
     return tenant.isEmpty() ? path : "tenants/" + tenant + "/" + path;
   }

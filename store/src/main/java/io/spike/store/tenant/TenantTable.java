@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A persistent map of tenants, ordered by number. A change returns a new table that shares almost all nodes with this
+ * An immutable map of tenants, ordered by number. A change returns a new table that shares almost all nodes with this
  * one, at a cost that does not depend on the number of tenants.
  */
 public final class TenantTable extends AbstractMap<Integer, Tenant> {
