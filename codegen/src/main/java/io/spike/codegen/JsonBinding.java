@@ -10,7 +10,7 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * How one record maps to a JSON object.
+ * How one {@code @Json} record maps to a JSON object; the input from which its codec and schema are generated.
  *
  * @param source the annotated record
  * @param target the type that the codec reads and writes: {@code source}, or the type that it replaces

@@ -16,7 +16,7 @@ import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
-/** Writes the JSON Schema of each record and the Javadoc of each endpoint. */
+/** Writes the JSON Schema of each {@code @Json} record and the Javadoc of each endpoint, for the API reference. */
 final class SchemaWriter {
 
   private final Javadoc javadoc;

@@ -17,16 +17,18 @@ import java.util.stream.Collectors;
  * The members of a development cluster and their ports on 127.0.0.1. Fixed at the first start, because the Raft log
  * contains the members' addresses. Immutable.
  *
- * @param keepers the Keepers, in shard order
+ * @param group the ID of the Raft group
+ * @param nodes the Nexus nodes, which store the secrets
+ * @param keepers the Keepers, which each hold one shard of the root key, in shard order
  */
 record ClusterLayout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
 
   /** The file that marks a data directory as ours. */
   static final String FILE = "cluster.properties";
 
-  /** SPIKE's default Keeper port. */
+  /** Go SPIKE's default Keeper port. */
   static final int FIRST_PORT = 8443;
-  /** Offset from a Keeper's port to the matching node's, SPIKE's 8553. */
+  /** Offset from a Keeper's port to the matching node's, Go SPIKE's 8553. */
   private static final int NEXUS_PORT_OFFSET = 110;
   /** After {@code spike dev} is killed, its processes need a moment to exit. */
   private static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(2);
@@ -58,7 +60,7 @@ record ClusterLayout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     keepers = List.copyOf(keepers);
   }
 
-  /** Lays out ports from {@code first} as SPIKE does from 8443, skipping used ones; {@code ports} reserves them. */
+  /** Lays out ports from {@code first} as Go SPIKE does from 8443, skipping used ones; {@code ports} reserves them. */
   static ClusterLayout allocate(int first, int nodeCount, int keeperCount, PortReservations ports) throws DevException {
     List<Keeper> keepers = new ArrayList<>();
     for (int i = 0; i < keeperCount; i++) {
@@ -96,13 +98,13 @@ record ClusterLayout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
   void reservePorts(String name, PortReservations ports) throws DevException {
     for (Keeper keeper : keepers) {
       if (keeper.name.equals(name))
-        reservePorts(keeper.port, name, ports);
+        reservePort(keeper.port, name, ports);
     }
     for (Nexus node : nodes) {
       if (node.name.equals(name)) {
-        reservePorts(node.apiPort, name, ports);
-        reservePorts(node.raftPort, name, ports);
-        reservePorts(node.healthPort, name, ports);
+        reservePort(node.apiPort, name, ports);
+        reservePort(node.raftPort, name, ports);
+        reservePort(node.healthPort, name, ports);
       }
     }
   }
@@ -162,7 +164,7 @@ record ClusterLayout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     }
   }
 
-  private static void reservePorts(int port, String name, PortReservations ports) throws DevException {
+  private static void reservePort(int port, String name, PortReservations ports) throws DevException {
     if (!ports.tryReserve(port, PORT_RELEASE_TIMEOUT)) {
       throw new DevException("port " + port + " of " + name
           + " is in use by another process; stop that process, or start a new cluster with --data or --fresh");

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client of {@link ControlServer}. One request per connection; not thread-safe. */
+/**
+ * Sends requests such as ps, stop and kill to the control socket of a running {@code spike dev}
+ * ({@link ControlServer}). One request per connection; not thread-safe.
+ */
 public final class ControlClient implements AutoCloseable {
 
   private final SocketChannel channel;

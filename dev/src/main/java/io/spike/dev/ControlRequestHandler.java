@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Handles the control requests of other {@code spike dev} commands. Thread-safe. */
+/**
+ * Executes the requests (ps, stop, start, add, kill, as) that other {@code spike dev} commands send to the control
+ * socket of a running development cluster. Thread-safe.
+ */
 final class ControlRequestHandler implements ControlServer.Handler {
 
   private final DevCluster cluster;

@@ -64,7 +64,7 @@ final class DevCluster implements AutoCloseable {
   private final DevDirectory directory;
   private volatile ClusterLayout layout;
   private final DevIdentities identities;
-  private final DevShardFile recovery;
+  private final DevShardFile shardFile;
   private final Shutdown shutdown;
   private final PrintWriter err;
   private final ScheduledExecutorService timer = Executors
@@ -80,14 +80,14 @@ final class DevCluster implements AutoCloseable {
     this.directory = directory;
     this.layout = layout;
     this.identities = identities;
-    this.recovery = new DevShardFile(directory.shardFile(), layout, identities);
+    this.shardFile = new DevShardFile(directory.shardFile(), layout, identities);
     this.shutdown = shutdown;
     this.err = err;
     this.restarts = new RestartScheduler(this::restart,
         (task, time) -> timer.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS), System::nanoTime, err::println);
     this.vaultPort = vaultPort;
-    layout.keepers().forEach(keeper -> keepers.put(keeper.name(), child(launchSpec(keeper), "/spike/keeper/")));
-    layout.nodes().forEach(node -> nodes.put(node.name(), child(launchSpec(node), "/spike/nexus/")));
+    layout.keepers().forEach(keeper -> keepers.put(keeper.name(), newChild(launchSpec(keeper), "/spike/keeper/")));
+    layout.nodes().forEach(node -> nodes.put(node.name(), newChild(launchSpec(node), "/spike/nexus/")));
   }
 
   /**
@@ -127,7 +127,7 @@ final class DevCluster implements AutoCloseable {
       extended.store(directory.root());
       layout = extended;
       ClusterLayout.Nexus node = extended.nodes().getLast();
-      child = child(launchSpec(node), "/spike/nexus/");
+      child = newChild(launchSpec(node), "/spike/nexus/");
       nodes.put(node.name(), child);
       writeDiscoveryFile();
     }
@@ -204,8 +204,8 @@ final class DevCluster implements AutoCloseable {
   public void close() throws DevException {
     timer.shutdownNow();
     stopAll(nodes.values());
-    try (recovery) {
-      recovery.refreshBeforeStop();
+    try (shardFile) {
+      shardFile.refreshBeforeStop();
     } finally {
       stopAll(keepers.values());
     }
@@ -228,7 +228,9 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  /** Picks a port after the first node's, which no other cluster probes concurrently. */
+  /**
+   * Picks the port of the Vault-compatible API: one after the first node's, which no other cluster probes concurrently.
+   */
   private static int vaultPort(ClusterLayout layout) throws DevException {
     try (PortReservations ports = new PortReservations()) {
       return ports.reserveNextFree(layout.nodes().getFirst().healthPort() + 1);
@@ -269,7 +271,7 @@ final class DevCluster implements AutoCloseable {
           identities.reissueAll();
         // Shard changes appear in the log, so poll the Keepers only when it has advanced.
         Optional<Position> currentPosition = position();
-        if (!currentPosition.equals(savedPosition) && recovery.refresh())
+        if (!currentPosition.equals(savedPosition) && shardFile.refresh())
           savedPosition = currentPosition;
       }
     } finally {
@@ -295,7 +297,7 @@ final class DevCluster implements AutoCloseable {
         .map(node -> node.spec().name()).toList();
   }
 
-  /** Writes the discovery file. */
+  /** Writes the file from which other commands learn the addresses and sockets of this cluster. */
   private void writeDiscoveryFile() throws IOException {
     new DevFile(ProcessHandle.current().pid(), identities.endpoint(), addresses(), identities.trustRoot(),
         directory.caBundleFile(), directory.socket("control.sock"), "https://localhost:" + vaultPort)
@@ -311,10 +313,10 @@ final class DevCluster implements AutoCloseable {
           + " is in use, or the cluster was created with a different port; its ports start at "
           + layout.keepers().getFirst().port());
     startAll(keepers.values());
-    boolean isRestart = recovery.exists();
+    boolean isRestart = shardFile.exists();
     if (isRestart) {
       awaitListening(keepers.values());
-      recovery.restoreShards();
+      shardFile.restoreShards();
     }
     startAll(nodes.values());
     awaitListening(keepers.values());
@@ -325,7 +327,7 @@ final class DevCluster implements AutoCloseable {
       err.println("--empty has no effect: this cluster already has data; add --fresh to discard it");
     if (!isRestart) {
       bootstrap();
-      recovery.refresh();
+      shardFile.refresh();
     }
     shutdown.await(() -> leader().isPresent() || isSealedByOperator(), READY_TIMEOUT,
         () -> "no leader was elected within " + READY_TIMEOUT.toSeconds() + " s; see the logs in " + directory.logs());
@@ -369,7 +371,7 @@ final class DevCluster implements AutoCloseable {
   /** Call before stopping a process: a Keeper's shard is lost with it. */
   void beforeStop(ChildProcess child) throws DevException {
     if (keepers.containsValue(child))
-      recovery.refreshBeforeStop();
+      shardFile.refreshBeforeStop();
   }
 
   private static void stopAll(Collection<ChildProcess> processes) throws DevException {
@@ -408,7 +410,7 @@ final class DevCluster implements AutoCloseable {
     return layout.nodes().stream().map(ClusterLayout.Nexus::address).toList();
   }
 
-  private ChildProcess child(ChildProcess.LaunchSpec spec, String idPrefix) {
+  private ChildProcess newChild(ChildProcess.LaunchSpec spec, String idPrefix) {
     SpiffeId id = identities.id(idPrefix + spec.name());
     return new ChildProcess(spec, new ChildProcess.Listener() {
       @Override

@@ -12,7 +12,7 @@ import java.io.PrintWriter;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** {@code spike dev env}: prints the environment for other clients. */
+/** {@code spike dev env}: prints shell exports that connect SPIKE and Vault clients to the local cluster. */
 final class DevEnv implements DevSubcommand {
 
   @Override

@@ -46,7 +46,7 @@ final class DevShardFile implements AutoCloseable {
   private final SortedMap<Integer, byte[]> shardLines = new TreeMap<>();
   private byte @Nullable [] storedContent;
 
-  /** {@code file} holds one shard per line, in SPIKE's recovery file format. */
+  /** {@code file} holds one shard per line, in Go SPIKE's recovery file format. */
   DevShardFile(Path file, ClusterLayout layout, DevIdentities identities) {
     this.file = file;
     this.layout = layout;

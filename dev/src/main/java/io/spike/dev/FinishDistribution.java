@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last build step: writes the files that the launcher reads. {@code java} names the build's JVM, {@code
- * lean.classpath} lists the jars of short-lived commands, {@code spike.aot} is their AOT cache, and {@code built},
- * written last, marks completion and the build time.
+ * The last build step: writes the files that the launcher reads. {@code java} names the build's JVM,
+ * {@code lean.classpath} lists the jars of short-lived CLI commands, {@code spike.aot} is their AOT cache, and
+ * {@code built}, written last, marks completion and the build time.
  */
 public final class FinishDistribution {
 

@@ -11,7 +11,7 @@ import java.net.Proxy;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/** Queries a Nexus node's plain-HTTP health endpoint. Stateless. */
+/** Queries the plain-HTTP health endpoint of a Nexus (secret store) node. Stateless. */
 final class HealthProbe {
 
   private static final int TIMEOUT_MILLIS = 1000;

@@ -6,7 +6,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The values of {@code spike dev --set}. A name of the form {@code NODE:NAME} applies to one node, and takes precedence there. */
+/**
+ * Extra environment variables for the nodes of a development cluster, from {@code spike dev --set}. A name of the form
+ * {@code NODE:NAME} applies to one node, and takes precedence there.
+ */
 record NodeVariables(Map<String, String> byName) {
 
   private static final String CONSOLE_PREFIX = "SPIKE_NEXUS_CONSOLE_";
@@ -17,7 +20,10 @@ record NodeVariables(Map<String, String> byName) {
     byName = Map.copyOf(byName);
   }
 
-  /** @param servesConsole whether the console variables that name no node apply; a node without a token listener rejects them */
+  /**
+   * @param servesConsole whether the console variables that name no node apply; a node without the Vault-compatible
+   *     port rejects them
+   */
   Map<String, String> forNode(String node, boolean servesConsole) {
     Map<String, String> variables = new TreeMap<>();
     String prefix = node + ":";

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Reserves loopback ports by keeping them bound until {@link #close}. They are released seconds before their servers
- * bind them, so a marker keeps other {@code spike dev} processes off them for the life of this process. Not
- * thread-safe.
+ * bind them, so a second socket, on {@link #RESERVATION_ADDRESS}, keeps other {@code spike dev} processes off them for
+ * the life of this process. Not thread-safe.
  */
 final class PortReservations implements AutoCloseable {
 

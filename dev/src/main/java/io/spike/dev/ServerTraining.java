@@ -116,12 +116,12 @@ final class ServerTraining {
     try (SvidSource identity = WorkloadSvidSource.open(cluster.socket(), IDENTITY_TIMEOUT, _ -> true);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus)));
-        SpikeClient recording = SpikeClient.open(ClientSettings
+        SpikeClient recordingNodeClient = SpikeClient.open(ClientSettings
             .of(cluster.addresses(), identity, id -> id.isAtOrBelow(nexus))
             .withOnly(List.of(URI.create(cluster.addresses().getFirst()))));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
       client.put("tenants/acme/db/0", values);
-      recordProfiles(cluster, client, recording, values);
+      recordProfiles(cluster, client, recordingNodeClient, values);
       makeRecordingNodeLeader(cluster, client, values);
     } catch (SpikeException e) {
       throw new IOException("the training cluster did not respond: " + e.getMessage(), e);
@@ -129,10 +129,10 @@ final class ServerTraining {
   }
 
   /** Puts load on the recording node in both roles. A failure, as on a very busy machine, leaves a usable cache. */
-  private static void recordProfiles(DevFile cluster, SpikeClient client, SpikeClient recording, SecretValues values)
-      throws InterruptedException {
+  private static void recordProfiles(DevFile cluster, SpikeClient client, SpikeClient recordingNodeClient,
+      SecretValues values) throws InterruptedException {
     try {
-      TrainingLoad load = new TrainingLoad(recording, values, cluster.vault(),
+      TrainingLoad load = new TrainingLoad(recordingNodeClient, values, cluster.vault(),
           VaultLogin.token(cluster, cluster.socket()), cluster.bundle());
       transferLeadership(client, RECORDING_NODE);
       load.send();

@@ -51,7 +51,7 @@ final class TrainingLoad {
     void run(String path) throws IOException;
   }
 
-  /** @param vault the address of the node's token listener */
+  /** @param vault the address of the node's Vault-compatible API */
   TrainingLoad(SpikeClient client, SecretValues values, String vault, String token, Path bundle) throws IOException {
     this.client = client;
     this.values = values;

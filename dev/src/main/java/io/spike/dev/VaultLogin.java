@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The environment for Vault clients, including a new token that is valid for a day. */
+/**
+ * Builds the environment variables with which Vault clients reach a development cluster, including a new token that is
+ * valid for a day.
+ */
 final class VaultLogin {
 
   /** Generous, because a busy machine is slow and clients need the token. */

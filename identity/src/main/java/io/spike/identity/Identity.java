@@ -22,12 +22,17 @@ public record Identity(long generation, SpiffeId id, List<X509Certificate> chain
     bundles = Map.copyOf(bundles);
   }
 
-  /** The withdrawn form of this identity: it keeps its names but trusts no peer, and is never presented. */
+  /**
+   * This identity after the Workload API has stopped granting it: it keeps its names but trusts no peer, and is never
+   * presented.
+   */
   Identity withdrawn() {
     return new Identity(generation + 1, id, chain, key, Map.of());
   }
 
-  /** Whether it was withdrawn. A valid identity has at least the bundle of its own trust domain. */
+  /**
+   * Whether the Workload API has stopped granting it. A valid identity has at least the bundle of its own trust domain.
+   */
   public boolean isWithdrawn() {
     return bundles.isEmpty();
   }

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Maps SPIFFE IDs to built-in roles. An ID has a role if it is the role's ID under a configured trust root, or is below
  * it by whole segments ({@code .../nexus/pod-0} matches, {@code .../nexus2} does not). Immutable.
  *
- * <p>The variables are those of the original SPIKE (Go), which calls its administration CLI Pilot. As in SPIKE, a
- * role's roots do not inherit from {@code SPIKE_TRUST_ROOT}, which is the trust domain for bare paths such as
- * {@code tenant/pepsi}.
+ * <p>The variables are those of Go SPIKE, which calls its administration CLI Pilot. As there, a role's roots do not
+ * inherit from {@code SPIKE_TRUST_ROOT}, which is the trust domain for bare paths such as {@code tenant/pepsi}.
  */
 public final class Roles {
 
@@ -24,7 +23,10 @@ public final class Roles {
   /** The trust root of every role that is not configured. */
   public static final String DEFAULT_TRUST_ROOT = "spike.ist";
 
-  /** The path of the IDs whose permissions are limited to a scope; the rest of the path is that scope. */
+  /**
+   * The path of the IDs whose permissions are limited to part of the secret tree (a scope); the rest of the path names
+   * it.
+   */
   public static final String SCOPES = "/spike/pilot/scope/tenants";
 
   /** An ID, and the role that it has. */

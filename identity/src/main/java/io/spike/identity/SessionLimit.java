@@ -8,11 +8,11 @@ import javax.net.ssl.SSLSessionContext;
 
 /**
  * Prevents TLS sessions from being resumed long after their certificates were replaced. Holds the context weakly,
- * because sources outlive contexts.
+ * because the {@link SvidSource} that notifies this listener outlives it.
  */
 final class SessionLimit implements Consumer<Identity> {
 
-  private static final int MAX_SECONDS = 3600;
+  private static final int MAX_SESSION_SECONDS = 3600;
 
   private final WeakReference<SSLSessionContext> context;
   private final boolean invalidatesOnChange;
@@ -36,7 +36,7 @@ final class SessionLimit implements Consumer<Identity> {
     }
     // Use the remaining lifetime: authorities backdate certificates by more than a short lifetime. 0 means unlimited.
     long remainingMillis = identity.chain().getFirst().getNotAfter().getTime() - System.currentTimeMillis();
-    sessions.setSessionTimeout((int) Math.clamp(remainingMillis / 4000, 1, MAX_SECONDS));
+    sessions.setSessionTimeout((int) Math.clamp(remainingMillis / 4000, 1, MAX_SESSION_SECONDS));
     if (invalidatesOnChange) {
       invalidateAll(sessions);
     }

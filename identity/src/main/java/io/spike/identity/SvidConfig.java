@@ -21,7 +21,7 @@ public final class SvidConfig {
   public static final String FEDERATED_BUNDLES = "SPIKE_SVID_FEDERATED_BUNDLES";
   /** All variables that select files. */
   public static final List<String> FILE_VARIABLES = List.of(CERT_FILE, KEY_FILE, BUNDLE_FILE, FEDERATED_BUNDLES);
-  /** SPIKE's default address of the Workload API. */
+  /** Go SPIKE's default address of the Workload API. */
   public static final String DEFAULT_SOCKET = "unix:///tmp/spire-agent/public/api.sock";
 
   /** Long enough for a rotation in progress, and short enough to report a wrong path promptly. */

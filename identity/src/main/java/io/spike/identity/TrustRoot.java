@@ -20,9 +20,9 @@ public record TrustRoot(String trustDomain, String path) {
   }
 
   /**
-   * Parses a comma-separated list. Each element is a trust domain, {@code trust.domain/some/path} (known by a dot in its
-   * first segment, or by naming {@code home}), {@code spiffe://any/path}, or a bare {@code some/path}, which is below
-   * {@code home}. Elements are cleaned as SPIKE does: spaces around them, doubled and trailing slashes.
+   * Parses a comma-separated list. Each element is a trust domain, {@code trust.domain/some/path} (known by a dot in
+   * its first segment, or by naming {@code home}), {@code spiffe://any/path}, or a bare {@code some/path}, which is
+   * below {@code home}. Elements are cleaned as Go SPIKE does: spaces around them, doubled and trailing slashes.
    *
    * @param variable named in errors
    * @param home the configured trust domain

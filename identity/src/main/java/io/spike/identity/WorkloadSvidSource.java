@@ -27,7 +27,7 @@ public final class WorkloadSvidSource implements SvidSource {
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadSvidSource.class);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(1, 1.25);
   /** Consecutive refusals, with pauses between them, before the identity is withdrawn. */
-  private static final int DENIALS_BEFORE_WITHDRAWAL = 5;
+  private static final int REFUSALS_BEFORE_WITHDRAWAL = 5;
   private static final long CONNECT_TIMEOUT_NANOS = 5_000_000_000L;
 
   private final Path socket;
@@ -111,8 +111,8 @@ public final class WorkloadSvidSource implements SvidSource {
 
   /** Why no new SVIDs are arriving; empty while the stream is up. For status and readiness. */
   public Optional<String> problem() {
-    IOException now = problem;
-    return now == null ? Optional.empty() : Optional.of(WorkloadApi.describe(socket, now));
+    IOException failure = problem;
+    return failure == null ? Optional.empty() : Optional.of(WorkloadApi.describe(socket, failure));
   }
 
   private void watch() {
@@ -131,7 +131,7 @@ public final class WorkloadSvidSource implements SvidSource {
         }
       } catch (IOException e) {
         recordFailure(e);
-        if (WorkloadApi.isRefusal(e) && ++refusals == DENIALS_BEFORE_WITHDRAWAL) {
+        if (WorkloadApi.isRefusal(e) && ++refusals == REFUSALS_BEFORE_WITHDRAWAL) {
           withdraw();
         }
       } catch (RuntimeException | Error e) {

@@ -51,7 +51,7 @@ public final class Bootstrap {
    * @param shares n, equal to the number of Keepers
    * @param threshold k
    * @param force whether to replace the shards that an earlier run left in the Keepers
-   * @param timeout how long to wait for Nexus to respond, and again to verify; SPIKE's is 30 minutes
+   * @param timeout how long to wait for Nexus to respond, and again to verify; Go SPIKE's is 30 minutes
    */
   public record Settings(List<URI> keepers, List<URI> nexus, int shares, int threshold, boolean force,
       Duration timeout) {

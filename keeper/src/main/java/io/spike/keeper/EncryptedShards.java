@@ -72,11 +72,11 @@ final class EncryptedShards implements AutoCloseable {
   /** Saves the current shards asynchronously, unless the file already holds them. */
   void save() {
     if (!saveQueued.getAndSet(true)) {
-      worker.execute(this::encrypt);
+      worker.execute(this::saveNow);
     }
   }
 
-  private void encrypt() {
+  private void saveNow() {
     saveQueued.set(false);
     byte[] plaintext = shards.encodeAll();
     try {

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * The Shamir shards of the root key that one Keeper holds in locked memory, and the rules for replacing them. Nexus,
  * the secret store server, fetches them to unseal; a root epoch is a version of the root key. Thread-safe.
  *
- * <p>SPIKE's Keeper lets anyone overwrite its shard, so a second bootstrap destroys the first one's key. Here Nexus may
- * always replace a shard, since it verifies shards against commitments. Bootstrap may fill an empty Keeper, and may
- * replace a different shard only if the request is forced and no Nexus has contributed since the Keeper started.
+ * <p>Go SPIKE's Keeper lets anyone overwrite its shard, so a second bootstrap destroys the first one's key. Here Nexus
+ * may always replace a shard, since it verifies shards against their stored hashes (commitments). Bootstrap, the
+ * command that initializes a cluster, may fill an empty Keeper, and may replace a different shard only if the request
+ * is forced and no Nexus has contributed since the Keeper started.
  *
  * <p>Our Nexus names a shard's root epoch and the other epoch whose shard is kept, so during a root key rotation a
- * Keeper holds one of each. A client that names no epochs, such as SPIKE, sees a single slot.
+ * Keeper holds one of each. A client that names no epochs, such as Go SPIKE, sees a single slot.
  */
 final class HeldShards implements AutoCloseable {
 
@@ -152,7 +153,7 @@ final class HeldShards implements AutoCloseable {
     return byEpoch.isEmpty() ? KeeperState.EMPTY : KeeperState.HOLDS_SHARD;
   }
 
-  /** Whether SPIKE's wire format reads these 32 bytes as "no shard". */
+  /** Whether Go SPIKE's wire format reads these 32 bytes as "no shard". */
   static boolean isBlank(byte @Nullable [] value) {
     return value == null || Arrays.equals(value, new byte[value.length]);
   }

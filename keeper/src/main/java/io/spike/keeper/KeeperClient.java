@@ -25,10 +25,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A client for a cluster's Keepers, the servers that each hold one Shamir shard of the root key; it supports ours and
- * those of the original SPIKE (Go). A root epoch is a version of the root key. A Keeper is identified by its 1-based
- * position in the configured list, which is also its shard index. Only servers with the Keeper role are accepted.
- * Shards are never put in a {@code String} and our arrays are wiped, but the JDK's HTTP and TLS buffers keep them until
- * collected. Thread-safe; calls block.
+ * those of Go SPIKE. A root epoch is a version of the root key. A Keeper is identified by its 1-based position in the
+ * configured list, which is also its shard index. Only servers with the Keeper role are accepted. Shards are never put
+ * in a {@code String} and our arrays are wiped, but the JDK's HTTP and TLS buffers keep them until collected.
+ * Thread-safe; calls block.
  */
 public final class KeeperClient implements AutoCloseable {
 
@@ -38,7 +38,7 @@ public final class KeeperClient implements AutoCloseable {
   static final String EPOCH_HEADER = "X-Spike-Root-Epoch";
   /** The root epoch of the shard to keep in addition to the one sent. */
   static final String KEPT_EPOCH_HEADER = "X-Spike-Kept-Root-Epoch";
-  /** How many shards the responding Keeper can hold; SPIKE's does not send it and holds one. */
+  /** How many shards the responding Keeper can hold; Go SPIKE's does not send it and holds one. */
   static final String SLOTS_HEADER = "X-Spike-Shard-Slots";
   /** How long one call may take. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
@@ -138,7 +138,7 @@ public final class KeeperClient implements AutoCloseable {
     try {
       return switch (response.statusCode()) {
         case 200 -> decode(index, body);
-        // SPIKE's Keeper returns 400, although its documentation says 404.
+        // Go SPIKE's Keeper returns 400, although its documentation says 404.
         case 400, 404 -> Optional.empty();
         default -> throw refusalError(index, response.statusCode(), "to return its shard");
       };

@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves a Keeper's two routes, which store and return its Shamir shard of the root key. It matches the original SPIKE
- * (Go) in bytes, statuses and order of checks: body, JSON, peer, fields. Shards are wiped from all our arrays; Jetty's
- * and JSSE's buffers keep them until reused.
+ * Serves a Keeper's two routes, which store and return its Shamir shard of the root key. It matches Go SPIKE in bytes,
+ * statuses and order of checks: body, JSON, peer, fields. Shards are wiped from all our arrays; Jetty's and JSSE's
+ * buffers keep them until reused.
  */
 final class KeeperHandler extends Handler.Abstract.NonBlocking {
 

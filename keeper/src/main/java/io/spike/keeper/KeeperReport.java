@@ -4,14 +4,14 @@ import io.spike.api.KeeperState;
 import java.net.URI;
 
 /**
- * Whether one Keeper holds its shard of the root key, for status and logs.
+ * Whether one Keeper server holds its shard of the root key, for status and logs.
  *
  * @param index its position in the configured list, from 1
  * @param address its https URL
  * @param state the state of its shard at the last check
  * @param detail one sentence if something is wrong, otherwise empty
- * @param wrongShardCount how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard is
- *     replaced at once, so {@code state} seldom shows it
+ * @param wrongShardCount how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard
+ *     is replaced at once, so {@code state} seldom shows it
  */
 public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShardCount) {
 

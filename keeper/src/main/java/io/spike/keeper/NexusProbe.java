@@ -65,7 +65,7 @@ final class NexusProbe implements AutoCloseable {
       var response = http.send(HttpRequest.newBuilder(routeUri(node, Routes.HEALTH)).GET().build());
       return switch (response.statusCode()) {
         case 501 -> Health.UNINITIALIZED;
-        // SPIKE's own Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
+        // Go SPIKE's Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
         case 400 -> Health.INITIALIZED;
         case 200, 429, 503 -> ClusterCodecs.HEALTH_ANSWER.decode(response.body()).initialized()
             ? Health.INITIALIZED

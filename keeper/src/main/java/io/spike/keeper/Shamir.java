@@ -9,10 +9,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Shamir's secret sharing over the scalar field of P-256, in SPIKE's share format: a share is f(index) as 32 big-endian
- * bytes, indexes start at 1, and the root key is f(0).
+ * Shamir's secret sharing over the scalar field of P-256, in Go SPIKE's share format: a share is f(index) as 32
+ * big-endian bytes, indexes start at 1, and the root key is f(0).
  *
- * <p>There are two differences from SPIKE (Go). It derives the coefficients from the root key with SHA-256, while ours
+ * <p>There are two differences from Go SPIKE. It derives the coefficients from the root key with SHA-256, while ours
  * are random, so fewer than k shards reveal nothing about the key even to someone who knows its hash. And our
  * arithmetic on secrets is constant-time ({@link P256Scalars}). Both kinds of shares are combined in the same way, but
  * cannot be mixed. Pure functions.

@@ -3,7 +3,7 @@ package io.spike.keeper;
 import io.spike.store.crypto.SecretBytes;
 
 /**
- * One share of a root key: a point on the share set's polynomial. Closing it closes the value.
+ * One Shamir share of a root key: a point on the polynomial that splits it. Closing it closes the value.
  *
  * @param index the x coordinate, 1..255. It is not just a label: a wrong index silently yields a wrong key
  * @param value f(index) as 32 big-endian bytes

@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The leader's periodic task that gives each Keeper server its Shamir shard of the root key, reads it back and keeps
  * monitoring it. The returned shard is always checked against its commitment, a stored hash. A share set is one
- * splitting of the key. Thread-safe; one pass at a time.
+ * splitting of the key, and a root epoch is a version of the key. Thread-safe; one pass at a time.
  *
  * <p>While a new share set is distributed alongside an old one, each Keeper must hold a shard of both. Keepers are
  * updated one at a time, so that enough of them always hold shards of one share set. A Keeper with a single slot, such
- * as SPIKE's, gets only the new shard, and only while every other Keeper holds a shard of either set.
+ * as Go SPIKE's, gets only the new shard, and only while every other Keeper holds a shard of either set.
  *
  * <p>Shards are in memory only during a pass that distributes some. Use a new instance for other share sets.
  */
@@ -53,9 +53,9 @@ public final class ShardReconciler implements AutoCloseable {
   /**
    * @param keepers the caller keeps ownership; throws {@link IllegalArgumentException} unless there is one per shard
    * @param shareSets oldest first: one, or two while the second is distributed alongside the first
-   * @param keptEpoch root epoch of another share set whose shards Keepers may keep in addition to that of {@code shareSets},
-   *     0 for none
-   * @param redistributeInterval how often {@link #start} unconditionally resends every shard, as SPIKE does
+   * @param keptEpoch root epoch of another share set whose shards Keepers may keep in addition to that of
+   *     {@code shareSets}, 0 for none
+   * @param redistributeInterval how often {@link #start} unconditionally resends every shard, as Go SPIKE does
    */
   public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int keptEpoch,
       Duration redistributeInterval) {
@@ -79,8 +79,8 @@ public final class ShardReconciler implements AutoCloseable {
 
   /**
    * Why a second share set must not be distributed alongside the first, in one clause; empty if it may. On a
-   * single-slot Keeper, such as SPIKE's, the new shard replaces the old one. With 2k - 1 Keepers, k of them still hold
-   * shards of the same set at all times.
+   * single-slot Keeper, such as Go SPIKE's, the new shard replaces the old one. With 2k - 1 Keepers, k of them still
+   * hold shards of the same set at all times.
    *
    * @param threshold k of both sets
    */
@@ -151,22 +151,22 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   /**
-   * Starts a thread that inspects now and every {@link #PERIOD}, and periodically resends all shards, until closed. A
-   * second call does nothing.
+   * Starts a thread that checks and repairs now and every {@link #PERIOD}, and periodically resends all shards, until
+   * closed. A second call does nothing.
    */
   public void start() {
     start(PERIOD, RETRY_PERIOD);
   }
 
-  void start(Duration period, Duration retry) {
+  void start(Duration period, Duration retryPeriod) {
     synchronized (reports) {
       if (monitorThread == null && !closed) {
-        monitorThread = Thread.ofVirtual().name("keeper-care").start(() -> run(period, retry));
+        monitorThread = Thread.ofVirtual().name("keeper-care").start(() -> run(period, retryPeriod));
       }
     }
   }
 
-  private void run(Duration period, Duration retry) {
+  private void run(Duration period, Duration retryPeriod) {
     long lastDistributionNanos = System.nanoTime();
     try {
       while (!Thread.currentThread().isInterrupted()) {
@@ -176,7 +176,7 @@ public final class ShardReconciler implements AutoCloseable {
         }
         reconcileOnce(due);
         boolean unreachable = reports.all().stream().anyMatch(report -> report.state() == KeeperState.UNREACHABLE);
-        Thread.sleep(unreachable ? retry : period);
+        Thread.sleep(unreachable ? retryPeriod : period);
       }
     } catch (InterruptedException _) {
       LOG.debug("this node stopped monitoring the Keepers");

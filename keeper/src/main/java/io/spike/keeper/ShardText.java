@@ -5,7 +5,10 @@ import io.spike.api.wire.RecoveryText;
 import io.spike.store.crypto.SecretBytes;
 import java.util.Objects;
 
-/** Converts a shard between locked memory and the {@link RecoveryText} that operators keep. Pure functions. */
+/**
+ * Converts a Shamir shard of the root key between locked memory and the {@link RecoveryText} that operators keep. Pure
+ * functions.
+ */
 public final class ShardText {
 
   private ShardText() {}

@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One sharing of a root key: f(x) = key + c1·x + ... + c(k-1)·x^(k-1) modulo the order of P-256. The key and the
- * coefficients reproduce the same shards at any time, so only the coefficients are stored. They are as secret as a
- * shard: with them, any single shard reveals the key. Thread-safe; {@link #close()} zeroes the coefficients.
+ * One splitting of a root key into Shamir shards, any k of which reconstruct it: f(x) = key + c1·x + ... +
+ * c(k-1)·x^(k-1) modulo the order of P-256. The key and the coefficients reproduce the same shards at any time, so only
+ * the coefficients are stored. They are as secret as a shard: with them, any single shard reveals the key. Thread-safe;
+ * {@link #close()} zeroes the coefficients.
  */
 public final class ShareSet implements AutoCloseable {
 

@@ -202,7 +202,7 @@ final class NodeComponents {
       stopOwnThreads();
       throw RatisServers.startFailure(settings, directory, e);
     }
-    NodeAnnouncements newcomers = new NodeAnnouncements();
+    NodeAnnouncements announcements = new NodeAnnouncements();
     MembershipChanges changes = new MembershipChanges(members.all(), self, group, this::collectReports, batcher::flush,
         executor);
     NodeReplacements replacements = new NodeReplacements(changes, () -> !history.current().hasData());
@@ -212,7 +212,7 @@ final class NodeComponents {
         name -> replacements.findWaitReason(name).or(() -> historyExchange.describeMismatch(name)), executor);
     transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::collectReports, candidates,
         executor);
-    membershipRequests = new MembershipRequests(settings.self(), changes, members, newcomers, clientFactory,
+    membershipRequests = new MembershipRequests(settings.self(), changes, members, announcements, clientFactory,
         candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), executor);
     JoinAnnouncer joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
     deadLeaderDetector = new DeadLeaderDetector(self, members, group,
@@ -225,7 +225,7 @@ final class NodeComponents {
         snapshotInstaller, joinAnnouncer, () -> closing);
     rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group,
         members,
-        newcomers,
+        announcements,
         membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector,
         () -> closing, executor);
   }
@@ -296,6 +296,7 @@ final class NodeComponents {
         statusSupplier.get());
   }
 
+  /** See {@link RaftNode#fence}. */
   void fence(String reason) {
     try {
       MarkerFile.fence(settings).set(reason);

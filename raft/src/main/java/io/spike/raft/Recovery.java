@@ -34,12 +34,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Automatically repairs a node's files so that it can start.
+ * Automatically repairs a node's Raft files and its store (the state machine's database) so that it can start.
  *
  * <p>Corrupt Raft files or a fence (a marker file that bars the node from using its data) mean that this node may have
- * lost its vote or acknowledged entries. It asks the leader to replace it, and quarantines its files only once the
- * leader consents. A corrupt store with intact Raft files loses neither: {@link StoreRebuild} replaces it with a
- * snapshot. Both happen before the node listens, so it appears to be down until it is healthy.
+ * lost its vote or acknowledged entries. It asks the leader to replace it with a new generation (the same name with a
+ * new Raft ID), and quarantines its files only once the leader consents. A corrupt store with intact Raft files loses
+ * neither: {@link StoreRebuild} replaces it with a snapshot. Both happen before the node listens, so it appears to be
+ * down until it is healthy.
  */
 public final class Recovery {
 

@@ -14,8 +14,9 @@ import java.nio.file.StandardOpenOption;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * Read-only access to the Raft entries that a node holds beyond its store, for recovery after quorum loss, when it is
- * no longer known what was committed. The node must be stopped; the directory is locked while this is open.
+ * Read-only access to the Raft entries that a node holds but has not applied to its store (the state machine), for
+ * recovery after quorum loss, when it is no longer known what was committed. The node must be stopped; the directory is
+ * locked while this is open.
  */
 public final class SurvivingNodeLog implements AutoCloseable {
 

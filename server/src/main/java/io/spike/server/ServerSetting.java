@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServerSetting(String variable, String flag, @Nullable String fallback) implements Option {
 
-  /** Where the Workload API listens. SPIKE's name and default. */
+  /** Where the Workload API listens. Go SPIKE's name and default. */
   static final ServerSetting ENDPOINT_SOCKET = new ServerSetting("SPIFFE_ENDPOINT_SOCKET", "--socket",
       SvidConfig.DEFAULT_SOCKET);
-  /** How long to wait for the first identity; SPIKE's name, its SDK's default. */
+  /** How long to wait for the first identity; Go SPIKE's name, its SDK's default. */
   static final ServerSetting IDENTITY_TIMEOUT = new ServerSetting("SPIKE_SPIFFE_SOURCE_TIMEOUT", "--identity-timeout",
       "30s");
   static final ServerSetting LOG_LEVEL = new ServerSetting("SPIKE_SYSTEM_LOG_LEVEL", "--log-level", "INFO");

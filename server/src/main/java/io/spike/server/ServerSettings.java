@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The settings shared by all servers. Immutable.
  *
  * @param svid the Workload API or the files that provide the identity
- * @param roles the built-in SPIFFE IDs
+ * @param identityTimeout how long to wait for the first SVID
+ * @param roles maps SPIFFE IDs to the built-in roles
  * @param logLevel the level of our own loggers, upper case
  * @param logFormat {@code text} or {@code json}
  * @param development whether {@code spike dev} started this process

@@ -5,7 +5,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Limits concurrent tasks in total and per tenant. Tasks start in order of arrival, within their tenant's share. Thread-safe. */
+/**
+ * Limits concurrent tasks in total and per tenant, so that no tenant starves the others. Tasks start in order of
+ * arrival, within their tenant's share. Thread-safe.
+ */
 final class ConcurrencyLimit {
 
   private final Semaphore total;

@@ -82,7 +82,10 @@ final class Controller implements AutoCloseable {
     return Objects.requireNonNull(informers.get(namespace));
   }
 
-  /** A search only selects what to reconcile. It is no evidence, because it omits secrets that the controller may not read. */
+  /**
+   * A search (a periodic listing of the tenant's secrets) only selects what to reconcile. It is no evidence, because it
+   * omits secrets that the controller may not read.
+   */
   private void resync(String tenant, Map<String, Revision> foundRevisions, Set<SecretRef> changed) {
     Set<SecretRef> targets = new LinkedHashSet<>();
     foundRevisions.keySet().forEach(path -> targets.addAll(bindings.targets(path)));

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Recognizes a Secret's data without keeping it. The key is random, and neither it nor a fingerprint leaves the process. */
+/**
+ * Computes HMACs of a Kubernetes Secret's data, so that the controller can detect changes without keeping the values.
+ * The key is random, and neither it nor a fingerprint leaves the process.
+ */
 final class Fingerprints {
 
   private static final String ALGORITHM = "HmacSHA256";

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link Controller} while this replica holds the Lease. A replica that loses the Lease becomes a standby. Thread-safe. */
+/**
+ * Runs the {@link Controller} that syncs secrets to Kubernetes while this replica holds the leader election Lease. A
+ * replica that loses the Lease becomes a standby. Thread-safe.
+ */
 final class Leadership implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);

@@ -12,6 +12,8 @@ import java.util.TreeMap;
 /**
  * Maps between secret paths in SPIKE and Kubernetes Secrets. A namespace receives only the secrets of the tenant that
  * it is bound to.
+ *
+ * @param cluster the name of this Kubernetes cluster in secret paths
  */
 record NamespaceBindings(String cluster, Map<String, String> tenantByNamespace) {
 

@@ -12,7 +12,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Serves {@code /health}, {@code /ready} and {@code /metrics}. */
+/** Serves {@code /health}, {@code /ready} and {@code /metrics} for the controller that syncs secrets to Kubernetes. */
 final class Probes extends Handler.Abstract.NonBlocking {
 
   private static final String READY = "/ready";

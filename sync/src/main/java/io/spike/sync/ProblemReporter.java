@@ -14,7 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports each Secret's current failure in the log, as a metric and as an Event. Retries are not reported again. Thread-safe. */
+/**
+ * Reports why a Kubernetes Secret cannot be synced: in the log, as a metric and as a Kubernetes Event. Retries are not
+ * reported again. Thread-safe.
+ */
 final class ProblemReporter {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProblemReporter.class);

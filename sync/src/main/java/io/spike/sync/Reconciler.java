@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one Kubernetes Secret (the copy) match the SPIKE secret that is its source. It reads the Secret before the
- * source and writes with a precondition, so even a replica that has lost the Lease cannot overwrite a newer copy.
+ * source and writes with a precondition, so even a replica that has lost leadership cannot overwrite a newer copy.
  * Different Secrets can be reconciled concurrently.
  */
 final class Reconciler {

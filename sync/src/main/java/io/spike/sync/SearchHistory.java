@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds changed secrets by comparing each periodic listing of a tenant's SPIKE secrets with the previous one. Not
- * thread-safe.
+ * Finds changed secrets by comparing each search (a periodic listing) of a tenant's SPIKE secrets with the previous
+ * one. Not thread-safe.
  */
 final class SearchHistory {
 

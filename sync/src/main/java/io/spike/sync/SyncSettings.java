@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of the controller that copies SPIKE secrets to Kubernetes Secrets.
  *
- * @param health null to disable
+ * @param addresses the URLs of the SPIKE nodes
+ * @param rollout whether to restart opted-in workloads when their Secret changes
+ * @param health where probes and metrics are served; null to disable
  * @param namespace of the Lease
+ * @param lease the name of the Lease used for leader election
  * @param identity this replica's name in the Lease
  */
 record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBindings bindings, boolean rollout,

@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Reports the changes to one tenant's secrets, from a watch and from periodic searches. Every watch starts at the present and is followed
- * by a search, so there is no position that a restore could invalidate.
+ * Reports the changes to one tenant's SPIKE secrets that are synced to Kubernetes, from a watch and from periodic
+ * searches (full listings). Every watch starts at the present and is followed by a search, so there is no resume
+ * position that a restore could invalidate.
  */
 final class TenantFeed implements AutoCloseable {
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class DevAuthority {
 
-  /** SPIKE's own default trust domain. */
+  /** Go SPIKE's default trust domain. */
   public static final String DEFAULT_TRUST_DOMAIN = "spike.ist";
 
   private static final Duration MIN_SVID_LIFETIME = Duration.ofSeconds(1);

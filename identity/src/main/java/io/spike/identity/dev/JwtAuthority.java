@@ -93,14 +93,14 @@ record JwtAuthority(String keyId, KeyPair keys) {
   private static Optional<SpiffeId> subject(byte[] claims, String audience) {
     String id = "";
     boolean hasAudience = false;
-    boolean isValid = false;
+    boolean isUnexpired = false;
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), claims)) {
       json.nextToken();
       for (String claim; (claim = json.nextName()) != null;) {
         json.nextToken();
         switch (claim) {
           case "sub" -> id = json.getString();
-          case "exp" -> isValid = json.getLongValue() > Instant.now().getEpochSecond();
+          case "exp" -> isUnexpired = json.getLongValue() > Instant.now().getEpochSecond();
           case "aud" -> {
             while (json.nextToken() != JsonToken.END_ARRAY) {
               hasAudience |= json.getString().equals(audience);
@@ -110,7 +110,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
         }
       }
     }
-    return hasAudience && isValid ? Optional.of(SpiffeId.parse(id)) : Optional.empty();
+    return hasAudience && isUnexpired ? Optional.of(SpiffeId.parse(id)) : Optional.empty();
   }
 
   private static byte[] decode(String text) {

@@ -25,7 +25,7 @@ final class PushedStream<T> {
   private boolean stalled;
   private boolean ended;
 
-  /** {@code state} throws {@link StatusRuntimeException} if the caller has no identity. */
+  /** {@code state} builds each message, and throws {@link StatusRuntimeException} if the caller has no identity. */
   PushedStream(DevAuthority authority, ServerCallStreamObserver<T> observer, Supplier<T> state) {
     this.authority = authority;
     this.observer = observer;

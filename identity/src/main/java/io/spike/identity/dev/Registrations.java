@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The identities that callers of one development socket get: those registered for their process, else their user, else
- * everyone. Changes take effect on open streams immediately. Thread-safe.
+ * Decides which SPIFFE IDs the development Workload API issues to the callers of one socket: those registered for their
+ * process, else their user, else everyone. Changes take effect on open streams immediately. Thread-safe.
  */
 public final class Registrations {
 

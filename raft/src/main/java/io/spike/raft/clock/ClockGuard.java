@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the leader's timestamps: its own clock, capped so that it is never far ahead of the other voters' clocks. A
- * minority of fast clocks therefore cannot advance log time. It always returns a timestamp, so clock skew never stops
- * writes. Thread-safe; times are nanoseconds since 1970-01-01T00:00:00Z.
+ * Provides the timestamps that the leader puts on Raft entries: its own clock, capped so that it is never far ahead of
+ * the other voters' clocks. A minority of fast clocks therefore cannot push those timestamps into the future. It always
+ * returns a timestamp, so clock skew never stops writes. Thread-safe; times are nanoseconds since 1970-01-01T00:00:00Z.
  *
  * <p>A peer's clock is stored as an offset from this process's monotonic clock, so a step of the local clock does not
  * affect it.
@@ -48,7 +48,7 @@ public final class ClockGuard {
       return own > median + MAX_SKEW.toNanos();
     }
 
-    /** Whether it is so far behind that log time would fall behind the others' clocks. */
+    /** Whether it is so far behind that entry timestamps would fall behind the others' clocks. */
     boolean isBehind() {
       return own < median - MAX_SKEW.toNanos();
     }

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries the other members' clocks, so that a new leader's {@link ClockGuard} knows a majority of them. Thread-safe.
+ * Queries the other members' clocks, so that a new leader knows a majority of them before it timestamps Raft entries
+ * ({@link ClockGuard}). Thread-safe.
  */
 public final class ClockPoller {
 

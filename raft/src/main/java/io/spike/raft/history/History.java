@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
  * Identifies the Raft log that a node belongs to, much like etcd's cluster ID. Raft compares logs by term and index
  * only, which is not enough once nodes with lost disks have formed a second group from the same settings.
  *
- * @param token random; chosen by each leader of a group that has no data, and fixed from the first proposal on. Empty if the data
- *     came from a version without histories
+ * @param token a random ID that is compared until {@code historyId} is known; chosen by each leader of a group that has
+ *     no data, and fixed from the first proposal on. Empty if the data came from a version without histories
  * @param historyId identifies the initialization or restore that the log began with, see
  *     {@link io.spike.store.log.Replica#historyId}; empty until it is known
- * @param hasData whether the group has committed a proposal, which it may have acknowledged
+ * @param hasData whether the group has committed a proposal (a write), which it may have acknowledged
  */
 public record History(String token, String historyId, boolean hasData) {
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Persists a node's {@link History} (the ID of its Raft log) in the file {@code history}: one line with the ID,
- * {@code required} or {@code optional}, and a checksum of both. The store cannot take its place, because it is flushed
- * only for snapshots.
+ * Persists a node's {@link History} (the ID of its Raft log) in the file {@code history}: one line with the ID, whether
+ * peers must send theirs ({@code required} or {@code optional}), and a checksum of both. The store cannot take its
+ * place, because it is flushed only for snapshots.
  */
 public final class HistoryFile {
 

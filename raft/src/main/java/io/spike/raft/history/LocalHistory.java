@@ -18,8 +18,9 @@ public final class LocalHistory {
   private final HistoryFile file;
   /** Written under this object's lock. */
   private volatile Content content;
+  /** Whether this node has left its empty group for one that has data, and refuses all requests until it restarts. */
   private volatile boolean abandoned;
-  /** The last term in which this node chose a token; guarded by this. */
+  /** The last term in which this node chose a new {@link History#token}; guarded by this. */
   private long tokenTerm = -1;
 
   /** Saves {@code initialContent} unless the file already holds it. */
@@ -96,10 +97,12 @@ public final class LocalHistory {
   }
 
   /**
-   * The history with which this node leads in {@code term}. A group without data gets a new token in every term. Otherwise a node
-   * that stopped before the first proposal could pass the real token on to nodes that have lost their disks.
+   * The history with which this node leads in {@code term}. A group without data gets a new token (its provisional ID)
+   * in every term. Otherwise a node that stopped before the first proposal could pass the real token on to nodes that
+   * have lost their disks.
    *
-   * @param logHasData whether this node's Raft log holds a proposal; other nodes may then have applied it under the current token
+   * @param logHasData whether this node's Raft log holds a proposal; other nodes may then have applied it under the
+   *     current token
    */
   public History historyForLeaderTerm(long term, BooleanSupplier logHasData) throws IOException {
     if (current().hasData()) {

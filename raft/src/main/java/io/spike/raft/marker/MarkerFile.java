@@ -35,7 +35,7 @@ public final class MarkerFile {
     return new MarkerFile(settings.directory(), "rebuild-store");
   }
 
-  /** File {@code inherited}: see {@link ReceivedFilesTracker}. */
+  /** File {@code inherited}: the node holds files from another node; see {@link ReceivedFilesTracker}. */
   public static MarkerFile receivedFiles(RaftSettings settings) {
     return new MarkerFile(settings.directory(), "inherited");
   }

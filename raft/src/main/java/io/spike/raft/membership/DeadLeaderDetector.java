@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The kernel closes a dead process's connections, which fails the request that is always kept open to each peer. If
  * the leader's address then refuses connections, it is dead; silence proves nothing. Such an election bypasses Raft's
- * protection of a live leader, so a majority must confirm the finding, and the node with the longest log goes first.
+ * protection of a live leader, so a majority must confirm the death, and the node with the longest log goes first.
  *
  * <p>Dead hosts, partitions and frozen processes are left to the timeouts; a leader process that is restarted at once
  * soon starts an election itself. Thread-safe.
@@ -99,14 +99,14 @@ public final class DeadLeaderDetector implements AutoCloseable {
     return electionCount.get();
   }
 
-  /** Handles {@link PeerRpc.UseKey#HOLD}. */
+  /** Handles {@link PeerRpc.Kind#HOLD}. */
   public CompletableFuture<byte[]> handleLongPoll() {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     timer.schedule(() -> response.complete(new byte[0]), LONG_POLL_DURATION.toMillis(), TimeUnit.MILLISECONDS);
     return response;
   }
 
-  /** Handles {@link PeerRpc.UseKey#GONE}. Blocks briefly. */
+  /** Handles {@link PeerRpc.Kind#GONE}. Blocks briefly. */
   public byte[] handleSuspicion(byte[] content) {
     try {
       return probeLeader(Suspicion.decode(content)).encode();

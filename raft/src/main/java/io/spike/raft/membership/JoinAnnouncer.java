@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces this node's address to the others every second if it joined the group or has moved, since their settings
- * may be outdated. While it is not a member, it also asks to join. Thread-safe.
+ * Announces this node's address to the others every second if it joined the group after its founding (generation above
+ * 0) or has moved, since their settings may be outdated. While it is not a member, it also asks to join. Thread-safe.
  */
 public final class JoinAnnouncer {
 

@@ -20,7 +20,8 @@ import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership without losing proposals: queued ones go to the new leader. One transfer at a time; thread-safe.
+ * Transfers Raft leadership without losing proposals (write requests): queued ones go to the new leader. One transfer
+ * at a time; thread-safe.
  */
 public final class LeadershipTransfer {
 
@@ -95,9 +96,9 @@ public final class LeadershipTransfer {
         });
   }
 
-  private CompletableFuture<?> transfer(String requestedTarget, Deadline deadline) {
+  private CompletableFuture<?> transfer(String target, Deadline deadline) {
     try {
-      return group.transferLeadership(requestedTarget, deadline.remainingAtMost(Duration.ofDays(1)));
+      return group.transferLeadership(target, deadline.remainingAtMost(Duration.ofDays(1)));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

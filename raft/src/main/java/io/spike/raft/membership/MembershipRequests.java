@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds and removes nodes. An operator admits a node; the node persists that and includes it in its announcements; the
- * current leader then adds it as soon as that is safe. Thread-safe.
+ * Executes operators' requests to add a Raft member, remove one or transfer leadership. An operator admits a node; the
+ * node persists that and includes it in the announcements that it sends every second; the current leader then adds it
+ * as soon as that is safe. Thread-safe.
  */
 public final class MembershipRequests {
 
@@ -31,7 +32,7 @@ public final class MembershipRequests {
   private final String self;
   private final MembershipChanges changes;
   private final Members members;
-  private final NodeAnnouncements newcomers;
+  private final NodeAnnouncements announcements;
   private final Function<Member, PeerClient> clientFactory;
   private final Function<@Nullable String, CompletableFuture<@Nullable Void>> transferLeadership;
   private final Executor executor;
@@ -42,21 +43,21 @@ public final class MembershipRequests {
    * @param transferLeadership transfers leadership to the named node, or to any other for null
    * @param executor completes the futures
    */
-  public MembershipRequests(String self, MembershipChanges changes, Members members, NodeAnnouncements newcomers,
+  public MembershipRequests(String self, MembershipChanges changes, Members members, NodeAnnouncements announcements,
       Function<Member, PeerClient> clientFactory,
       Function<@Nullable String, CompletableFuture<@Nullable Void>> transferLeadership,
       Executor executor) {
     this.self = self;
     this.changes = changes;
     this.members = members;
-    this.newcomers = newcomers;
+    this.announcements = announcements;
     this.clientFactory = clientFactory;
     this.transferLeadership = transferLeadership;
     this.executor = executor;
   }
 
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
-    List<CompletableFuture<Newcomer>> responses = newcomers.all().stream()
+    List<CompletableFuture<Newcomer>> responses = announcements.all().stream()
         .filter(
             announcement -> !members.all().containsKey(announcement.node().name()) || isNonMember(announcement.node()))
         .map(announcement -> probe(announcement, timeout)).toList();
@@ -146,7 +147,7 @@ public final class MembershipRequests {
   private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.GroupState state) {
     String name = request.node();
     Optional<String> refusal = ChangeRules.checkAdd(new PeerName(name, 0), state);
-    Optional<NodeAnnouncements.Announcement> announcement = newcomers.find(name);
+    Optional<NodeAnnouncements.Announcement> announcement = announcements.find(name);
     if (refusal.isPresent()) {
       return respond(refusal.get());
     }

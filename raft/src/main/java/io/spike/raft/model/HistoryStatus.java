@@ -6,7 +6,8 @@ import java.util.List;
  * Whether a node's cluster has data, and whether it conflicts with a peer whose Raft log belongs to a separately
  * founded cluster (another history).
  *
- * @param initialized whether this node's group is known to be initialized, even if its replica has applied nothing yet
+ * @param initialized whether this node's group is known to have been bootstrapped or restored, even if this node has
+ *     applied nothing yet
  * @param hasData whether the group has committed any proposal; true before {@code initialized} during a restore
  * @param peersThatMayHaveData the other members that have not just reported that they have no data
  * @param problem what is wrong and what to do about it; empty if nothing is

@@ -4,7 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * An operator's membership request. Wire format: u8 kind, u8 dry-run flag, the node's name.
+ * An operator's request to add a node, remove it or make it the leader. Wire format: u8 kind, u8 dry-run flag, the
+ * node's name.
  *
  * @param node its name
  * @param dryRun whether this is a dry run, which reports a refusal but changes nothing

@@ -5,7 +5,7 @@ package io.spike.raft.model;
  *
  * @param id the member's name
  * @param reachable whether it responded in time; if not, the following fields are meaningless
- * @param generation how often it was replaced
+ * @param generation how often the node of this name was replaced, as after losing its data; part of its Raft ID
  * @param term its Raft term
  * @param appliedIndex the Raft index that its replica has applied
  * @param clockNanos its clock when it responded, nanoseconds since 1970-01-01T00:00:00Z

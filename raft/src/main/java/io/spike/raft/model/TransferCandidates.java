@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 /**
  * Chooses the target of a leadership transfer.
  *
- * @param fitness scores a node's self-report: 0 is ineligible, and the highest score is preferred
+ * @param fitness scores the status that a node reported: 0 is ineligible, and the highest score is preferred
  */
 public record TransferCandidates(ToIntFunction<PeerReport> fitness) {
 

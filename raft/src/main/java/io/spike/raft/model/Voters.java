@@ -2,7 +2,10 @@ package io.spike.raft.model;
 
 import java.util.Set;
 
-/** The voting members by peer ID; {@code previous} is empty unless the configuration is joint. */
+/**
+ * The voting members by Raft peer ID; {@code previous} is empty unless a membership change is in progress (joint
+ * consensus).
+ */
 public record Voters(Set<String> current, Set<String> previous) {
 
   /** Whether {@code nodes} are a majority of each set. */

@@ -21,7 +21,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts a node's group state to the interfaces that reads and snapshots use. Thread-safe. */
+/**
+ * Gives linearizable reads and the snapshot taker what they need of the Raft group (leader, term, voters, snapshots),
+ * so that they do not depend on Ratis. Thread-safe.
+ */
 public final class GroupAdapter implements Reads.Node, SnapshotTaker.Group {
 
   private final Supplier<RatisGroup> group;

@@ -31,14 +31,14 @@ import java.util.function.Supplier;
 /**
  * Dispatches each peer RPC to the responsible component. Thread-safe.
  *
- * @param self this node's self-report
+ * @param selfReport this node's role, term, applied index and clock
  * @param logDirectory Ratis' {@code current} directory
  * @param closing whether this node is shutting down and no longer serves requests
  * @param executor runs blocking work
  */
-public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path logDirectory, Batcher batcher,
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfReport, Path logDirectory, Batcher batcher,
     Reads reads,
-    ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements newcomers,
+    ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements announcements,
     MembershipRequests membershipRequests,
     JoinAnnouncer joinAnnouncer,
     EmptyStartCheck emptyStartCheck, HistoryExchange historyExchange,
@@ -51,7 +51,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
           .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " is shutting down"));
     }
     return switch (kind) {
-      case TERM -> CompletableFuture.completedFuture(self.get().encode());
+      case TERM -> CompletableFuture.completedFuture(selfReport.get().encode());
       case PROPOSE -> batcher.submit(content);
       case READ_INDEX -> reads.handleReadIndex(content);
       case NUDGE -> {
@@ -80,7 +80,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
         return readCommittedConfiguration();
       }
       emptyStartCheck.onAnnouncement(announcement);
-      newcomers.record(announcement);
+      announcements.record(announcement);
       if (members.updateAddress(announcement.node().name(), announcement.address())) {
         group.reconnect(announcement.node());
       }

@@ -13,7 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the installation of a peer's snapshot. Thread-safe; Ratis requests one at a time.
+ * Fetches a peer's snapshot for a follower that is too far behind, and sees that Ratis installs it in place of the
+ * replica (the state machine). Thread-safe; Ratis requests one at a time.
  *
  * <p>Until the snapshot is installed, Ratis 3.3.0 rejects every log entry, and it installs one only when a leader sends
  * another notification. A later leader may not send one, since it may have all the entries. A fetch for a previous
@@ -60,8 +61,8 @@ public final class SnapshotInstaller {
     Thread fetch = Thread.ofVirtual().name("raft-fetch").unstarted(() -> {
       directoryLock.lock();
       try {
-        // Accept a snapshot that ends at firstInLog - 1; the bound is exclusive. A leader that needs this node for its
-        // quorum cannot commit entries for a newer one.
+        // Accept a snapshot that ends at firstLogIndex - 1; the bound is exclusive. A leader that needs this node for
+        // its quorum cannot commit entries for a newer one.
         RaftPosition position = fetcher.fetch(Math.max(0, firstLogIndex - 2), peers);
         fetchedIndex = position.index();
         fetchThread = null;

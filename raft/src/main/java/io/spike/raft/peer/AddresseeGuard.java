@@ -9,7 +9,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Rejects Ratis messages addressed to another generation of this node, that is, to a predecessor of the same name that
  * it replaced. Ratis checks only the address: until the membership change completes, a leader keeps sending to the
  * predecessor and would count this node's responses as the predecessor's. For the same reason, a node that started
- * alone rejects all messages. Thread-safe.
+ * alone (with an empty directory and no configured peers) rejects all messages. Thread-safe.
  */
 final class AddresseeGuard extends RaftRequestGuard {
 

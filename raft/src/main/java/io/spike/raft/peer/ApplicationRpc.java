@@ -64,7 +64,7 @@ public final class ApplicationRpc {
     return client.send(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
   }
 
-  /** Handles {@link PeerRpc.UseKey#APPLICATION}. */
+  /** Handles {@link PeerRpc.Kind#APPLICATION}. */
   public CompletableFuture<byte[]> handleBroadcast(byte[] request) {
     UnaryOperator<byte[]> handler = broadcastHandler;
     if (handler == null) {
@@ -77,7 +77,7 @@ public final class ApplicationRpc {
     }
   }
 
-  /** Handles {@link PeerRpc.UseKey#TASK}. */
+  /** Handles {@link PeerRpc.Kind#TASK}. */
   public CompletableFuture<byte[]> handleTask(byte[] task) {
     UnaryOperator<byte[]> handler = taskHandler;
     return handler == null ? failedAsStarting() : CompletableFuture.supplyAsync(() -> handler.apply(task), executor);

@@ -53,7 +53,7 @@ public final class Grpc {
     return headers;
   }
 
-  /** The header that states the caller's history. */
+  /** The header that states the caller's history, the ID of its Raft log. */
   static Metadata historyHeaders(History history) {
     Metadata headers = new Metadata();
     headers.put(HISTORY_HEADER, history.encode());

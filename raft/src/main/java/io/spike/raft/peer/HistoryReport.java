@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The message in which nodes exchange the IDs of their Raft logs ({@link PeerRpc.UseKey#HISTORY}), to detect separately
+ * The message in which nodes exchange the IDs of their Raft logs ({@link PeerRpc.Kind#HISTORY}), to detect separately
  * founded clusters. Wire format: UTF-8 lines with the name, the history, {@code leader} or {@code other}, and then each
  * member's name and address.
  *

@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** Broadcasts requests to all peers from a node that is not participating in the group. One thread at a time. */
+/**
+ * Broadcasts requests to all peers from a node that has not started Raft yet, such as one that asks to join or to be
+ * replaced. One thread at a time.
+ */
 public final class PeerBroadcast implements AutoCloseable {
 
   /** A peer's response. If it was not granted, {@code content} is empty and {@code refusal} holds the message. */

@@ -30,7 +30,7 @@ public final class PeerChannel implements AutoCloseable {
    * @param address {@code host:port}
    * @param tls null for plain text
    * @param headers as {@link Grpc#addressedTo} makes them
-   * @param history this node's, which each call states; null while it has none
+   * @param history the ID of this node's Raft log, which each call carries; null while it has none
    */
   public PeerChannel(String address, @Nullable SslContext tls, Metadata headers, Supplier<@Nullable History> history) {
     this.history = history;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerClient implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
-  /** Rounds skip an unresponsive peer, so that requests do not pile up for it. */
+  /** Further term requests fail at once, so that they do not pile up for an unresponsive peer. */
   private static final int MAX_TERM_REQUESTS = 8;
   private static final int MAX_RPCS = 8192;
 
@@ -158,7 +158,7 @@ public final class PeerClient implements AutoCloseable {
     }
     if (expired != null) {
       expired.response.completeExceptionally(expired.stream.lostResponseError("did not respond before the timeout"));
-      expired.stream.retireIfUnused();
+      expired.stream.closeIfRetiredAndIdle();
     }
   }
 
@@ -177,7 +177,7 @@ public final class PeerClient implements AutoCloseable {
         request.timeout.cancel(false);
       }
       request.response.completeExceptionally(request.stream.lostResponseError("is no longer the leader"));
-      request.stream.retireIfUnused();
+      request.stream.closeIfRetiredAndIdle();
     }
   }
 
@@ -235,12 +235,13 @@ public final class PeerClient implements AutoCloseable {
       }
     }
 
+    /** Closes this stream once its pending requests have ended. */
     void retire() {
       retired = true;
-      retireIfUnused();
+      closeIfRetiredAndIdle();
     }
 
-    void retireIfUnused() {
+    void closeIfRetiredAndIdle() {
       lock.lock();
       try {
         if (retired && !ended && !completed && out != null
@@ -268,7 +269,7 @@ public final class PeerClient implements AutoCloseable {
         request.response.completeExceptionally(e);
       }
       if (retired) {
-        retireIfUnused();
+        closeIfRetiredAndIdle();
       }
     }
 

@@ -16,7 +16,7 @@ public final class PeerRpc {
 
   /** Request kinds; the numbers are part of the wire format. */
   public enum Kind {
-    /** Requests the peer's term. Response: a {@link SelfReport}. */
+    /** Requests the peer's term and status. Response: a {@link SelfReport}. */
     TERM(1),
     /** Forwards a proposal to the leader. Response: its outcome. */
     PROPOSE(2),
@@ -45,8 +45,9 @@ public final class PeerRpc {
      */
     HOLD(8),
     /**
-     * Asks whether the peer also finds the leader dead. Content: a {@link
-     * io.spike.raft.membership.DeadLeaderProtocol.Suspicion}. Response: a {@link DeadLeaderProtocol.Finding}.
+     * Asks whether the peer also finds the leader dead. Content: a
+     * {@link io.spike.raft.membership.DeadLeaderProtocol.Suspicion}. Response: a
+     * {@code DeadLeaderProtocol.ProbeResult}.
      */
     GONE(9),
     /**
@@ -67,8 +68,9 @@ public final class PeerRpc {
      */
     MEMBERSHIP(13),
     /**
-     * Compares histories; the only kind that is handled for a node of another history. Content: a {@link HistoryReport}, or nothing
-     * from a node that is waiting to join. Response: a {@link HistoryReport}.
+     * Compares histories (the IDs of the Raft logs); the only kind that is handled for a node of another history.
+     * Content: a {@link HistoryReport}, or nothing from a node that is waiting to join. Response: a
+     * {@link HistoryReport}.
      */
     HISTORY(14),
     /** An application request; request and response are opaque here. */

@@ -121,8 +121,8 @@ final class FollowerAppender extends GrpcLogAppender {
 
   @Override
   public GrpcServicesImpl getServerRpc() {
-    return getServer().getRaftServer().getServerRpc() instanceof ResolvingGrpcServices addressed
-        ? addressed.unwrapped()
+    return getServer().getRaftServer().getServerRpc() instanceof ResolvingGrpcServices resolving
+        ? resolving.unwrapped()
         : super.getServerRpc();
   }
 

@@ -193,7 +193,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
   @Override
   public Voters voters() {
     RaftConfiguration configuration = division.getRaftConf();
-    return new Voters(names(configuration.getCurrentPeers()), names(configuration.getPreviousPeers()));
+    return new Voters(peerIds(configuration.getCurrentPeers()), peerIds(configuration.getPreviousPeers()));
   }
 
   /** The voters, with the addresses that they had when they joined; empty if this node knows none. */
@@ -207,7 +207,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
     server.getServerRpc().handleException(peer.id(), new IOException("reconnecting to node " + peer), true);
   }
 
-  private static Set<String> names(Collection<RaftPeer> peers) {
+  private static Set<String> peerIds(Collection<RaftPeer> peers) {
     return peers.stream().map(peer -> peer.getId().toString()).collect(Collectors.toUnmodifiableSet());
   }
 

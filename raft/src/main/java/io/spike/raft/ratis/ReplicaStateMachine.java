@@ -39,11 +39,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives a {@link Replica} as Ratis' state machine.
+ * Ratis' state machine: applies committed entries to the {@link Replica} (this node's copy of the store), and takes and
+ * installs its snapshots.
  *
  * <p>No exception escapes this class: anything that Ratis would treat as a refusal, or log and ignore, halts the
- * process instead. A refusal is a successful reply. Applying an entry, taking a snapshot and installing one hold
- * {@code lock}, because Ratis calls {@link #pause} from another thread while an entry may be being applied.
+ * process instead. A write that the store refuses is a successful reply to Ratis. Applying an entry, taking a snapshot
+ * and installing one hold {@code lock}, because Ratis calls {@link #pause} from another thread while an entry may be
+ * being applied.
  */
 public final class ReplicaStateMachine extends BaseStateMachine {
 

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Callers waiting for the replica to reach a Raft index. Thread-safe. */
+/** Callers waiting for the replica (the local state machine) to apply a Raft index. Thread-safe. */
 public final class AppliedWaiters {
 
   /** Callers choose the indexes, so the number of waiters is bounded. */

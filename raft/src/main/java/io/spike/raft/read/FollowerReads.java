@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests the read index from the leader. One request is in flight at a time; reads that arrive meanwhile share the
- * next. Thread-safe.
+ * Requests the read index (Raft's ReadIndex) from the leader, for linearizable reads on a follower. One request is in
+ * flight at a time; reads that arrive meanwhile share the next. Thread-safe.
  */
 final class FollowerReads {
 

@@ -28,7 +28,7 @@ public final class AdmissionClient {
    * A leader's approval.
    *
    * @param generation the generation to start as; 0 for a first start
-   * @param history the group's
+   * @param history the ID of the group's Raft log
    */
   public record Approval(int generation, History history) {}
 

@@ -7,7 +7,10 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops a node whose store is corrupt, and marks the store so that the next start rebuilds it. */
+/**
+ * Stops a node whose store (the state machine's database) is corrupt, and marks the store so that the next start
+ * rebuilds it.
+ */
 public final class StoreDamage {
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreDamage.class);

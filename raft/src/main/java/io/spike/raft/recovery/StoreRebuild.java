@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a corrupt store: ensures that there is a snapshot from which the local Raft log can continue, and
- * quarantines the store. That snapshot and log hold everything that the store did, so the node keeps its ID and vote.
+ * Replaces a corrupt store (the state machine's database): ensures that there is a snapshot from which the local Raft
+ * log can continue, and moves the store aside. That snapshot and log hold everything that the store did, so the node
+ * keeps its ID and vote.
  *
  * <p>Snapshots share files with the store, so each is fully verified before it is trusted.
  */

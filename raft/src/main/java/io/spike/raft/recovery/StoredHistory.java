@@ -23,9 +23,9 @@ public final class StoredHistory {
     Optional<Content> saved = new HistoryFile(directory.group()).read();
     boolean required = replica.allMembersSendHistory() || saved.map(Content::required).orElse(false);
     Optional<History> history = saved.map(Content::history);
-    Optional<String> origin = replica.historyId();
-    if (origin.isPresent()) {
-      return new Content(history.orElse(History.UNIDENTIFIED).withHistoryId(origin.get()), required);
+    Optional<String> historyId = replica.historyId();
+    if (historyId.isPresent()) {
+      return new Content(history.orElse(History.UNIDENTIFIED).withHistoryId(historyId.get()), required);
     }
     if (history.filter(History::hasData).isPresent()) {
       return new Content(history.get(), required);

@@ -42,8 +42,8 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /** A snapshot that a peer has read from within this time is not deleted. */
   private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(60);
   /**
-   * The same while destroyed secret values are being erased from disk, which a node may have to finish before it
-   * serves. The peer keeps what it has fetched.
+   * The shorter grace period that applies while destroyed secret values are being erased from disk, which a node may
+   * have to finish before it serves. The peer keeps what it has fetched.
    */
   private static final long IN_USE_DURING_ERASURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 

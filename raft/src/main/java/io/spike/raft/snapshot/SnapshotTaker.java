@@ -22,7 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes snapshots of the replica: by size or entry count, on demand, and for peers that need one. Thread-safe.
+ * Takes snapshots of the replica (the state machine): by size or entry count, on demand, and for peers that need one.
+ * Thread-safe.
  *
  * <p>Apply is paused while Ratis takes a snapshot, so preparation and cleanup run before and after on this class's own
  * thread. It is a platform thread, since RocksDB calls would pin a virtual one. Having a single thread allows only one

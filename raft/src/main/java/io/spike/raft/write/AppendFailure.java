@@ -1,6 +1,6 @@
 package io.spike.raft.write;
 
-/** A Raft entry got no reply. Expected under faults, so it has no stack trace. */
+/** Appending a Raft entry failed, or its result is unknown. Expected under faults, so it has no stack trace. */
 public final class AppendFailure extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -5,8 +5,8 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * An entry that this node is appending, with a future for its proposals' outcomes. Ratis passes this same object to the
- * leader's state machine, which completes the future.
+ * A Raft entry that this node is appending, with a future for the encoded results of the writes in it. Ratis passes
+ * this same object to the leader's state machine, which completes the future.
  */
 public record AppendMessage(ByteString entry, CompletableFuture<byte[]> outcomes) implements Message {
 

@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Pads the Raft log so that its current entries can be purged. Ratis purges only whole closed segments covered by a
- * snapshot, and keeps a number of trailing entries, so this appends enough to close every open segment and exceed that
- * number. Stateless except for its settings.
+ * Pads the Raft log so that its current entries can be purged, which erases destroyed secret values from disk. Ratis
+ * purges only whole closed segments covered by a snapshot, and keeps a number of trailing entries, so this appends
+ * enough to close every open segment and exceed that number. Stateless except for its settings.
  */
 public final class LogPadding {
 
