@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One completed request in the audit stream. Contains no value, key or shard, but may contain a secret's name.
+ * One completed request, as a server reports it in its JSON audit stream for log collectors. Contains no value, key or
+ * shard, but may contain a secret's name.
  *
  * @param component the responding process: {@code nexus-1}, {@code keeper}
  * @param trail the request ID

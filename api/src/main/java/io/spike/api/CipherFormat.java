@@ -7,9 +7,9 @@ package io.spike.api;
  */
 public final class CipherFormat {
 
-  /** The version written; SPIKE's own since v0.9. */
+  /** The version written; Go SPIKE's own since v0.9. */
   public static final int VERSION = 1;
-  /** The version byte of SPIKE v0.8.0, the character {@code 1}; read as {@link #VERSION}. */
+  /** The version byte of Go SPIKE v0.8.0, the character {@code 1}; read as {@link #VERSION}. */
   public static final int VERSION_OF_0_8 = 0x31;
   /** The nonce length in bytes. */
   public static final int NONCE_BYTES = 12;

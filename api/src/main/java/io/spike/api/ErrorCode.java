@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The error codes in the {@code err} field of a response, each with its HTTP status.
  *
- * <p>SPIKE's clients look only at the status: they understand 400, 401, 404 and 503, and treat anything else as a
- * network failure. SPIKE's registry has many more codes that no server sends.
+ * <p>Go SPIKE's clients look only at the status: they understand 400, 401, 404 and 503, and treat anything else as a
+ * network failure. Go SPIKE's registry has many more codes that no server sends.
  */
 public enum ErrorCode {
 
   /** Malformed JSON, a field that fails validation, an unknown route or a wrong method. */
   API_BAD_REQUEST(400),
   /**
-   * The caller is unauthenticated or lacks permission. Never 403, which SPIKE's clients would treat as a lost
+   * The caller is unauthenticated or lacks permission. Never 403, which Go SPIKE's clients would treat as a lost
    * connection.
    */
   ACCESS_UNAUTHORIZED(401),
@@ -83,8 +83,8 @@ public enum ErrorCode {
   }
 
   /**
-   * The code that SPIKE's clients derive from a status other than 200, regardless of the body. 403, 410, 423 and 507 are
-   * extensions, for which the body gives the code.
+   * The code that Go SPIKE's clients derive from a status other than 200, regardless of the body. 403, 410, 423 and 507
+   * are extensions, for which the body gives the code.
    */
   public static ErrorCode fromStatus(int status) {
     return switch (status) {

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses and formats durations in Go's syntax, which SPIKE's variables and flags use: {@code 90s}, {@code 1h30m},
+ * Parses and formats durations in Go's syntax, which Go SPIKE's variables and flags use: {@code 90s}, {@code 1h30m},
  * {@code 1.5s}.
  */
 public final class GoDuration {

@@ -2,9 +2,9 @@ package io.spike.api;
 
 import java.util.Locale;
 
-/** The state of a Keeper's shard, as known to the leader. */
+/** The state of the root key shard on a Keeper (a server that holds one shard), as known to the leader. */
 public enum KeeperState {
-  /** Holds the shard that matches its commitment. */
+  /** Holds the shard that matches its commitment, the hash that the cluster recorded for it. */
   HOLDS_SHARD,
   /** Holds no shard. */
   EMPTY,

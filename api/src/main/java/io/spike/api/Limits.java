@@ -1,9 +1,6 @@
 package io.spike.api;
 
-/**
- * Size limits that servers enforce. "SPIKE" below is the original Go implementation, which has no limit on bodies or
- * values.
- */
+/** Size limits that servers enforce. Go SPIKE, the original implementation, has no limit on bodies or values. */
 public final class Limits {
 
   /** The maximum size of a request body in bytes. */
@@ -14,13 +11,13 @@ public final class Limits {
   public static final int MAX_CIPHER_BYTES = 1024 * 1024 * 1024;
   /** The largest cipher plaintext in JSON mode, bytes; its base64 form fits in a body. */
   public static final int MAX_CIPHER_JSON_BYTES = 1024 * 1024;
-  /** The maximum length of a secret's path in bytes, as in SPIKE. */
+  /** The maximum length of a secret's path in bytes, as in Go SPIKE. */
   public static final int MAX_PATH_BYTES = 500;
-  /** The maximum length of a key name in bytes, as in SPIKE. */
+  /** The maximum length of a key name in bytes, as in Go SPIKE. */
   public static final int MAX_NAME_BYTES = 250;
-  /** The maximum length of a policy's path pattern in bytes, as in SPIKE. */
+  /** The maximum length of a policy's path pattern in bytes, as in Go SPIKE. */
   public static final int MAX_PATH_PATTERN_BYTES = 500;
-  /** The maximum length of a policy's SPIFFE ID pattern in bytes; SPIKE has no limit. */
+  /** The maximum length of a policy's SPIFFE ID pattern in bytes; Go SPIKE has no limit. */
   public static final int MAX_ID_PATTERN_BYTES = 1000;
   /** The maximum length of a request ID in characters. */
   public static final int MAX_REQUEST_ID = 128;

@@ -37,7 +37,7 @@ public final class SecretValues implements AutoCloseable {
     return owning(bytes);
   }
 
-  /** An empty set of values, which SPIKE allows. */
+  /** An empty set of values, which Go SPIKE allows. */
   public static SecretValues none() {
     return owning(Map.of());
   }

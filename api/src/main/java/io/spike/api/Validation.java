@@ -12,16 +12,16 @@ public final class Validation {
   private Validation() {}
 
   /**
-   * A secret's path: 1 to 500 bytes of text, with slashes anywhere. SPIKE accepts only ASCII letters, digits and a few
-   * symbols.
+   * A secret's path: 1 to 500 bytes of text, with slashes anywhere. Go SPIKE accepts only ASCII letters, digits and a
+   * few symbols.
    */
   public static @Nullable String secretPath(String path) {
     return checkText("path", path, Limits.MAX_PATH_BYTES);
   }
 
   /**
-   * The further rules for the path of a secret that does not exist yet. A single slash at either end stays valid, because
-   * SPIKE's clients may use one.
+   * The further rules for the path of a secret that does not exist yet. A single slash at either end stays valid,
+   * because Go SPIKE's clients may use one.
    */
   public static @Nullable String newSecretPath(String path) {
     if (path.contains("//"))
@@ -44,7 +44,7 @@ public final class Validation {
     return checkText("key name", name, Limits.MAX_NAME_BYTES);
   }
 
-  /** All names of {@code values}; null values are fine, SPIKE stores them as an empty version. */
+  /** All names of {@code values}; null values are fine, Go SPIKE stores them as an empty version. */
   public static @Nullable String keyNames(@Nullable SecretValues values) {
     if (values == null)
       return null;

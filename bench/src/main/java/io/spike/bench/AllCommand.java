@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike bench all}: runs every scenario on fresh clusters. */
 final class AllCommand extends BenchSubcommand {
 
-  /** Nearly warm by then; later steps continue the warm-up. */
+  /** The JIT has nearly finished after this many warm-up periods; later steps continue the warm-up. */
   private static final int MAX_WARM_UP_PERIODS = 20;
   private int seconds;
   private int rounds;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Measures several systems under test alternately, reversing the order each round, so that drift in machine speed
- * affects all equally.
+ * Measures several systems under test (subjects) alternately, reversing the order each round, so that drift in machine
+ * speed affects all equally.
  */
 final class AlternatingRunner {
 

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Background writers that record when each write was acknowledged. Each write goes to a new secret and is retried by
- * the client until its deadline. Thread-safe.
+ * Background writers that record when each write was acknowledged, to measure how long writes stall. Each write goes to
+ * a new secret and is retried by the client until its deadline. Thread-safe.
  */
 final class BackgroundWriters implements AutoCloseable {
 
-  /** Per secret. */
+  /** The size of each secret's value. */
   static final int VALUE_BYTES = 256;
   /** Writes to wait for, so that each leader is under load. */
   private static final int AWAITED_WRITES = 100;
@@ -36,8 +36,8 @@ final class BackgroundWriters implements AutoCloseable {
   /**
    * Creates the writers without starting them.
    *
-   * @param writerCount of writers
-   * @param writeInterval after each write
+   * @param writerCount the number of concurrent writers
+   * @param writeInterval a writer's pause after each write
    */
   BackgroundWriters(SpikeClient client, int writerCount, Duration writeInterval) {
     this.writerCount = writerCount;

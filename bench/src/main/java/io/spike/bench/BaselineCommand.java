@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code spike bench baseline}: measures only the baselines, without a cluster. */
+/** {@code spike bench baseline}: measures the disk and plain Ratis, which SPIKE is compared with, without a cluster. */
 final class BaselineCommand extends BenchSubcommand {
 
   private static final Duration WARM_UP = Duration.ofSeconds(10);

@@ -8,14 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The baseline for writes: plain Ratis, with proposals submitted inside the leader.
+ * The flags that compare SPIKE's write throughput with a baseline: plain Apache Ratis (the Raft library), with writes
+ * submitted inside the leader's process.
  *
  * @param isEnabled whether to measure Ratis
  * @param minRatio the minimum ratio of our throughput to unbatched Ratis; null for none
  */
 record BaselineOptions(boolean isEnabled, @Nullable Double minRatio) {
 
-  /** Baseline writers; compared with the round at the same concurrency. */
+  /** The baseline's number of concurrent writers. It is compared with SPIKE's round at the same concurrency. */
   static final int WRITERS = 64;
   /** The defaults. */
   static final BaselineOptions DEFAULTS = new BaselineOptions(true, null);

@@ -54,7 +54,10 @@ final class BenchmarkSecrets {
     }
   }
 
-  /** Makes up to the first {@code max} written secrets the read set. No write may be in progress. */
+  /**
+   * Chooses the secrets that {@link #read} picks from: the first {@code max} written ones, or all if there are fewer.
+   * No write may be in progress.
+   */
   void freezeReadSet(int max) {
     readableCount = Math.min(lastNumber.get(), (long) max + unacknowledged.size());
   }

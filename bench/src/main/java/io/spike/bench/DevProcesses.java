@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Stops, kills and starts the processes of a development cluster. */
+/** Stops, kills and starts the processes of a local development cluster, by sending commands to {@code spike dev}. */
 record DevProcesses(DevFile dev) {
 
   private static final String NO_DATA_DIRECTORY = "-";

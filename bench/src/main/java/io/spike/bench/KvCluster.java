@@ -3,7 +3,10 @@ package io.spike.bench;
 import java.io.IOException;
 import java.util.stream.Stream;
 
-/** A three-node key-value store that can be stopped and started, and keeps its data between starts. */
+/**
+ * One of the three-node key-value stores that {@code spike bench vault} compares: SPIKE, Vault or etcd. It can be
+ * stopped and started, and keeps its data between starts.
+ */
 interface KvCluster extends AutoCloseable {
 
   /** Operations on numbered keys. Thread-safe. */

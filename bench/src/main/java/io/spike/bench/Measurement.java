@@ -6,7 +6,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A measured value and its spread.
+ * A benchmark figure, such as a latency, and its spread over the benchmark's repetitions (rounds).
  *
  * @param value computed from the medians of the rounds
  * @param rounds the value of each round; empty if not applicable

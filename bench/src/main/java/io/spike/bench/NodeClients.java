@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** One client for each target node. Thread-safe. */
+/**
+ * Spreads benchmark requests over the chosen nodes (leader, followers or all), with one Java client for each.
+ * Thread-safe.
+ */
 final class NodeClients implements AutoCloseable {
 
   private final List<SpikeClient> clients;

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three plain Ratis servers in this process, on the same disk and CPUs as the cluster. They run only during their own
- * rounds, because their heap would cause GC pauses in the load generator.
+ * The baseline for SPIKE's write throughput: three plain Ratis servers in this process, on the same disk and CPUs as
+ * the cluster. They run only during their own rounds, because their heap would cause GC pauses in the load generator.
  */
 final class RatisBaseline {
 

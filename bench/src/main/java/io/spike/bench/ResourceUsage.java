@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resource usage of a round, as reported by Linux.
+ * The CPU, disk and memory that one benchmark round used, as reported by Linux.
  *
  * @param servers CPU time of all server processes
  * @param clientCpuTime CPU time of this process, the load generator
@@ -34,11 +34,11 @@ record ResourceUsage(Duration servers, Duration clientCpuTime, long diskBytesWri
     private final @Nullable Counters before;
 
     /**
-     * @param servers the processes to measure; if empty, nothing is measured
+     * @param serverProcesses the processes to measure; if empty, nothing is measured
      * @param directory their data directory
      */
-    Meter(Stream<ProcessHandle> servers, Path directory) {
-      processes = servers.toList();
+    Meter(Stream<ProcessHandle> serverProcesses, Path directory) {
+      processes = serverProcesses.toList();
       diskStatFile = diskStatFile(directory);
       before = readCounters().orElse(null);
     }

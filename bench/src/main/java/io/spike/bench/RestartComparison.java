@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Measures clusters shortly after a restart. Only one runs at a time: otherwise JIT compilation and other deferred work would
- * happen during a competitor's measurement.
+ * Compares the throughput and latency of key-value clusters (SPIKE, Vault, etcd) shortly after a restart. Only one runs
+ * at a time: otherwise JIT compilation and other deferred work would happen during a competitor's measurement.
  *
  * @param clusters all stopped
  * @param keys the number of secrets

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of one round at one concurrency level.
+ * The result of one timed run of a benchmark load at one concurrency level.
  *
  * @param inFlight number of clients, each with one operation in flight
  * @param elapsed from the end of the warm-up to the end of the last operation

@@ -22,7 +22,7 @@ enum Scenario {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** One sentence. */
+  /** One sentence for the help text. */
   String description() {
     return description;
   }

@@ -307,7 +307,7 @@ final class ScenarioCommand extends ReportingCommand {
         : List.of();
   }
 
-  /** Per node. */
+  /** The connections that the highest concurrency level needs. */
   private int connectionsPerNode() {
     int callers = concurrency.stream().mapToInt(Integer::intValue).max().orElse(1);
     return connectionPerRequest ? callers : connectionsPerNode(callers);

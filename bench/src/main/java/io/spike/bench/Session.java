@@ -27,7 +27,7 @@ final class Session {
     return seenKeys.add(key);
   }
 
-  /** The maximum warm-up periods for a subject; one if its code is already warm. */
+  /** The maximum warm-up periods for a system under test; one if its code is already warm. */
   int warmUpPeriods(SystemUnderTest subject) {
     return subject.warmUpKey().isEmpty() || markFirstUse(subject.warmUpKey()) ? maxWarmUpPeriods : 1;
   }

@@ -20,7 +20,7 @@ record Step(String name, String title, Duration expectedDuration, boolean usesSh
     Outcome run(@Nullable SharedClusterSession shared) throws BenchException, InterruptedException;
   }
 
-  /** The shared cluster and its session. */
+  /** The cluster that consecutive steps reuse, and the setup that they have already done on it. */
   record SharedClusterSession(TemporaryCluster cluster, Session session) {}
 
   /** The result of a step: its report, null if nothing was measured, and whether nothing failed. */

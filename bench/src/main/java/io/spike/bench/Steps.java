@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of {@code spike bench all}.
+ * Lists the benchmarks (steps) that {@code spike bench all} runs, with their arguments and expected durations.
  *
  * @param seconds duration of a round
  * @param rounds for the main steps; other steps run one round with a shorter warm-up

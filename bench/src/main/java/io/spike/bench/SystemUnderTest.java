@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A system under test, and the loads to measure on it.
+ * A system that a benchmark measures (a subject), such as our cluster or etcd, and the loads to put on it.
  *
  * @param key its name in progress messages
  * @param cases measured in this order in each round; at least one

@@ -3,7 +3,7 @@ package io.spike.bench;
 import io.spike.cli.line.CommandException;
 import java.util.Locale;
 
-/** The nodes that receive requests. */
+/** The nodes of a cluster that receive a benchmark's requests. */
 enum Target {
   /** The leader, as clients do once they know it. */
   LEADER,

@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Concurrent setup work. */
+/** Runs a benchmark's setup tasks concurrently. */
 final class Tasks {
 
   private Tasks() {}

@@ -26,7 +26,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** The setup and operations of one scenario on one cluster. Thread-safe once prepared. */
+/**
+ * Prepares a cluster for one benchmark scenario, such as read or write, and supplies the operations to measure.
+ * Thread-safe once prepared.
+ */
 final class Workload implements AutoCloseable {
 
   /** Report key for clients that bypass policies. */
@@ -255,7 +258,7 @@ final class Workload implements AutoCloseable {
             () -> new BenchException("--policies requires a development cluster, which can issue any identity"));
   }
 
-  /** A workload that matches the middle policy. */
+  /** Client settings with the SPIFFE identity of an application that the middle one of the policies allows. */
   private ClientSettings workloadIdentitySettings(Cluster cluster) throws BenchException {
     DevFile dev = dev(cluster);
     try {

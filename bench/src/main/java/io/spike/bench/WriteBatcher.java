@@ -6,7 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Combines concurrent writes into one batch. Thread-safe. */
+/** Combines concurrent writes into one Raft entry, for the batched Ratis baseline. Thread-safe. */
 final class WriteBatcher implements RatisBaselineMode.Writer, AutoCloseable {
 
   private static final int MAX_BATCH_SIZE = 256;

@@ -6,7 +6,7 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed attempt.
+ * Why one HTTP attempt of a client call failed, and whether the call should be retried.
  *
  * @param address the address tried
  * @param text what happened, as a clause

@@ -15,7 +15,7 @@ public final class Backups {
   }
 
   /**
-   * Writes a backup of the current state. Requires a superuser pilot.
+   * Writes a backup of the current state. Requires the superuser role.
    *
    * @param file receives the backup as it arrives; may hold partial output if this method throws
    * @throws IOException if {@code file} cannot be written

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * Connection settings for a {@link SpikeClient}.
  *
- * @param addresses HTTPS URLs of any Nexus nodes, tried in order until the leader is known
+ * @param addresses HTTPS URLs of any Nexus nodes (SPIKE's servers), tried in order until the leader is known
  * @param credentials an SVID or a token
  * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name
  * @param deadline the time limit for a call including retries, at most {@link CallOptions#MAX_DEADLINE}
@@ -67,7 +67,7 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
   /**
    * Settings for a program without an SVID. They allow only {@link SpikeClient#login} until {@link #withToken} adds a token.
    *
-   * @param addresses of token listeners
+   * @param addresses of token listeners, the ports on which nodes accept tokens instead of client certificates
    */
   public static ClientSettings of(List<String> addresses, TrustBundle bundle, Predicate<SpiffeId> isNexus) {
     return new ClientSettings(parse(addresses), new Credentials.Token(bundle, TokenSource.NONE), isNexus, DEADLINE,

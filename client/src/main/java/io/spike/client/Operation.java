@@ -4,7 +4,7 @@ import io.spike.api.endpoint.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, independent of the node it is sent to.
+ * One API request of a client, independent of the node it is sent to.
  *
  * @param target the path and query
  * @param body null for a GET

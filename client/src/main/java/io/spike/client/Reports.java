@@ -11,7 +11,10 @@ import io.spike.api.WhyRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 
-/** Reports derived from the event log. Thread-safe. */
+/**
+ * Reports derived from the event log: what changed, why a request was denied, and what a policy change would do.
+ * Obtained from {@link SpikeClient#reports()}. Thread-safe.
+ */
 public final class Reports {
 
   private final SpikeClient client;

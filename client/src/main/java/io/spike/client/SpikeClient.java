@@ -412,8 +412,8 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   /**
-   * Like {@link #decrypt(byte[])}, but takes the blob's fields separately. As in SPIKE, fails with {@code
-   * api_internal_error} if no key decrypts them.
+   * Like {@link #decrypt(byte[])}, but takes the blob's fields separately. As in Go SPIKE, fails with
+   * {@code api_internal_error} if no key decrypts them.
    */
   public byte[] decrypt(DecryptRequest request) {
     return Objects.requireNonNullElse(call(CipherEndpoints.DECRYPT, request).plaintext(), new byte[0]);

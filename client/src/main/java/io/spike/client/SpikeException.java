@@ -89,7 +89,10 @@ public final class SpikeException extends RuntimeException {
     return outcomeUnknown;
   }
 
-  /** Returns whether the token is missing, expired or revoked, so that the caller must log in. The kind is then {@link UseKey#DENIED}. */
+  /**
+   * Returns whether the token is missing, expired or revoked, so that the caller must log in. The kind is then
+   * {@link Kind#DENIED}.
+   */
   public boolean invalidToken() {
     return invalidToken;
   }

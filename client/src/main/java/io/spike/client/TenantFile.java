@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The tenant export file: a format line, a line with the import key it is encrypted for, then chunks, each prefixed
- * with its length (u32). The last chunk is marked as such. Only one chunk is in memory at a time.
+ * Writes and reads the file that moves a tenant to another cluster: a format line, a line with the destination's public
+ * key (its import key), then chunks, each prefixed with its length (u32). The last chunk is marked as such. Only one
+ * chunk is in memory at a time.
  */
 final class TenantFile {
 

@@ -81,7 +81,7 @@ public final class Tenants {
   }
 
   /**
-   * Suspends a tenant: reads and writes fail with {@link SpikeException.UseKey#CLOSED} until {@link #resume}. No data is
+   * Suspends a tenant: reads and writes fail with {@link SpikeException.Kind#CLOSED} until {@link #resume}. No data is
    * changed.
    */
   public TenantDetails suspend(String name) {
@@ -135,7 +135,7 @@ public final class Tenants {
    * without enough of them.
    *
    * @param threshold the number of shards needed to reconstruct the key
-   * @param shards 32-byte shards in SPIKE's format, indexed consecutively from 1; still owned by the caller
+   * @param shards 32-byte shards in Go SPIKE's format, indexed consecutively from 1; still owned by the caller
    */
   public TenantDetails holdKey(String name, int threshold, SortedMap<Integer, byte[]> shards) {
     return callForTenant(TenantEndpoints.HOLD_TENANT_KEY, new TenantKeyRequest(name, threshold, shards));

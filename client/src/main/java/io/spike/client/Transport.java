@@ -27,8 +27,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages connections that use the latest SVID. The JDK client cannot limit a connection's age, so each rotation
- * creates a new client, and the old one closes after its last response. Thread-safe.
+ * Sends a client's HTTP requests over connections that use its latest SVID (SPIFFE certificate). The JDK client cannot
+ * limit a connection's age, so each rotation creates a new client, and the old one closes after its last response.
+ * Thread-safe.
  */
 final class Transport implements AutoCloseable {
 

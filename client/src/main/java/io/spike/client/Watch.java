@@ -37,9 +37,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of changes, delivered exactly once and in log order. If the node fails or ends its response, which it does
- * after a few minutes, the watch resumes on another node after the last change. Once the first node has responded, it
- * retries indefinitely. A slow consumer does not block other clients.
+ * A stream of changes to secrets and policies, delivered exactly once and in log order. If the node fails or ends its
+ * response, which it does after a few minutes, the watch resumes on another node after the last change. Once the first
+ * node has responded, it retries indefinitely. A slow consumer does not block other clients.
  *
  * <p>Metadata changes and expiries are reported only {@linkplain Changes.Include on request}. An expiry has no position of its own: it is never missed, but may be repeated after a
  * reconnect.
@@ -91,9 +91,9 @@ public final class Watch implements AutoCloseable {
    * Waits for the next change.
    *
    * @return the change, or null if the watch or its client is closed or the thread is interrupted
-   * @throws SpikeException if no node responds initially or the cluster rejects the watch; changes after {@link
-   *     #position} may be available later. The kind is {@link UseKey#DENIED} if access to everything watched has been
-   *     revoked. Later calls throw the same exception
+   * @throws SpikeException if no node responds initially or the cluster rejects the watch; changes after
+   *     {@link #position} may be available later. The kind is {@link Kind#DENIED} if access to everything watched has
+   *     been revoked. Later calls throw the same exception
    */
   public @Nullable Change next() {
     try {

@@ -12,7 +12,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Gives new {@code spring.datasource} credentials to the pools that had the previous ones, and warns if there is none. */
+/**
+ * When an imported secret changes the {@code spring.datasource} credentials, gives the new ones to the connection pools
+ * that had the previous ones, and warns if there is no such pool.
+ */
 final class DataSourceRefresher {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataSourceRefresher.class);

@@ -17,7 +17,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
-/** One version of an imported secret. Immutable, so that a refresh replaces all of its values at once. */
+/**
+ * Exposes one version of an imported secret as Spring properties. Immutable, so that a refresh replaces all of its
+ * values at once.
+ */
 final class SecretPropertySource extends EnumerablePropertySource<SecretResource> {
 
   private static final Logger LOG = LoggerFactory.getLogger(SecretPropertySource.class);

@@ -20,7 +20,10 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Keeps imported secrets current. If one cannot be read, the application keeps its last values. */
+/**
+ * Watches the secrets that {@code spring.config.import} names, and updates Spring's environment when they change. If
+ * one cannot be read, the application keeps its last values.
+ */
 final class SecretWatcher implements SmartLifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger(SecretWatcher.class);

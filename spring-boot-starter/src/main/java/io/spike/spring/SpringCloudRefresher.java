@@ -7,7 +7,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Rebinds {@code @ConfigurationProperties} and recreates {@code @RefreshScope} beans, without reloading other imports. */
+/**
+ * When an imported secret changes, rebinds {@code @ConfigurationProperties} and recreates {@code @RefreshScope} beans,
+ * without reloading other imports.
+ */
 final class SpringCloudRefresher {
 
   private final ApplicationContext context;

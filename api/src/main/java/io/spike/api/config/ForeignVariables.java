@@ -26,7 +26,7 @@ public final class ForeignVariables {
       Map.entry("SPIKE_BOOTSTRAP_KEEPER_MAX_RETRIES", KEEPER_RETRY_REASON),
       Map.entry("SPIKE_BOOTSTRAP_KEEPER_RETRY_", KEEPER_RETRY_REASON),
       Map.entry("SPIKE_PILOT_SHOW_MEMORY_WARNING", MEMORY_REASON),
-      // The name used in SPIKE's documentation.
+      // The name used in Go SPIKE's documentation.
       Map.entry("SPIKE_SHOW_MEMORY_WARNING", MEMORY_REASON),
       Map.entry("SPIKE_BANNER_ENABLED", "there is no banner"),
       Map.entry("SPIKE_STACK_TRACES_ON_LOG_FATAL", "fatal errors are reported in one line"),

@@ -68,7 +68,10 @@ public final class Endpoint<Q, R> {
     return new Endpoint<>(method, path, requestType, responseType, operation, readOnly, action, true, errorType);
   }
 
-  /** Sends errors as a {@code type} with zero values and {@code err} set, as SPIKE does, instead of {@code err} alone. */
+  /**
+   * Sends errors as a {@code type} with zero values and {@code err} set, as Go SPIKE does, instead of {@code err}
+   * alone.
+   */
   Endpoint<Q, R> withErrorsAs(Class<?> type) {
     return new Endpoint<>(method, path, requestType, responseType, operation, readOnly, action, nearestNode, type);
   }

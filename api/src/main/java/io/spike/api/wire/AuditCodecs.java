@@ -12,8 +12,9 @@ import io.spike.api.SpanRequest;
 /**
  * The codecs of the audit routes; see {@code openapi.yaml}.
  *
- * <p>A bundle is evidence, so it is read strictly: unknown fields, repeated fields and fields in another case are
- * rejected, because a person and a program could otherwise read different values from it.
+ * <p>A proof of log entries (a bundle, span, findings file or history) is evidence, so it is read strictly: unknown
+ * fields, repeated fields and fields in another case are rejected, because a person and a program could otherwise read
+ * different values from it.
  */
 public final class AuditCodecs {
 

@@ -11,8 +11,8 @@ import java.time.Instant;
  * Writes an audit stream for log collectors: one JSON line per completed request, in the format of the original Go
  * SPIKE, with caller and resource filled in. Thread-safe.
  *
- * <p>The resource can be omitted if the lines go somewhere that must not see secret names; the trail ID and position
- * locate it in the log.
+ * <p>The resource can be omitted if the lines go somewhere that must not see secret names; the request ID
+ * ({@code TrailID}) and position locate it in the event log.
  *
  * <p>Requests never wait for the reader. A few megabytes are buffered; further lines are dropped and replaced by a line
  * that counts them.

@@ -28,7 +28,7 @@ final class BoundedLines implements AutoCloseable {
   private final Condition written = lock.newCondition();
   /** This and the following fields are guarded by the lock. */
   private ByteArrayOutputStream buffer = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
-  /** The number of lines in {@code waiting}, and of lines dropped after them. */
+  /** The number of lines in {@code buffer}, and of lines dropped after them. */
   private long lines;
   private long droppedAfterBuffer;
   /** Running totals of lines added, finished (written or abandoned), and dropped. */
@@ -37,7 +37,11 @@ final class BoundedLines implements AutoCloseable {
   private long dropped;
   private boolean closed;
 
-  /** A batch for the writer thread: lines, followed by a gap if {@code droppedAfterBuffer} is not 0. */
+  /**
+   * A batch for the writer thread: lines, followed by a gap if {@code droppedAfterBuffer} is not 0.
+   *
+   * @param upTo the value of {@code addedCount} when the batch was taken
+   */
   private record Batch(ByteArrayOutputStream text, long lines, long droppedAfterBuffer, long upTo) {}
 
   /**

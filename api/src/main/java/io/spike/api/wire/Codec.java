@@ -3,7 +3,10 @@ package io.spike.api.wire;
 import io.spike.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes one message type. Stateless and thread-safe. */
+/**
+ * Encodes and decodes one message type. Stateless and thread-safe. "Go" below is the JSON of Go SPIKE, the original
+ * implementation.
+ */
 public interface Codec<T> {
 
   /** Reads a whole body; throws where Go's decoder would. */

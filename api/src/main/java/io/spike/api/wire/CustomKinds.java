@@ -41,7 +41,7 @@ final class CustomKinds {
   /** Versions by number. */
   static final Kind<SortedMap<Long, SecretVersion>> VERSIONS = new Kind<>(Collections.emptySortedMap(),
       CustomKinds::readVersions, CustomKinds::writeVersions);
-  /** Policies that may have been copied from a response, where SPIKE misspells a field. */
+  /** Policies that may have been copied from a response, where Go SPIKE misspells a field. */
   static final Kind<List<PutPolicyRequest>> COPIED_POLICIES = Kind
       .list(PutPolicyRequestCodec.INSTANCE.withAlias("spiffeidPattern", "spiffiedPattern").kind());
 

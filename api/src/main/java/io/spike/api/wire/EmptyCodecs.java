@@ -9,7 +9,10 @@ public final class EmptyCodecs {
 
   private EmptyCodecs() {}
 
-  /** The body of list and of reading a shard: an object or null, its fields ignored; but never an empty body. */
+  /**
+   * Checks the body of a request without parameters, such as a list: an object, whose fields are ignored, or null. An
+   * empty body is rejected.
+   */
   public static void checkRequest(byte[] json) throws BadMessageException {
     try (JsonInput in = JsonInput.of(json)) {
       if (in.beginObject("")) {

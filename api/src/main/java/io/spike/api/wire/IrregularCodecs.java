@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages whose JSON does not have the shape of their Java type. */
 final class IrregularCodecs {
 
-  /** What SPIKE writes in an error response in place of a policy. */
+  /** What Go SPIKE writes in an error response in place of a policy. */
   private static final PolicyDetails NO_POLICY = new PolicyDetails("", "", "", List.of(), SecretMetadata.ZERO_TIME,
       SecretMetadata.ZERO_TIME, 0);
 

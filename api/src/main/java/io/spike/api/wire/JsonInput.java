@@ -22,9 +22,9 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
- * Reads JSON as Go's decoder does; see the package documentation. If {@link #beginObject} returns true, call {@link
- * #nextField} until it returns null, consuming or {@link #skip}ping each value, then call {@link #finish}. For one
- * message; not thread-safe.
+ * Reads JSON as Go's decoder does, for compatibility with Go SPIKE; see the package documentation. If
+ * {@link #beginObject} returns true, call {@link #nextField} until it returns null, consuming or {@link #skip}ping each
+ * value, then call {@link #finish}. For one message; not thread-safe.
  */
 final class JsonInput implements AutoCloseable {
 

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How values of one type are represented in JSON.
+ * How the generated codecs read and write a JSON field of one Java type.
  *
  * @param absent the value of a missing field
  */

@@ -9,8 +9,9 @@ import io.spike.api.PutPolicyRequest;
 import java.util.List;
 
 /**
- * The codecs of SPIKE's policy routes. Requests use {@code spiffeidPattern} and responses {@code spiffiedPattern}: the
- * misspelling is part of the format. Responses set {@code id} to the name, because clients of SPIKE 0.8.0 send it back.
+ * The codecs of Go SPIKE's policy routes. Requests use {@code spiffeidPattern} and responses {@code spiffiedPattern}:
+ * the misspelling is part of the format. Responses set {@code id} to the name, because clients of Go SPIKE 0.8.0 send
+ * it back.
  */
 public final class PolicyCodecs {
 
@@ -32,7 +33,7 @@ public final class PolicyCodecs {
     return out.endArray().finish();
   }
 
-  /** Encodes an array of IDs and names only, as SPIKE's CLI prints a list. */
+  /** Encodes an array of IDs and names only, as Go SPIKE's CLI prints a list. */
   public static byte[] names(List<PolicyDetails> policies) {
     JsonOutput out = new JsonOutput().beginArray();
     policies.forEach(policy -> out.beginObject().name("id").string(policy.name()).name("name").string(policy.name())

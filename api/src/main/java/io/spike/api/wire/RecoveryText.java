@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * SPIKE's text format for a recovery shard: {@code spike:<index>:<64 hex digits>} in ASCII. Uses only byte arrays,
- * because a {@code String} cannot be wiped. Stateless.
+ * Go SPIKE's text format for a recovery shard, an operator's Shamir share of the root key: {@code spike:<index>:<64 hex
+ * digits>} in ASCII. Uses only byte arrays, because a {@code String} cannot be wiped. Stateless.
  */
 public final class RecoveryText {
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a secret's values: the JSON text of an object, exactly as a get returns it, or {@code null} for a
- * version without values. SPIKE's clients write an object of strings with names in byte order; Vault's may write any
+ * version without values. Go SPIKE's clients write an object of strings with names in byte order; Vault's may write any
  * object.
  */
 public final class ValuesJson {

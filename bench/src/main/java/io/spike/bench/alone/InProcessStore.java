@@ -18,8 +18,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An initialized, unsealed store without a cluster: Raft entries are applied directly. The root key is a public
- * constant. Any thread may encrypt; only one may apply.
+ * One node's store for benchmarks, initialized and unsealed, without a cluster: Raft entries are applied directly. An
+ * entry is a batch of proposals, which are encrypted write requests. The root key is a public constant. Any thread may
+ * encrypt; only one may apply.
  */
 public final class InProcessStore implements AutoCloseable {
 
@@ -46,13 +47,15 @@ public final class InProcessStore implements AutoCloseable {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     try (RootKey root = new RootKey(rootKey(), Crypto.random(16), 1)) {
       inProcess
-          .begin(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
+          .applyInitialProposal(ClusterProposals.initialize(root, 2,
+              List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
               Crypto.random(32), CALLER));
     }
     inProcess.unseal();
-    inProcess.begin(inProcess.store.controlProposals().recordShardsDistributed(CALLER, 1));
+    inProcess.applyInitialProposal(inProcess.store.controlProposals().recordShardsDistributed(CALLER, 1));
     for (int i = 1; i < tenants; i++) {
-      inProcess.begin(inProcess.encrypt(0, "tenant-" + i, START_NANOS, new TenantMutation.CreateTenant("tenant-" + i)));
+      inProcess.applyInitialProposal(
+          inProcess.encrypt(0, "tenant-" + i, START_NANOS, new TenantMutation.CreateTenant("tenant-" + i)));
     }
     return inProcess;
   }
@@ -83,7 +86,7 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   /** Applies immediately, because later proposals are encrypted with the keys that it creates. */
-  private void begin(byte[] proposal) throws IOException {
+  private void applyInitialProposal(byte[] proposal) throws IOException {
     applyInitialEntry(BatchFrame.encode(START_NANOS, List.of(proposal)));
   }
 

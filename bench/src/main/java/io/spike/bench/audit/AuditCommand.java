@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code spike bench audit}: the CPU and disk cost of writing an audit record for each access, and the latency of audit
  * queries. Runs in this process.
+ *
+ * <p>A node appends each access record to a local journal file, from which a background task moves it to the replicated
+ * log; an index of the log serves the queries.
  */
 public final class AuditCommand extends BenchSubcommand {
 
@@ -92,7 +95,7 @@ public final class AuditCommand extends BenchSubcommand {
     for (RecordingMode mode : List.of(RecordingMode.FULL, RecordingMode.FOLDED)) {
       measureRecording(mode);
     }
-    read();
+    measureReads();
     measureQueries();
     out().flush();
     return 0;
@@ -108,7 +111,7 @@ public final class AuditCommand extends BenchSubcommand {
       for (int i = 0; i < accesses; i++) {
         // A hundred callers that read a few secrets again and again.
         AccessRecordCrypto.EncryptedRecord encrypted = inProcess.store().accessRecords()
-            .encrypt("", read(random.nextInt(100), random.nextInt(5), i, "request-" + i));
+            .encrypt("", sampleRecord(random.nextInt(100), random.nextInt(5), i, "request-" + i));
         journal.append(encrypted.tenant(), encrypted.encrypted());
       }
       long cpuAfterJournal = cpuNanos();
@@ -136,8 +139,11 @@ public final class AuditCommand extends BenchSubcommand {
         InstantSource.system());
   }
 
-  /** Alternates the modes, because machine speed drifts. */
-  private void read() throws Exception {
+  /**
+   * Compares the cost of secret reads without auditing and in two recording modes. Alternates them, because machine
+   * speed drifts.
+   */
+  private void measureReads() throws Exception {
     Path directory = workDirectory.create();
     try (AuditedReadBenchmark reads = new AuditedReadBenchmark(directory, AuditCommand::writer)) {
       List<@Nullable RecordingMode> modes = Arrays.asList(null, RecordingMode.FOLDED, RecordingMode.FULL);
@@ -184,7 +190,7 @@ public final class AuditCommand extends BenchSubcommand {
     }
   }
 
-  private static AccessRecord read(int identity, int secret, long time, String request) {
+  private static AccessRecord sampleRecord(int identity, int secret, long time, String request) {
     return new AccessRecord("spiffe://example.org/ns/production/sa/workload-" + identity, "secret get",
         "clusters/eu-1/services/service-" + secret + "/credentials", "policy readers-of-services version 3",
         "10.20.30.40",
@@ -202,7 +208,8 @@ public final class AuditCommand extends BenchSubcommand {
       for (int first = 0; first < records; first += RECORDS_PER_ENTRY) {
         List<byte[]> batch = new ArrayList<>(RECORDS_PER_ENTRY);
         for (int i = first; i < first + RECORDS_PER_ENTRY; i++) {
-          batch.add(read(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
+          batch.add(
+              sampleRecord(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
         }
         inProcess.applyOrThrow(
             BatchFrame.encode(InProcessStore.START_NANOS,
@@ -217,15 +224,15 @@ public final class AuditCommand extends BenchSubcommand {
           size(directory.resolve("store")) / records, size(directory.resolve("audit")) / records);
       long latestTime = InProcessStore.START_NANOS + records * step;
       measureQuery("an identity's last hour", index,
-          (reader, i) -> countFirstPage(reader, filter(read(i % identities, 0, 0, "").actor(), "",
+          (reader, i) -> countFirstPage(reader, filter(sampleRecord(i % identities, 0, 0, "").actor(), "",
               latestTime - NANOS_PER_HOUR)));
       measureQuery("an identity's newest " + PAGE_SIZE, index,
-          (reader, i) -> countFirstPage(reader, filter(read(i % identities, 0, 0, "").actor(), "", 0)));
+          (reader, i) -> countFirstPage(reader, filter(sampleRecord(i % identities, 0, 0, "").actor(), "", 0)));
       measureQuery("who read a secret, ever", index,
-          (reader, i) -> reader.usesOf(read(0, i % secrets, 0, "").path()).size());
+          (reader, i) -> reader.usesOf(sampleRecord(0, i % secrets, 0, "").path()).size());
       measureQuery("who read a secret in a day", index, (reader, i) -> reader
-          .uses(filter("", read(0, i % secrets, 0, "").path(), latestTime - 24 * NANOS_PER_HOUR), null, records).uses()
-          .size());
+          .uses(filter("", sampleRecord(0, i % secrets, 0, "").path(), latestTime - 24 * NANOS_PER_HOUR), null, records)
+          .uses().size());
       print("index rebuilt in %.0f s%n", measureRebuildSeconds(inProcess, index));
       inProcess.store().projections().close();
     } finally {

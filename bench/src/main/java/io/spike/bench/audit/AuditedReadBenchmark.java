@@ -61,8 +61,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads secrets over mTLS from a single node, with or without writing access records to the log and index. Client and
- * server both run in this process.
+ * Measures what auditing adds to a read. Reads secrets over mTLS from a single node, with or without writing access
+ * records, which pass through the node's local journal file into the event log and the audit index. Client and server
+ * both run in this process.
  */
 final class AuditedReadBenchmark implements AutoCloseable {
 

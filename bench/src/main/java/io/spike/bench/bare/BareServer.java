@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Serves HTTP with the same mTLS, protocol versions, threads and limits as a Nexus node, and responds to every request
- * with the same secret. Exits when standard input closes.
+ * A benchmark baseline that does no work. Serves HTTP with the same mTLS, protocol versions, threads and limits as a
+ * Nexus node, and responds to every request with the same secret. Exits when standard input closes.
  */
 final class BareServer {
 

@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Authorization. One operation authorizes one secret read, by a workload under ten anchored policies or by the
- * superuser.
+ * Benchmarks authorization. One operation authorizes one secret read, by a workload under ten anchored policies or by
+ * the superuser.
  */
 @State(Scope.Benchmark)
 public class AuthorizerBenchmark {

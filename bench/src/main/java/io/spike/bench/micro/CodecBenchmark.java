@@ -13,8 +13,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Serialization of a 256-byte put. One operation encodes or decodes either its Raft proposal or the log entry that
- * results from it.
+ * Serialization of a 256-byte put. One operation encodes or decodes either its proposal (the encrypted request that
+ * Raft replicates) or the event log entry that results from it.
  */
 @State(Scope.Benchmark)
 public class CodecBenchmark {

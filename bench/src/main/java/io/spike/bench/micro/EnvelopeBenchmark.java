@@ -25,7 +25,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Envelope encryption. One operation encrypts a 256-byte write into a proposal, or decrypts its value. */
+/**
+ * Envelope encryption. One operation encrypts a 256-byte write into a proposal for Raft ({@code encrypt}), or decrypts
+ * its value ({@code open}).
+ */
 @State(Scope.Benchmark)
 public class EnvelopeBenchmark {
 

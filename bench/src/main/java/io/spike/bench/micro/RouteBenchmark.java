@@ -43,9 +43,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * A whole route without sockets or replication: JSON parsing, authorization, the store, the response and the audit
- * line. In one operation a superuser reads a 256-byte secret, or writes a version of a secret at its version limit in
- * its own Raft entry.
+ * Benchmarks the handling of a whole API request, without sockets or replication: JSON parsing, authorization, the
+ * store, the response and the audit line. In one operation a superuser reads a 256-byte secret, or writes a version of
+ * a secret at its version limit in its own Raft entry.
  */
 @State(Scope.Benchmark)
 public class RouteBenchmark {
@@ -66,7 +66,7 @@ public class RouteBenchmark {
   private final List<byte[]> gets = new ArrayList<>();
   private int next;
   private long clock;
-  /** Audit characters, so the JIT keeps the output. */
+  /** Sums the length of the audit lines, so that the JIT cannot optimize them away. */
   private long auditBytes;
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin

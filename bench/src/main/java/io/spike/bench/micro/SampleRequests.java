@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Requests to authorize; half of the callers match a policy. */
+/** Sample requests for the authorization benchmarks; half of the callers match a policy. */
 final class SampleRequests {
 
   private static final int REQUEST_COUNT = 1 << 12;

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A put as stored in the log.
+ * One sample write of a secret in its two encoded forms, as input for microbenchmarks.
  *
- * @param proposal encrypted, not copied
- * @param entry as written by a store, not copied
+ * @param proposal the encrypted request that Raft replicates; not copied
+ * @param entry the event log entry that a store wrote for it; not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record WrittenPut(byte[] proposal, byte[] entry) {

@@ -18,12 +18,12 @@ public enum PolicyShape {
 
   private static final int POLICIES_PER_TENANT = 10;
 
-  private final String caller;
-  private final String path;
+  private final String callerPattern;
+  private final String pathPattern;
 
-  PolicyShape(String caller, String path) {
-    this.caller = caller;
-    this.path = path;
+  PolicyShape(String callerPattern, String pathPattern) {
+    this.callerPattern = callerPattern;
+    this.pathPattern = pathPattern;
   }
 
   /** A set of {@code size} system tenant policies. */
@@ -34,7 +34,7 @@ public enum PolicyShape {
   private ActivePolicy policy(int number) {
     int tenant = number / POLICIES_PER_TENANT;
     int workload = number % POLICIES_PER_TENANT;
-    PolicyText text = new PolicyText(caller.formatted(tenant, workload), path.formatted(tenant),
+    PolicyText text = new PolicyText(callerPattern.formatted(tenant, workload), pathPattern.formatted(tenant),
         List.of(Permission.READ), PatternForm.FULL);
     return new ActivePolicy("policy-" + number, 1, 1, 1, 1, text);
   }

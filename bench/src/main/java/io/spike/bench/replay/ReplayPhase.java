@@ -48,7 +48,11 @@ public final class ReplayPhase {
     }
   }
 
-  /** Validates and applies each proposal of the Raft log, as a node with an empty store does. Then takes a snapshot. */
+  /**
+   * Validates and applies each proposal of the Raft log, as a node with an empty store does. Then takes a snapshot.
+   *
+   * @param deferredBatchCount how many Raft entries to hold back, as the writes that arrive during the snapshot
+   */
   private static void replayRaftLog(Path file, Path directory, int deferredBatchCount) throws IOException {
     try (LogStore store = LogStore.open(directory.resolve(STORE))) {
       long[] index = {0};

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * Raft entries in a file, as a leader would have batched them: a cluster's first entries, then secrets with one version
- * each.
+ * The input of {@code spike bench replay}: Raft entries in a file, as a leader would have batched them: a cluster's
+ * first entries, then secrets with one version each.
  */
 final class SyntheticRaftLog {
 

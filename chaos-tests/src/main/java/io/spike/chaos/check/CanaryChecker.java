@@ -12,7 +12,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that no file contains the value that every secret holds: as text, in hex or in base64. */
+/**
+ * Checks that secrets never reach a disk unencrypted. Every test secret holds one marker value, the canary, which no
+ * file may contain as text, in hex or in base64.
+ */
 public record CanaryChecker(String canary, List<Path> directories) implements Checker {
 
   @Override

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Fails a run that did too little for its other checks to mean anything.
+ * Fails a fault test that did too little for its other checks to mean anything. A register is a secret that the clients
+ * read and write concurrently.
  *
  * @param faults the number of faults in the schedule
  * @param leaderChanges the number that the scenario must cause at least

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that each register's operations take effect in one order that agrees with real time.
+ * Checks that the operations on each register (a secret that the clients read and write concurrently) take effect in
+ * one order that agrees with real time.
  *
  * <p>This needs no backtracking. Version numbers order the writes, and all other operations leave the state unchanged,
  * so it is safe to take those as early as possible. {@link PorcupineChecker} repeats the check with a general search.

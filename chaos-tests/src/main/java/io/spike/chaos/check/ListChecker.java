@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.Set;
 
 /**
- * Checks lists against the writes and destroys that preceded them. Vault keeps listing a destroyed secret, and
- * responds with 404 for an empty folder.
+ * Checks the results of list requests against the writes and destroys that preceded them. The Vault API keeps listing a
+ * destroyed secret, and responds with 404 for an empty folder.
  */
 public final class ListChecker implements Checker {
 

@@ -23,9 +23,10 @@ record Register(long version, Map<String, String> data) {
   static final Register EMPTY = new Register(0, Map.of());
 
   /**
-   * An operation with a known result.
+   * An operation with a known result, sent at time {@code call} and answered at {@code end}.
    *
    * @param ok false for a failed check-and-set, or if the secret was not found
+   * @param expected the version that a check-and-set requires
    * @param version the version that was read or written; 0 if the response does not say
    * @param data the fields that were read or written
    */

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks that each watch reported every version of every register once, in log order. */
+/**
+ * Checks that each watch reported every version of every register (a secret that the clients read and write
+ * concurrently) once, in log order.
+ */
 public final class WatchChecker implements Checker {
 
   @Override

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Runs servers, each with its own address on {@link Network#BRIDGE}. Everything else, including all faults, is the same
- * for every back end.
+ * Runs the servers of a fault test, as processes or containers, each with its own address on {@link Network#BRIDGE}.
+ * Everything else, including all faults, is the same for every back end.
  */
 public interface Backend {
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What differs between the clusters of the scenarios.
+ * The cluster settings that differ between fault test scenarios.
  *
  * @param launcher the {@code spike} script of the build that the servers start with
  * @param nodes the number of Nexus nodes

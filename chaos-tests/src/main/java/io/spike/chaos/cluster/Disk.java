@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A node's own ext4 file system, on a loop device. */
+/** A node's own ext4 file system, on a loop device, which a fault test can fill or cut the power of. */
 public final class Disk {
 
   /** A node requires 1 GiB of free space. The image is sparse. */

@@ -17,7 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A Nexus node or a Keeper, with what outlives its process: address, disk, clock and Workload API socket. */
+/**
+ * One server of a fault test, a Nexus node (Raft member) or a Keeper (holder of a root key shard), with what outlives
+ * its process: address, disk, clock and Workload API socket.
+ */
 public final class Server {
 
   static final int API_PORT = 8553;

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The environment variables of servers. Timeouts keep their defaults; snapshots and background tasks are frequent. */
+/**
+ * The environment variables of a fault test's servers. Timeouts keep their defaults; snapshots and background tasks are
+ * frequent.
+ */
 public final class Settings {
 
   public static final Path LIBFAKETIME = Path.of("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1");

@@ -27,7 +27,8 @@ public enum Fault {
 
   LEADER_CLOCK_AHEAD(step -> ClockFaults.jump(step, step.leader(), 1)),
   LEADER_CLOCK_BEHIND(step -> ClockFaults.jump(step, step.leader(), -1)),
-  FOLLOWER_CLOCK(step -> ClockFaults.jump(step, step.follower(), step.random().nextBoolean() ? 1 : -1)),
+  FOLLOWER_CLOCK(step ->
+      ClockFaults.jump(step, step.follower(), step.random().nextBoolean() ? 1 : -1)),
 
   DISK_FULL(DiskFaults::fill),
   BIT_FLIP(DiskFaults::flipBit),

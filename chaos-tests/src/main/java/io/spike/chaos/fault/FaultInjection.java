@@ -21,6 +21,7 @@ final class FaultInjection {
   private final List<String> details = new ArrayList<>();
   private boolean outage;
 
+  /** @param overlapped whether another fault is in force at the same time, which counts as an outage */
   FaultInjection(Environment environment, Duration duration, long seed, boolean overlapped) {
     this.environment = environment;
     this.duration = duration;
@@ -93,7 +94,7 @@ final class FaultInjection {
     outage = true;
   }
 
-  /** Declares that the access records which {@code node} wrote during the last {@code period} may be lost. */
+  /** Declares that the audit records which {@code node} wrote during the last {@code period} may be lost. */
   void allowAuditRecordLoss(Server node, Duration period) {
     environment.recorder().add(new Event.JournalLoss(now() - period.toNanos(), now(), node.name()));
   }

@@ -21,7 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All nodes stop, some lose their disks, and they start in a random order. The Keepers keep running. */
+/**
+ * A fault in which all nodes stop, some lose their disks, and all start again in a random order. The Keepers, which
+ * hold the root key's shards, keep running.
+ */
 final class LostDisks {
 
   /** A node that is waiting to rejoin never finishes starting. */

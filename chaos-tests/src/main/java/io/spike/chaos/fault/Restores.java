@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Backups, and the restore procedure of docs/backups.md while the clients keep sending requests. */
+/**
+ * Fault test steps that take a backup and restore it as in docs/backups.md, while the clients keep sending requests.
+ */
 final class Restores {
 
   private Restores() {}

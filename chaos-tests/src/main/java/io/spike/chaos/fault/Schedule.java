@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** The faults of a run. It depends only on the scenario and the seed. */
+/** The order and timing of the faults in one fault test. It depends only on the scenario and the seed. */
 public record Schedule(List<Entry> entries) {
 
   public int faultCount() {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The rolling upgrade of docs/install.md, from a cluster that started with a released build. */
+/**
+ * Fault test steps that perform the rolling upgrade of docs/install.md on a cluster that started with a released build.
+ */
 final class Upgrades {
 
   private static final String FEATURE_LEVEL_RAISED_EVENT = "FeatureLevelRaised";

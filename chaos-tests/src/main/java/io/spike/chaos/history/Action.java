@@ -1,6 +1,6 @@
 package io.spike.chaos.history;
 
-/** What a request does. */
+/** What a fault test's request does. {@code CAS} is a check-and-set write. */
 public enum Action {
   READ, PUT, CAS, PATCH, LIST, DESTROY, UNDELETE,
   /** Creates a policy or a token, or resumes a tenant. */

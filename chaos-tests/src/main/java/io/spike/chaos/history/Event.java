@@ -51,7 +51,10 @@ public sealed interface Event {
   /** All nodes and Keepers were healthy again, or {@code problem} says why not. */
   record Recovery(long start, long end, String problem) implements Event {}
 
-  /** A fault may have destroyed the access records that this node wrote to its journal during the interval. */
+  /**
+   * A fault may have destroyed the audit records that this node wrote during the interval to its journal, the local
+   * file in which they wait for replication.
+   */
   record JournalLoss(long start, long end, String node) implements Event {}
 
   /** A stopped node had {@code held} log entries before other nodes lost their disks; {@code found} can be exported afterwards. */

@@ -2,7 +2,7 @@ package io.spike.chaos.history;
 
 import java.util.Locale;
 
-/** Formats the times of a history. */
+/** Formats a fault test's timestamps, which are nanoseconds since its start, as seconds. */
 public final class Seconds {
 
   private Seconds() {}

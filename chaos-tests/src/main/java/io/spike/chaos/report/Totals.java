@@ -12,7 +12,8 @@ import java.util.Locale;
 /**
  * Summary statistics of one or several fault test runs.
  *
- * @param timeUnderLoad from the first request to the last request on a register
+ * @param timeUnderLoad from the first request to the last request that reads or writes one of the shared test secrets
+ *     (registers)
  * @param maxWriteStall between acknowledged writes, not counting outages
  */
 public record Totals(Duration timeUnderLoad, long operations, long succeeded, long unknown, long faults,

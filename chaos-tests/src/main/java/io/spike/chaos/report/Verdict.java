@@ -3,7 +3,7 @@ package io.spike.chaos.report;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** The totals of a run, and the violations by the name of each checker that ran. */
+/** The result of one fault test: its statistics, and the violations by the name of each checker that ran. */
 public record Verdict(Totals totals, SequencedMap<String, List<String>> violations) {
 
   private static final int SHOWN_PER_CHECKER = 10;

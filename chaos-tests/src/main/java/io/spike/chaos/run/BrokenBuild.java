@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** A copy of the distribution with a {@link Defect}, so that the product needs no switch for it. */
+/**
+ * A copy of the distribution with a deliberate bug ({@link Defect}), to show that the fault tests catch it. Patching a
+ * copy means that the product needs no switch for the bug.
+ */
 final class BrokenBuild {
 
   private static final ClassDesc CHANNEL = ClassDesc.of("java.nio.channels.FileChannel");

@@ -43,7 +43,10 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.UUID;
 
-/** One scenario with one seed on a new cluster. Writes its schedule, history, logs and plot to a directory. */
+/**
+ * One fault test: runs a scenario with one seed on a new cluster, and checks the recorded history. Writes its schedule,
+ * history, logs and plot to a directory.
+ */
 final class Run {
 
   private final Artifacts artifacts;

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Executes the runs that the command line asks for, and prints one line for each. */
+/** Executes the fault tests that the command line asks for, and prints one line for each. */
 final class Suite {
 
   private final Options options;

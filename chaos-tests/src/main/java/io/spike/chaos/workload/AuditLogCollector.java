@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Copies the cluster's audit records into the history. */
+/** Copies the cluster's audit records into a fault test's history, so that they can be checked against its requests. */
 record AuditLogCollector(Cluster cluster, Operator operator, Recorder recorder) {
 
   void copyToHistory() throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Threads that each repeat an activity. */
+/** A fault test's client threads. Each repeats an {@link Activity} until the load stops. */
 final class ClientThreads {
 
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -11,7 +11,10 @@ import io.spike.chaos.http.Client;
 import java.io.IOException;
 import java.util.Random;
 
-/** Writes a secret, destroys it and tries to undelete it. In between, it lists the folder and reads on every node. */
+/**
+ * A fault test workload that writes a secret, destroys it and tries to undelete it. In between, it lists the folder and
+ * reads on every node.
+ */
 final class DestroyWorkload implements Activity {
 
   private static final int SECRETS_PER_FOLDER = 5;

@@ -15,16 +15,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Concurrent reads, puts, check-and-sets and patches on one secret per tenant. Each client keeps to its node, so that a
- * node that has lost its quorum still gets requests. Thread-safe.
+ * Concurrent reads, puts, check-and-sets and patches on one secret per tenant (a register), for the linearizability
+ * check. Each client keeps to its node, so that a node that has lost its quorum still gets requests. Thread-safe.
  */
 final class RegisterWorkload {
 
   static final String FOLDER = "registers/";
-  /** Then a new key takes over, which bounds the search for a linearization. */
+  /** After this many writes a new key takes over, which bounds the search for a linearization. */
   private static final int WRITES_PER_KEY = 150;
   private static final List<Action> WRITE_ACTIONS = List.of(Action.PUT, Action.CAS, Action.CAS, Action.PATCH);
   private static final List<String> FIELDS = List.of("a", "b");
+  /** One client's share of the total request rate. */
   private static final double READER_SHARE = 0.047;
   private static final double WRITER_SHARE = 0.05;
 
@@ -38,7 +39,10 @@ final class RegisterWorkload {
     this.client = client;
   }
 
-  /** One per tenant, because a strict tenant's reads wait for a quorum and would hold up the others. */
+  /**
+   * Each reader keeps to one tenant, because reads in the strict audit mode wait for a quorum and would hold up the
+   * others.
+   */
   Activity reader(int node, int tenant) {
     return random -> {
       send(node,

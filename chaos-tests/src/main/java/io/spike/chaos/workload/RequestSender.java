@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends requests and records each as an operation. Thread-safe. */
+/** Sends the workloads' requests, and records each with its result in the fault test's history. Thread-safe. */
 final class RequestSender {
 
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Grants access, uses it on every node, revokes it, and immediately tries again on every node. */
+/**
+ * A fault test workload for policies, tokens and tenant suspension: grants access, uses it on every node, revokes it,
+ * and immediately tries again on every node.
+ */
 final class RevocationWorkload {
 
   private static final String GUEST = "/workload/guest";

@@ -102,7 +102,10 @@ final class EntryContentVerifier {
     }
   }
 
-  /** The range of access record numbers in an entry. */
+  /**
+   * The numbers of the access records in an entry. A node numbers its records from 1 in each run of its process, which
+   * {@code runId} identifies.
+   */
   private record AccessRange(String node, long start, long first, long last) {
 
     static AccessRange of(byte[] entry) {

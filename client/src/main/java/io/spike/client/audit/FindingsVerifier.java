@@ -32,8 +32,8 @@ public final class FindingsVerifier {
    * @param query the filter that was applied
    * @param found the listed records: all that are known to match, and none that is known not to
    * @param span the verified span
-   * @param undecided unlisted records that may match: their request ID is blinded, or the file lacks their tenant's
-   *     name
+   * @param undecided unlisted records that may match: the log has their request ID only in blinded (unreadable) form,
+   *     or the file lacks their tenant's name
    */
   public record Proven(String query, Set<Found> found, SpanVerifier.Proven span, Set<Found> undecided) {
 

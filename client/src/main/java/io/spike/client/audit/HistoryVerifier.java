@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Verifies a tenant's history as specified in docs/verify.md, section "Histories": it contains every entry of the
- * tenant since the start of the log, and all their access records. Holds one page in memory at a time. Stateless and
- * thread-safe.
+ * Verifies a tenant's history, a proof specified in docs/verify.md, section "Histories": it contains every log entry of
+ * the tenant since the start of the log, and all their access records. Holds one page in memory at a time. Stateless
+ * and thread-safe.
  */
 public final class HistoryVerifier {
 

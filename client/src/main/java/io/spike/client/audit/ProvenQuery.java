@@ -48,7 +48,7 @@ public final class ProvenQuery {
     this.until = flags.containsKey("until") ? Instant.parse(flag("until")) : Instant.MAX;
   }
 
-  /** Formats a query for a findings file, ending at entry {@code last}. */
+  /** Formats a query for the proof of its results, ending at entry {@code last}. */
   public static String text(AuditQuery query, long last) {
     List<String> words = new ArrayList<>();
     String tenant = query.tenant();
@@ -109,7 +109,7 @@ public final class ProvenQuery {
     return flags.getOrDefault(name, "");
   }
 
-  /** Throws if entries that the query covers were cut off either end of the span. */
+  /** Throws if entries that the query covers were cut off either end of the proof's range of entries. */
   void requireCoveredBy(StoredEntry first, StoredEntry last) throws UnprovenException {
     if (first.sequence() > Math.max(1, from) && !instant(first.time()).isBefore(since)) {
       throw new UnprovenException("the proof does not cover the start of the query range");
@@ -119,7 +119,7 @@ public final class ProvenQuery {
     }
   }
 
-  /** The names that would make a difference to a tenant whose name the file does not prove. */
+  /** The tenant names that the query mentions. If the proof lacks a tenant's name, only these can change the result. */
   Set<String> tenantNames() {
     Set<String> names = new HashSet<>(List.of(flag("tenant"), SpanRecord.tenantOf(flag("path")),
         SpanRecord.tenantOf(flag("prefix") + "/"),

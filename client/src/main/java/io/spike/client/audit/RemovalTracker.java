@@ -12,7 +12,10 @@ import java.util.Set;
  */
 final class RemovalTracker {
 
-  /** Kinds of removable content, using the codes of RecordsRemoved. Only an erasure removes anything else. */
+  /**
+   * Kinds of removable content, with the codes that RecordsRemoved entries use. Only erasing the tenant removes
+   * {@link #OTHER} content.
+   */
   static final int ACCESS_RECORDS = 1;
   static final int DENIAL = 2;
   static final int OTHER = 0;

@@ -13,7 +13,10 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The Ed25519 public key of a log, or of a witness, with its name (C2SP signed-note). Immutable. */
+/**
+ * The Ed25519 public key that verifies the event log's signed checkpoints, or a witness's cosignatures on them, with
+ * its name (C2SP signed-note). Immutable.
+ */
 public final class VerifierKey {
 
   /** The length of a key hash in bytes. */
