@@ -17,7 +17,7 @@ final class Bootstrap implements Verb {
 
   private static final String FORCE = "--force";
   private static final String VERIFICATION_TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT";
-  /** SPIKE's overall timeout; 0 means no limit. */
+  /** Go SPIKE's overall timeout; 0 means no limit. */
   private static final String OVERALL_TIMEOUT_VARIABLE = "SPIKE_BOOTSTRAP_TIMEOUT";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration DEFAULT_IDENTITY_TIMEOUT = Duration.ofSeconds(30);
@@ -42,7 +42,7 @@ final class Bootstrap implements Verb {
         console);
   }
 
-  /** The flag, or the shorter of SPIKE's two variables. */
+  /** The flag, or the shorter of Go SPIKE's two variables. */
   static Duration timeout(ParsedArguments parsed, GlobalOptions options, Console console) throws CommandException {
     if (parsed.has(GlobalOptions.TIMEOUT))
       return options.timeout();
@@ -54,7 +54,7 @@ final class Bootstrap implements Verb {
     return limit.compareTo(verificationTimeout) < 0 ? limit : verificationTimeout;
   }
 
-  /** How long to wait for an identity, as SPIKE's own bootstrap does. */
+  /** How long to wait for an identity, as Go SPIKE's own bootstrap does. */
   static Duration identityTimeout(Console console) throws CommandException {
     return duration(console, "SPIKE_SPIFFE_SOURCE_TIMEOUT", DEFAULT_IDENTITY_TIMEOUT);
   }

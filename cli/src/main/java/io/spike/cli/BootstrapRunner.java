@@ -18,7 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The implementation of {@code spike bootstrap}, separate so that other commands do not load its dependencies. */
+/**
+ * The implementation of {@code spike bootstrap}, separate so that other commands do not load its dependencies. The
+ * {@code Bootstrap} used here is the keeper module's, which generates the root key and gives its shards to the Keepers,
+ * the servers that hold one shard each.
+ */
 final class BootstrapRunner {
 
   private static final String KEEPER_PEERS_VARIABLE = "SPIKE_NEXUS_KEEPER_PEERS";

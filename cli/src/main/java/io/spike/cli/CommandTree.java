@@ -29,8 +29,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All commands. Building the whole tree costs more than most commands do, so it is built only for help, completion and
- * usage errors.
+ * The tree of all {@code spike} commands, in which a command line is looked up. Building the whole tree costs more than
+ * most commands do, so it is built only for help, completion and usage errors.
  */
 public final class CommandTree {
 

@@ -14,7 +14,7 @@ final class LocaleCheck {
   private LocaleCheck() {}
 
   /**
-   * Throws for the first argument or SPIKE or SPIFFE variable that may have been decoded wrongly.
+   * Throws for the first argument or {@code SPIKE_*} or {@code SPIFFE_*} variable that may have been decoded wrongly.
    *
    * @param encoding the system property {@code sun.jnu.encoding}
    */

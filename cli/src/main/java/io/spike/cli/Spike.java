@@ -13,7 +13,7 @@ import io.spike.cli.line.Parser;
 import io.spike.cli.line.Usage;
 import java.util.List;
 
-/** The {@code spike} command. */
+/** The entry point of the {@code spike} CLI: parses the command line and runs the command that it names. */
 public final class Spike {
 
   /** Logback configuration for commands: only warnings from libraries, on standard error. */

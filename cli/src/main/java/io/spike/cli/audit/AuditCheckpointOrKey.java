@@ -18,7 +18,7 @@ public final class AuditCheckpointOrKey extends ClusterVerb {
   private final String name;
   private final String summary;
   private final Function<SpikeClient, String> fetchText;
-  /** Whether this is a checkpoint that can be cosigned. */
+  /** Whether this is the {@code checkpoint} command, whose output an external witness can cosign. */
   private final boolean isCheckpoint;
 
   private AuditCheckpointOrKey(String name, String summary, boolean isCheckpoint,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commands {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: report which identity has
  * seen which version of which secret. A {@link SecretUse} sums up one identity's reads or writes of one version; its
- * {@code carried} field says which of those values a later version still has.
+ * {@code carried} field says which of those values another version still has.
  */
 public final class AuditExposureReport extends ClusterVerb {
 
@@ -32,7 +32,7 @@ public final class AuditExposureReport extends ClusterVerb {
   private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
-  private final int arguments;
+  private final int argumentCount;
   private final String emptyMessage;
   private final Query query;
 
@@ -51,10 +51,10 @@ public final class AuditExposureReport extends ClusterVerb {
     }
   }
 
-  private AuditExposureReport(Supplier<Command> command, int arguments, String emptyMessage, Query query) {
+  private AuditExposureReport(Supplier<Command> command, int argumentCount, String emptyMessage, Query query) {
     super(/* write= */ false);
     this.command = command;
-    this.arguments = arguments;
+    this.argumentCount = argumentCount;
     this.emptyMessage = emptyMessage;
     this.query = query;
   }
@@ -143,7 +143,7 @@ public final class AuditExposureReport extends ClusterVerb {
     return "with the token of " + use.tokenOf() + (reusedValues == null ? "" : "; " + reusedValues);
   }
 
-  /** Why a version shares another version's state. */
+  /** Names the other version that still has the values that the identity saw; null if there is none. */
   private static @Nullable String describeReusedValues(SecretUse use) {
     SecretUse.Carried reusedValues = use.carried();
     if (reusedValues == null)
@@ -165,7 +165,7 @@ public final class AuditExposureReport extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    List<String> given = parsed.arguments(arguments, arguments);
+    List<String> given = parsed.arguments(argumentCount, argumentCount);
     Format format = RowPrinter.format(parsed);
     TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
     return client -> {

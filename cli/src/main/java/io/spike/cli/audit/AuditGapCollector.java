@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Collects what an audit result leaves out and reports it: on standard error, in the output itself so that a saved file shows it too,
- * and by the exit code.
+ * Collects the gaps in an audit result (records that were unavailable, for example because their tenant is sealed) and
+ * reports them: on standard error, in the output itself so that a saved file shows it too, and by the exit code.
  */
 public final class AuditGapCollector implements Consumer<AuditGap> {
 

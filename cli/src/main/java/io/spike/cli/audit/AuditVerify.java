@@ -58,13 +58,13 @@ public final class AuditVerify implements Verb {
         verifyHistory(file, key, witness, parsed, out);
         return ExitCode.OK;
       }
-      byte[] bundle = ProofFiles.read(file);
-      if (ProofFiles.hasFormat(AuditHistory.FORMAT, bundle))
+      byte[] proof = ProofFiles.read(file);
+      if (ProofFiles.hasFormat(AuditHistory.FORMAT, proof))
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
-      boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, bundle);
-      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, bundle)) {
-        FindingsVerifier.Proven findings = FindingsVerifier.verify(bundle, key);
+      boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, proof);
+      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, proof)) {
+        FindingsVerifier.Proven findings = FindingsVerifier.verify(proof, key);
         requireNoRemovals("span", findings.span().closed(), parsed);
         String cosignature = verifyCosignature(witness, findings.span().head());
         printLine(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
@@ -79,15 +79,15 @@ public final class AuditVerify implements Verb {
           // Older versions could not put the names of tenants into the file.
           return isLegacyFormat ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
-      } else if (ProofFiles.hasFormat(AuditSpan.FORMAT, bundle)
-          || ProofFiles.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
-        SpanVerifier.Proven span = SpanVerifier.verify(bundle, key);
+      } else if (ProofFiles.hasFormat(AuditSpan.FORMAT, proof)
+          || ProofFiles.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, proof)) {
+        SpanVerifier.Proven span = SpanVerifier.verify(proof, key);
         requireNoRemovals("span", span.closed(), parsed);
         String cosignature = verifyCosignature(witness, span.head());
         print(out, span, _ -> "");
         printLine(out, "Witness", cosignature);
       } else {
-        Proven entry = BundleVerifier.verify(bundle, key);
+        Proven entry = BundleVerifier.verify(proof, key);
         String cosignature = verifyCosignature(witness, entry.head());
         print(out, entry);
         printLine(out, "Witness", cosignature);
@@ -98,7 +98,10 @@ public final class AuditVerify implements Verb {
     }
   }
 
-  /** The verifier has checked that the log removed them, but the proof is no longer complete. */
+  /**
+   * Rejects a proof that lacks records, unless {@code --removed} is given. The verifier has checked that the log itself
+   * removed them, but the proof is no longer complete.
+   */
   private static void requireNoRemovals(String what, long removed, ParsedArguments parsed) throws CommandException {
     if (removed > 0 && !parsed.has(ACCEPT_REMOVED))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,

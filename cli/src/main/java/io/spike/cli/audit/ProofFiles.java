@@ -21,7 +21,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes proof files, and parses the flags for the public keys that verify them. */
+/**
+ * Reads and writes proof files (JSON with log entries and their Merkle proofs), and parses the flags for the public
+ * keys that verify them.
+ */
 final class ProofFiles {
 
   static final String WITNESS_KEY = "--witness-key";

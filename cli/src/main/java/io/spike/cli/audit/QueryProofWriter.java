@@ -18,7 +18,10 @@ import io.spike.client.audit.VerifierKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a query's results to a file, with a proof of the whole log range that the query covers. */
+/**
+ * Writes an audit query's results to a file, with a Merkle proof of the whole log range that the query covers (a span),
+ * so that an offline verifier can check that no matching record was left out.
+ */
 final class QueryProofWriter {
 
   /** Per file. */

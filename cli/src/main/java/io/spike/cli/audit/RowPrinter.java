@@ -20,7 +20,10 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints rows as a table with selected columns, or streams them with all columns as JSON, YAML or CSV. */
+/**
+ * Prints the rows of an audit report as a table with selected columns, or streams them with all columns as JSON, YAML
+ * or CSV.
+ */
 final class RowPrinter {
 
   private static final String CSV = "--csv";
@@ -35,15 +38,15 @@ final class RowPrinter {
   private boolean hasRows;
 
   /**
-   * @param tableColumns number of leading columns that a table shows
+   * @param tableColumnCount number of leading columns that a table shows
    * @param columns the JSON field names
    */
-  RowPrinter(PrintStream out, Format format, int tableColumns, String... columns) {
+  RowPrinter(PrintStream out, Format format, int tableColumnCount, String... columns) {
     this.out = out;
     this.format = format;
     this.renderer = new Renderer(out, format);
     this.columns = List.of(columns);
-    this.tableColumns = new ArrayList<>(IntStream.range(0, tableColumns).boxed().toList());
+    this.tableColumns = new ArrayList<>(IntStream.range(0, tableColumnCount).boxed().toList());
     if (format == Format.CSV)
       renderer.printCsvLine(this.columns);
   }
@@ -104,7 +107,7 @@ final class RowPrinter {
     return exitCode;
   }
 
-  /** Prints a gap after the rows, keeping the output parseable. */
+  /** Prints a gap (a note that audit records were unavailable) after the rows, keeping the output parseable. */
   static void printGap(PrintStream out, Format format, int columns, AuditGap gap) {
     switch (format) {
       case HUMAN -> out.println("INCOMPLETE: " + gap.reason() + (gap.tenant().isEmpty() ? "" : " " + gap.tenant()));

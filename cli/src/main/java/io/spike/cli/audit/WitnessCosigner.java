@@ -29,7 +29,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets checkpoints cosigned by an external witness (C2SP tlog-witness). The witness's signature is verified, so the
+ * Gets checkpoints (the log's signed size and Merkle root) cosigned by a witness: an external C2SP tlog-witness server
+ * that signs only if the log has not been rewritten since it last signed. The witness's signature is verified, so the
  * transport need not be trusted.
  */
 final class WitnessCosigner {

@@ -62,7 +62,7 @@ final class IssuerCreate extends ClusterVerb {
       Issuer desired = applyFlags
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)
-        preset.requireNamespace(tenant, desired.boundClaims());
+        preset.requireBoundClaim(tenant, desired.boundClaims());
       new IssuerWriter(client, parsed, console).create(desired, roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
           : "Role 'default' logs callers in as " + spiffeId);
@@ -70,7 +70,7 @@ final class IssuerCreate extends ClusterVerb {
     };
   }
 
-  /** A preset's SPIFFE ID depends on the tenant, which a tenant's pilot need not name. */
+  /** A preset's SPIFFE ID depends on the tenant, which a tenant's administrator need not name. */
   private static String ownTenant(SpikeClient client) {
     return client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(TENANT_SCOPE_PREFIX))
         .map(role -> role.substring(TENANT_SCOPE_PREFIX.length()).split("/", 2)[0]).findFirst().orElse("");

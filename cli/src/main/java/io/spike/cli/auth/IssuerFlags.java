@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The flags that name and describe an issuer. */
+/** The flags that name and describe a trusted JWT issuer, shared by the {@code spike auth} commands. */
 final class IssuerFlags {
 
   static final String SPIFFE_ID = "--spiffe-id";
@@ -78,8 +78,8 @@ final class IssuerFlags {
     parsed.rejectTogether(KEYS, DISCOVERY_URL, JWKS_URL);
     parsed.rejectTogether(JWKS_URL, DISCOVERY_URL);
     boolean hasNewKeySource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
-    String keys = readPublicKeyFile(parsed, KEYS, console);
-    String caCertificates = readPublicKeyFile(parsed, CA_FILE, console);
+    String keys = readNonSecretFile(parsed, KEYS, console);
+    String caCertificates = readNonSecretFile(parsed, CA_FILE, console);
     Map<String, List<String>> claims = boundClaims(parsed);
     return old -> {
       String clientId = parsed.value(CLIENT_ID, old.clientId());
@@ -96,7 +96,7 @@ final class IssuerFlags {
     };
   }
 
-  private static String readPublicKeyFile(ParsedArguments parsed, String flag, Console console)
+  private static String readNonSecretFile(ParsedArguments parsed, String flag, Console console)
       throws CommandException {
     if (!parsed.has(flag))
       return "";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Defaults for well-known issuers. */
+/** The default URL and SPIFFE ID template of well-known JWT issuers, for {@code spike auth issuer create --preset}. */
 enum IssuerPreset {
   /** Projected service account tokens. */
   KUBERNETES("https://kubernetes.default.svc.cluster.local",
@@ -42,8 +42,11 @@ enum IssuerPreset {
     return (tenant.isEmpty() ? "" : "/tenant/" + tenant) + "/workload/" + name + spiffeIdPathTemplate;
   }
 
-  /** Policy templates grant access to all of a tenant's workloads, which should not include every pod by accident. */
-  void requireNamespace(String tenant, Map<String, List<String>> claims) throws CommandException {
+  /**
+   * Requires a tenant's Kubernetes issuer to bind a claim, such as the namespace. Policy templates grant access to all
+   * of a tenant's workloads, which should not include every pod by accident.
+   */
+  void requireBoundClaim(String tenant, Map<String, List<String>> claims) throws CommandException {
     if (this == KUBERNETES && !tenant.isEmpty() && claims.isEmpty())
       throw CommandException.usage("every pod of the cluster could log in to the tenant; add " + IssuerFlags.BOUND_CLAIM
           + " /kubernetes.io/namespace=NAME to allow one namespace, or use * as NAME to allow all.");

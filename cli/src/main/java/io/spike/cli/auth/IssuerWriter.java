@@ -17,7 +17,10 @@ import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Writes an issuer for one command, or only checks it in a dry run, and reports the effects. */
+/**
+ * Stores a trusted JWT issuer in the cluster for a {@code spike auth} command, or only checks it in a dry run, and
+ * reports the effects.
+ */
 record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console) {
 
   private static final String DRY_RUN = "--dry-run";

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Finds what a new definition of an issuer no longer requires or contains. */
+/**
+ * Finds what a new definition of a trusted JWT issuer no longer requires or contains (bound claims, roles, token
+ * limits), so that the user can be warned before replacing it.
+ */
 final class RemovedConditions {
 
   private RemovedConditions() {}

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The flags that describe a role. */
+/** The flags that describe a JWT issuer's role: which JWTs it accepts, and the SPIFFE ID and token that they get. */
 final class RoleFlags {
 
   private static final String TOKEN_TYPE = "--token-type";

@@ -48,7 +48,9 @@ final class BackupInspector {
     }
   }
 
-  /** The shards that decrypt it: either epoch's during a root key rotation. */
+  /**
+   * The recovery shards that decrypt the backup. During a root key rotation, those of either key version (epoch) do.
+   */
   static String describeRequiredShards(Cluster cluster) {
     return cluster.validRootEpochs().stream().map(epoch -> epoch.threshold() + " of " + epoch.shares() + ", root epoch "
         + Integer.toUnsignedString(epoch.number())).collect(Collectors.joining("; or "));

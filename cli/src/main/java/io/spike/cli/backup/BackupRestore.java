@@ -80,7 +80,9 @@ public final class BackupRestore extends ClusterVerb {
     return BackupInspector.read(name, console, "restoring", (_, chunk) -> client.backups().restore(chunk));
   }
 
-  /** Builds it next to the backup, where there is room. */
+  /**
+   * Uploads a copy of the backup that ends at {@code to}. The copy is built next to the backup, where there is room.
+   */
   private static Backup sendTruncated(SpikeClient client, String name, Backup backup, Position to, Console console)
       throws CommandException {
     if (!backup.cluster().containsPosition(to.epoch(), to.sequence())) {

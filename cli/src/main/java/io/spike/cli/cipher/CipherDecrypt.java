@@ -59,7 +59,10 @@ public final class CipherDecrypt extends ClusterVerb {
     throw CommandException.usage(VERSION + ": '" + text + "' is not a number from 0 to 255.");
   }
 
-  /** In this mode SPIKE responds 500 to a ciphertext that does not decrypt, which is not a server failure. */
+  /**
+   * For {@code --ciphertext}, Go SPIKE responds 500 to a ciphertext that does not decrypt, which is not a server
+   * failure.
+   */
   private static byte[] decrypt(SpikeClient client, DecryptRequest request) throws CommandException {
     try {
       return client.decrypt(request);

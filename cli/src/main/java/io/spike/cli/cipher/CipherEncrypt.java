@@ -55,7 +55,10 @@ public final class CipherEncrypt extends ClusterVerb {
     };
   }
 
-  /** SPIKE prints only the ciphertext, which cannot be decrypted. We print the full blob in both modes. */
+  /**
+   * Joins version, nonce and ciphertext, as the output for a file has them. For {@code --plaintext}, Go SPIKE prints
+   * only the ciphertext, which cannot be decrypted alone.
+   */
   private static byte[] blob(EncryptAnswer response) {
     ByteArrayOutputStream blob = new ByteArrayOutputStream();
     blob.write(response.version());

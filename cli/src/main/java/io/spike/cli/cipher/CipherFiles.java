@@ -41,7 +41,7 @@ final class CipherFiles {
         .with(Flag.value("FILE", "output file, readable only by its owner (default: standard output)", "-o", OUT));
   }
 
-  /** Does the work of a command. */
+  /** Has the cluster encrypt or decrypt the upload, and writes the result to {@code output}. */
   @FunctionalInterface
   interface Transform {
     void apply(Upload upload, OutputStream output) throws IOException;

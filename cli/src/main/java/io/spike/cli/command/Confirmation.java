@@ -19,7 +19,7 @@ public final class Confirmation {
   }
 
   /**
-   * Whether to proceed; prints a message if not. As in SPIKE, only {@code y} and {@code Y} confirm.
+   * Whether to proceed; prints a message if not. As in Go SPIKE, only {@code y} and {@code Y} confirm.
    *
    * @throws CommandException if there is no input, so that a script does not assume success
    */

@@ -3,7 +3,7 @@ package io.spike.cli.command;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 
-/** Creates a command's client. Tests replace the Workload API implementation. */
+/** Opens the client with which a command calls the cluster. Tests supply one that needs no SPIFFE Workload API. */
 public interface Connector {
 
   /** Opens a client, which the caller closes. */

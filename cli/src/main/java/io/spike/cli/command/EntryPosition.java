@@ -9,7 +9,8 @@ import io.spike.client.SpikeClient;
 import java.util.Objects;
 
 /**
- * A log entry named on the command line, by its sequence ({@code 14}) or by its position as commands print it ({@code 1.14}).
+ * A log entry named on the command line, by its sequence ({@code 14}) or by its position as commands print it
+ * ({@code 1.14}: epoch 1, sequence 14). A restore from a backup starts a new epoch.
  *
  * @param epoch 0 if only a sequence was given
  * @param sequence from 1; 0 for none

@@ -30,7 +30,7 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
   /** The flag that makes a write idempotent. */
   public static final String REQUEST_ID = "--request-id";
 
-  /** The same variable as in SPIKE. */
+  /** The same variable as in Go SPIKE. */
   private static final String TIMEOUT_VARIABLE = "SPIKE_HTTP_CLIENT_TIMEOUT";
   private static final String ZONE_VARIABLE = "SPIKE_ZONE";
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);

@@ -52,7 +52,7 @@ public final class PointInTimeParser {
     return time.matches() ? toInstant(time) : parseEnd(text, clock);
   }
 
-  /** The last instant of the period. */
+  /** The last instant that the text covers, such as the end of a date's day. */
   static Instant parseEnd(String text, InstantSource clock) {
     if (parse(text, clock) instanceof AsOf.When(Instant instant))
       return instant;

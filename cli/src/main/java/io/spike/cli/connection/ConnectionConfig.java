@@ -16,12 +16,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SVID's source and the cluster's addresses. In order of precedence: flags, the environment, a development
- * cluster in {@code .spike} here or in a parent directory (only if no socket or SVID file is set), SPIKE's
- * defaults.
+ * How a command connects with mutual TLS: the source of its SVID (SPIFFE certificate) and the cluster's addresses. In
+ * order of precedence: flags, the environment, a development cluster in {@code .spike} here or in a parent directory
+ * (only if no socket or SVID file is set), Go SPIKE's defaults.
  *
  * @param roles maps SPIFFE IDs to roles
- * @param addresses of Nexus nodes
+ * @param addresses of the cluster's servers (Nexus nodes)
  */
 public record ConnectionConfig(SvidConfig svid, Roles roles, List<URI> addresses) {
 

@@ -8,7 +8,10 @@ import io.spike.cli.context.Context;
 import io.spike.cli.line.CommandException;
 import io.spike.client.SpikeClient;
 
-/** Applies the command's context, then connects with a token or an SVID. */
+/**
+ * Applies the command's context (named connection settings, as in kubectl), then connects with a login token or with an
+ * SVID (SPIFFE certificate).
+ */
 public final class ContextConnector implements Connector {
 
   private final Connector svidConnector = new WorkloadConnector();

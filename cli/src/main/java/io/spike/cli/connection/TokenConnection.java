@@ -15,7 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How to reach and authenticate a token listener. */
+/**
+ * The settings for connecting with a login token instead of a client certificate: the addresses of the nodes' token
+ * listeners, and the CA bundle and SPIFFE IDs by which the nodes are authenticated.
+ */
 public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles roles) {
 
   /**

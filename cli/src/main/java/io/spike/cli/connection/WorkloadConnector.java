@@ -17,7 +17,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Connects with an identity from the Workload API or from files. Avoids lambdas to keep start-up fast. */
+/**
+ * Connects to the cluster over mutual TLS, with an SVID (certificate) from the SPIFFE Workload API or from files.
+ * Avoids lambdas to keep start-up fast.
+ */
 final class WorkloadConnector implements Connector {
 
   @Override

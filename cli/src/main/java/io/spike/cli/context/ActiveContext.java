@@ -18,8 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a context by turning its settings into the equivalent environment variables. In order of precedence: {@code --addr}, the
- * context named by {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, a development cluster, the current
+ * The context (named connection settings, as in kubectl) that a command uses. It is applied by turning its settings
+ * into the equivalent environment variables. In order of precedence: {@code --addr}, the context named by
+ * {@code --context}, the environment, the context named by {@code SPIKE_CONTEXT}, a development cluster, the current
  * context.
  *
  * @param context null if no context applies

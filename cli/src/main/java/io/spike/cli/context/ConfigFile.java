@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The user's contexts, and which of them is current. Contains no secrets; those are in the {@link TokenFile}. */
+/**
+ * The CLI's configuration file: the user's contexts (named connection settings, as in kubectl), and which of them is
+ * current. Contains no secrets; those are in the {@link TokenFile}.
+ */
 public final class ConfigFile {
 
   private final @Nullable Path file;

@@ -29,7 +29,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A cluster and a way to authenticate to it: a login, a Workload API socket or SVID files.
+ * Named connection settings, as in kubectl: a cluster and a way to authenticate to it: a login, a Workload API socket
+ * or SVID files.
  *
  * @param settings never empty strings; addresses are separated by commas, and files are absolute paths
  */

@@ -7,7 +7,10 @@ import io.spike.cli.output.Fields;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A context as {@code list} and {@code show} print it: with its login, but never the token. */
+/**
+ * A context (named connection settings) as {@code spike context list} and {@code show} print it: with its login, but
+ * never the token.
+ */
 record ContextStatus(Context context, boolean current, @Nullable LoginAnswer login) {
 
   static ContextStatus of(Context context, ConfigFile config, Console console) throws CommandException {

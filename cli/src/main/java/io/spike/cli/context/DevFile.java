@@ -21,8 +21,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * {@code dev.json}: the endpoints of a running development cluster. It exists from {@code ready} until {@code spike
- * dev} exits; {@link #isLive} detects one left by kill -9. Contains no secrets.
+ * {@code dev.json}: the endpoints of a running development cluster. It exists from when the cluster is ready until
+ * {@code spike dev} exits; {@link #isLive} detects one left by kill -9. Contains no secrets.
  *
  * @param socket the Workload API endpoint, {@code unix:///absolute/path}
  * @param addresses base URLs of all Nexus nodes, ordered by name

@@ -2,7 +2,10 @@ package io.spike.cli.context;
 
 import io.spike.cli.line.Flag;
 
-/** A setting of a context, with its field in the configuration file and its flag. */
+/**
+ * A setting of a context (named connection settings, as in kubectl), with its field in the configuration file and its
+ * flag.
+ */
 public enum Setting {
   ADDRESSES("addresses", "--addr", "URL",
       "address of a Nexus node; repeatable. To log in, use its token port (SPIKE_NEXUS_VAULT_PORT, such as 8200); "

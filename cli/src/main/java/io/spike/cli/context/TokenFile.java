@@ -20,8 +20,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens of {@code spike login}. Each is stored with all settings of its context and is found only by them, so that editing
- * or replacing the configuration file cannot send a token to another cluster.
+ * The file that stores the tokens of {@code spike login}. Each is stored with all settings of its context (the cluster
+ * and the way to log in) and is found only by them, so that editing or replacing the configuration file cannot send a
+ * token to another cluster.
  */
 public final class TokenFile {
 

@@ -61,10 +61,10 @@ public final class ProcessExec {
   public CommandException exec(List<String> command, Map<String, byte[]> set, Set<String> unset) {
     Linker linker = Linker.nativeLinker();
     MemoryLayout callStateLayout = Linker.Option.captureStateLayout();
-    FunctionDescriptor name = FunctionDescriptor.of(JAVA_INT, ADDRESS);
+    FunctionDescriptor unsetenvType = FunctionDescriptor.of(JAVA_INT, ADDRESS);
     try (Arena arena = Arena.ofConfined()) {
       MethodHandle setenv = function(linker, "setenv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
-      MethodHandle unsetenv = function(linker, "unsetenv", name);
+      MethodHandle unsetenv = function(linker, "unsetenv", unsetenvType);
       MethodHandle fcntl = function(linker, "fcntl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
           Linker.Option.firstVariadicArg(2));
       MethodHandle sigmask = function(linker, "pthread_sigmask",

@@ -55,17 +55,18 @@ public final class AuditExport extends ClusterVerb {
     if (parsed.value(STATE, "").isEmpty())
       throw CommandException.usage(STATE + " is required; give the file in which to record the last exported "
           + "position.");
-    Path state = console.directory().resolve(parsed.value(STATE, ""));
+    Path stateFile = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
     Sink sink = new RetryingSink(new SinkOptions(parsed, console).createSink(name),
         once ? MAX_ATTEMPTS_WITH_ONCE : Long.MAX_VALUE, Duration.ofSeconds(1), console::notice);
-    ExportCursor start = readCursor(state, parsed);
+    ExportCursor start = readCursor(stateFile, parsed);
     return client -> {
       try (sink) {
-        AuditLogExporter follower = new AuditLogExporter(client, sink, console::notice, cursor -> cursor.write(state));
+        AuditLogExporter exporter = new AuditLogExporter(client, sink, console::notice,
+            cursor -> cursor.write(stateFile));
         if (start != null)
-          follower.resume(start);
-        follower.run(once);
+          exporter.resume(start);
+        exporter.run(once);
         return ExitCode.OK;
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE,
@@ -74,12 +75,12 @@ public final class AuditExport extends ClusterVerb {
     };
   }
 
-  private static @Nullable ExportCursor readCursor(Path state, ParsedArguments parsed) throws CommandException {
+  private static @Nullable ExportCursor readCursor(Path stateFile, ParsedArguments parsed) throws CommandException {
     try {
-      if (Files.exists(state))
-        return ExportCursor.read(state);
+      if (Files.exists(stateFile))
+        return ExportCursor.read(stateFile);
     } catch (IOException | IllegalArgumentException e) {
-      throw CommandException.usage(STATE + ": '" + state + "' is not a valid state file: " + e.getMessage() + ".");
+      throw CommandException.usage(STATE + ": '" + stateFile + "' is not a valid state file: " + e.getMessage() + ".");
     }
     return parsed.has(AuditTail.FROM) ? new ExportCursor(AuditTail.position(parsed, AuditTail.FROM)) : null;
   }

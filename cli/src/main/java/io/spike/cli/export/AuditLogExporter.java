@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the log and delivers each entry to a sink at least once, in order per tenant. New entries and the {@link
- * Backlog} of unsealed tenants alternate page by page, so that neither stalls the other.
+ * Follows the audit log and delivers each entry to a sink at least once, in order per tenant. A sealed tenant's entries
+ * cannot be decrypted, so they wait in the {@link SealedTenantBacklog}. Once it is unsealed, new entries and the
+ * backlog alternate page by page, so that neither stalls the other.
  */
 final class AuditLogExporter {
 
@@ -31,7 +32,7 @@ final class AuditLogExporter {
   private final Sink sink;
   private final Consumer<String> notices;
   private final CursorStore cursorStore;
-  private final MissingDetailsCounter omissions;
+  private final MissingDetailsCounter missingDetails;
   private SealedTenantBacklog backlog;
   private @Nullable Position lastPosition;
   private @Nullable ExportCursor savedCursor;
@@ -52,7 +53,7 @@ final class AuditLogExporter {
     this.sink = sink;
     this.notices = notices;
     this.cursorStore = cursorStore;
-    this.omissions = new MissingDetailsCounter(notices);
+    this.missingDetails = new MissingDetailsCounter(notices);
     this.backlog = new SealedTenantBacklog(Map.of(), notices);
   }
 
@@ -87,7 +88,8 @@ final class AuditLogExporter {
       Thread.currentThread().interrupt();
       interruption = once ? "interrupted before the end of the log" : "";
     }
-    String missing = Stream.of(interruption, backlog.summary(), omissions.summary()).filter(part -> !part.isEmpty())
+    String missing = Stream.of(interruption, backlog.summary(), missingDetails.summary())
+        .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("; "));
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.INCOMPLETE, "The export is incomplete: " + missing + ".");
@@ -142,7 +144,7 @@ final class AuditLogExporter {
   private void deliver(List<LogEntry> entries) throws IOException, InterruptedException {
     if (!entries.isEmpty())
       sink.send(entries);
-    entries.forEach(omissions::recordOutput);
+    entries.forEach(missingDetails::recordOutput);
   }
 
   private void saveCursor() throws IOException, CommandException {

@@ -41,13 +41,13 @@ public final class AuditTail extends ClusterVerb {
     Position from = parsed.has(FROM) ? position(parsed, FROM) : null;
     return client -> {
       try (Sink sink = new Printer(console.out())) {
-        AuditLogExporter follower = new AuditLogExporter(client, sink, console::notice, _ -> console.flush());
+        AuditLogExporter exporter = new AuditLogExporter(client, sink, console::notice, _ -> console.flush());
         if (from == null) {
-          follower.startAt(client.log(Long.MAX_VALUE, 0, "").newest() + 1);
+          exporter.startAt(client.log(Long.MAX_VALUE, 0, "").newest() + 1);
         } else {
-          follower.resume(new ExportCursor(from));
+          exporter.resume(new ExportCursor(from));
         }
-        follower.run(false);
+        exporter.run(false);
         return ExitCode.OK;
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The log cannot be printed: " + e.getMessage() + ".");

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A sink's progress: it has every entry up to {@code position}, except pending ones.
+ * Where an audit export resumes: its destination has every log entry up to {@code position}, except the pending ones,
+ * which were held back because their tenant was sealed.
  *
  * @param pending by tenant number, the first sequence still to be sent
  */

@@ -12,7 +12,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Appends to a file and rotates it by size; {@code audit.jsonl.1} is the most recent rotated file. */
+/**
+ * Appends audit log entries to a file as JSON lines, and rotates it by size; {@code audit.jsonl.1} is the most recent
+ * rotated file.
+ */
 final class FileSink implements Sink {
 
   private final Path file;

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A file of {@code Name: value} lines. They hold credentials, so they are not taken from arguments and never appear in errors. */
+/**
+ * A file of HTTP headers for the audit export, as {@code Name: value} lines. They hold credentials, so they are not
+ * taken from arguments and never appear in errors.
+ */
 record HeaderFile(Path file) {
 
   /** Reads the file each time, so that a token can be replaced. */

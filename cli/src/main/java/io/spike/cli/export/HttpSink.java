@@ -16,7 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Posts entries as JSON lines; any 2xx status acknowledges them. */
+/** Posts audit log entries to an HTTP endpoint as JSON lines; any 2xx status acknowledges them. */
 final class HttpSink implements Sink {
 
   /** Half of nginx's default limit. */

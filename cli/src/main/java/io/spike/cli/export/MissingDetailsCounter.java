@@ -7,12 +7,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Counts the log entries that were output without their details, because those could not be decrypted. */
+/**
+ * Counts the log entries that were output without their details (such as actor and path), because their tenant is
+ * sealed or the details were removed, so that a command can report that its output is incomplete.
+ */
 public final class MissingDetailsCounter {
 
   private final Map<String, Gap> gaps = new LinkedHashMap<>();
   private final Consumer<String> notices;
 
+  /** The entries of one tenant that lack their details for one reason. */
   private record Gap(long count, Position first, Position last) {}
 
   public MissingDetailsCounter(Consumer<String> notices) {
@@ -24,7 +28,10 @@ public final class MissingDetailsCounter {
     return reason(entry).equals(LogEntry.SEALED);
   }
 
-  /** Nodes of earlier versions give no reason, so it is inferred from the parts. */
+  /**
+   * Nodes of earlier versions give no reason, so it is inferred from whether the part that could not be decrypted is
+   * still stored.
+   */
   private static String reason(LogEntry entry) {
     if (!entry.withheld().isEmpty())
       return entry.withheld();
@@ -37,6 +44,7 @@ public final class MissingDetailsCounter {
     return entry.tenantName() == null ? "tenant number " + entry.tenant() : "tenant " + entry.tenantName();
   }
 
+  /** Counts an entry that was output, if it lacks its details. */
   public void recordOutput(LogEntry entry) {
     String reason = reason(entry);
     if (reason.isEmpty())

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Retries a sink with exponential backoff; a batch's failure is thrown after {@code attempts} attempts. */
+/**
+ * Retries a sink (a destination of the audit export) with exponential backoff; a batch's failure is thrown after
+ * {@code attempts} attempts.
+ */
 record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<String> notices) implements Sink {
 
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 final class SealedTenantBacklog {
 
+  /** By tenant number, the first sequence number that is still to be sent. */
   private final SortedMap<Long, Long> pending;
   /** Pending tenants whose entries can be read again. They catch up together, in one pass over the log. */
   private final Set<Long> catchingUp = new HashSet<>();

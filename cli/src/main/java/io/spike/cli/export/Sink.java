@@ -4,7 +4,7 @@ import io.spike.api.LogEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** A destination for log entries. Not thread-safe. */
+/** A destination of the audit export, such as a file or a syslog server. Not thread-safe. */
 interface Sink extends AutoCloseable {
 
   /**

@@ -17,7 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the sink that the command line describes, after checking its flags and files. */
+/**
+ * Makes the audit export's destination (file, syslog or HTTP sink) that the command line describes, after checking its
+ * flags and files.
+ */
 record SinkOptions(ParsedArguments parsed, Console console) {
 
   private static final String CA = "--ca";

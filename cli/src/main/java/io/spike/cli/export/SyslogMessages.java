@@ -12,7 +12,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/** Formats entries as RFC 5424 messages that fit the default size limit of receivers: one for each access record of an entry. */
+/**
+ * Formats audit log entries as syslog (RFC 5424) messages that fit the default size limit of receivers: one for each
+ * access record (an audited request) in an entry. A message that is still too long is split into fragments.
+ */
 final class SyslogMessages {
 
   /** With the header. rsyslog truncates at 8096 bytes by default, and RFC 5425 recommends that receivers accept 8192. */

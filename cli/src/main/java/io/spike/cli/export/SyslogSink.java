@@ -20,8 +20,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages over TLS with octet counting (RFC 5425). Syslog has no acknowledgements: a batch counts as received when the server has
- * not closed the connection a moment later.
+ * Sends audit log entries to a syslog server over TLS with octet counting (RFC 5425). Syslog has no acknowledgements: a
+ * batch counts as received when the server has not closed the connection a moment later.
  */
 final class SyslogSink implements Sink {
 

@@ -8,7 +8,10 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The result of an import or dry run. Not thread-safe. */
+/**
+ * Collects and prints what an import of secrets and policies, or its dry run, imported, found already present and left
+ * out. Not thread-safe.
+ */
 final class ImportReport {
 
   /** Something that was not imported unchanged. */

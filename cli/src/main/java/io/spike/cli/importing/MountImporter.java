@@ -5,7 +5,10 @@ import io.spike.api.endpoint.MountEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 
-/** Creates the aliases that keep imported mounts at their Vault paths, without changing existing ones. */
+/**
+ * Creates mount aliases, so that Vault clients find each imported KV mount, now a folder, at its old path. Existing
+ * aliases are not changed.
+ */
 record MountImporter(SpikeClient client, String tenant, boolean dryRun, ImportReport report) {
 
   /** Throws {@link SpikeException} for errors that affect all mounts. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Imports policies without overwriting existing ones. Not thread-safe. */
+/** Writes the access policies of an import to this cluster, without overwriting existing ones. Not thread-safe. */
 final class PolicyImporter {
 
   private final SpikeClient target;

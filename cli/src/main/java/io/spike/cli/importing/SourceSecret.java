@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A secret's metadata in the source.
+ * A secret's metadata in the SPIKE deployment that is being imported from (the source).
  *
  * @param metadata of the whole secret
  * @param liveVersions the readable versions with their timestamps, ascending

@@ -82,7 +82,7 @@ final class SpikeSourceImporter {
     if (!secret.hasVersionTimestamps())
       report.skipSecret(path,
           "the source does not report when its versions were written; they get the secret's timestamp");
-    // Include existing versions: SPIKE can reuse a number and its timestamp for a different value.
+    // Include existing versions: Go SPIKE can reuse a number and its timestamp for a different value.
     for (Map.Entry<Long, Instant> version : versions.entrySet()) {
       if (!importVersion(path, version.getKey(), version.getValue(), secret))
         return;
@@ -134,7 +134,7 @@ final class SpikeSourceImporter {
   private void importPolicy(PolicyDetails listed, PolicyImporter importer) {
     PolicyDetails policy;
     try {
-      // Current SPIKE lists only names; releases up to v0.8.0 list all fields and use different IDs.
+      // Current Go SPIKE lists only names; releases up to v0.8.0 list all fields and use different IDs.
       policy = listed.spiffeIdPattern().isEmpty() ? source.policy(listed.name()) : listed;
     } catch (SpikeException e) {
       report.skipPolicy(listed.name(), sourceSkipReason(e));

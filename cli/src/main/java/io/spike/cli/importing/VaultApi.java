@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A Vault API client, for the source or this cluster. Thread-safe. */
+/**
+ * A Vault API client, with which an import calls the source Vault or this cluster's Vault-compatible API. Thread-safe.
+ */
 final class VaultApi {
 
   private static final int FORBIDDEN = 403;

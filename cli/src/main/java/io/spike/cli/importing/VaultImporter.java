@@ -40,7 +40,7 @@ final class VaultImporter {
 
   /** Policies that every Vault has. */
   private static final Set<String> BUILT_IN_POLICIES = Set.of("default", "default-ceiling");
-  /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
+  /** Fields of a policy that do not restrict it. Any other field, such as OpenBao's {@code expiration}, may. */
   private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified",
       "cas_required");
   private static final int CONCURRENCY = 16;
@@ -320,9 +320,9 @@ final class VaultImporter {
    * Properties shared by a secret's versions.
    *
    * @param targetPath the destination path
-   * @param data the source's data path
+   * @param dataPath the source's data path
    */
-  private record Secret(String targetPath, String data, Instant created, long maxVersions) {}
+  private record Secret(String targetPath, String dataPath, Instant created, long maxVersions) {}
 
   /** Why a source version is unreadable; empty if it is readable. */
   private static String removalReason(Map<String, RawJson> version) {
@@ -341,7 +341,7 @@ final class VaultImporter {
 
   private void importLiveVersion(Secret secret, long number, Map<String, RawJson> version)
       throws IOException, InterruptedException {
-    Optional<RawJson> data = source.read(secret.data + "?version=" + number)
+    Optional<RawJson> data = source.read(secret.dataPath + "?version=" + number)
         .map(response -> response.members().get("data"));
     if (data.isEmpty() || !data.get().isObject()) {
       skipVersion(secret.targetPath, number, "the source returned no values for it");

@@ -22,14 +22,14 @@ final class VaultPolicyParser {
 
   sealed interface Value {}
 
-  record Text(String parseText) implements Value {}
+  record Text(String text) implements Value {}
 
   record Array(List<Value> elements) implements Value {}
 
   record Block(List<Field> fields) implements Value {}
 
   /** {@code a "b" {...}} is the field {@code a} with a block that has the one field {@code b}. */
-  record Field(String key, Value parseValue) {}
+  record Field(String key, Value value) {}
 
   private VaultPolicyParser(String text) {
     Matcher matcher = TOKEN.matcher(text);
@@ -45,9 +45,9 @@ final class VaultPolicyParser {
 
   /** The top-level fields; throws {@link IllegalArgumentException} for any other syntax. */
   static List<Field> parse(String policy) {
-    VaultPolicyParser syntax = new VaultPolicyParser(
+    VaultPolicyParser parser = new VaultPolicyParser(
         policy.stripLeading().startsWith("{") ? policy : "{" + policy + "\n}");
-    if (syntax.parseValue(0) instanceof Block block && syntax.tokenIndex == syntax.tokens.size()) {
+    if (parser.parseValue(0) instanceof Block block && parser.tokenIndex == parser.tokens.size()) {
       return block.fields;
     }
     throw new IllegalArgumentException("text after the policy");

@@ -38,7 +38,7 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
       List<VaultRule> rules = new ArrayList<>();
       for (Field field : VaultPolicyParser.parse(policy)) {
         if (field.key().equals("path")) {
-          fields(field.parseValue()).forEach(path -> rules.add(of(path.key(), fields(path.parseValue()))));
+          fields(field.value()).forEach(path -> rules.add(of(path.key(), fields(path.value()))));
         } else if (!field.key().equals("name")) {
           throw new IllegalArgumentException("not a path");
         }
@@ -56,9 +56,9 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
     boolean conditional = false;
     for (Field field : fields) {
       switch (field.key().toLowerCase(Locale.ROOT)) {
-        case "capabilities" -> capabilities.addAll(texts(field.parseValue()));
+        case "capabilities" -> capabilities.addAll(texts(field.value()));
         case "policy" ->
-          texts(field.parseValue())
+          texts(field.value())
               .forEach(name -> capabilities.addAll(LEGACY_CAPABILITIES.getOrDefault(name, Set.of(DENY))));
         case "comment" -> {
           // Vault ignores it.
@@ -87,7 +87,7 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
 
   private static List<String> texts(Value value) {
     return switch (value) {
-      case Text text -> List.of(text.parseText());
+      case Text text -> List.of(text.text());
       case Array array -> array.elements().stream().flatMap(each -> texts(each).stream()).toList();
       case Block _ -> throw new IllegalArgumentException("not a list of strings");
     };

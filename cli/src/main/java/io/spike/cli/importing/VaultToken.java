@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the source's token alive during an import, and distinguishes its expiry from a denial of one path. Thread-safe.
+ * Keeps the source Vault's token alive during an import, and distinguishes its expiry from a denial of one path.
+ * Thread-safe.
  */
 final class VaultToken {
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reconstructs a secret's versions from SPIKE's SQLite backend, which loses version numbers: its metadata shows one
+ * Reconstructs a secret's versions from Go SPIKE's SQLite backend, which loses version numbers: its metadata shows one
  * arbitrary version, as number 0, per call. Live numbers are found by reading each one. Timestamps are collected from
  * repeated metadata calls and assigned in order, since that backend never drops a version.
  */
@@ -70,6 +70,7 @@ final class VersionProbe {
     return times.size() == liveVersions.size();
   }
 
+  /** Whether the version is readable. Also collects the timestamp that the response happens to show. */
   private boolean probe(long number) {
     try {
       collectTimes(source.metadata(path, number));

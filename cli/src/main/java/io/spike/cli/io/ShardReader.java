@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads shards from a hidden prompt or standard input, never from the command line. */
+/** Reads key shards (Shamir shares) from a hidden prompt or standard input, never from the command line. */
 public final class ShardReader {
 
   /** Enough for 255 shards, one per line. */

@@ -11,7 +11,7 @@ public final class Browser {
 
   private Browser() {}
 
-  /** A failure is only a hint, so print the URL too. */
+  /** Opens the URL. A failure only prints a hint, so the caller should print the URL too. */
   public static void open(String url, Console console) {
     String program = console.variable("BROWSER");
     if (program.isEmpty())

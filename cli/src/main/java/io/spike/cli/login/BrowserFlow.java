@@ -9,7 +9,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
 
-/** The OAuth authorization code grant with PKCE (RFC 7636) and a loopback redirect (RFC 8252). */
+/**
+ * Gets an ID token for {@code spike login} through the OAuth authorization code grant with PKCE (RFC 7636) and a
+ * loopback redirect (RFC 8252).
+ */
 final class BrowserFlow {
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -57,7 +60,7 @@ final class BrowserFlow {
     }
   }
 
-  /** Nexus verifies the signature and all other claims. */
+  /** The ID token's nonce, unverified. The server verifies the signature and all other claims. */
   private static String nonceOf(String idToken) {
     String[] parts = idToken.split("\\.", -1);
     try {

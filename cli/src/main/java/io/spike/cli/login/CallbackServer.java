@@ -16,7 +16,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Receives the provider's redirect on loopback. A request with another state is rejected, and does not end the login. */
+/**
+ * Receives the OpenID Connect provider's redirect on loopback during {@code spike login}. A request with another OAuth
+ * {@code state} is rejected, and does not end the login.
+ */
 final class CallbackServer implements AutoCloseable {
 
   private static final String HOST = "127.0.0.1";

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 
-/** The OAuth device authorization grant (RFC 8628). */
+/** Gets an ID token for {@code spike login --device} through the OAuth device authorization grant (RFC 8628). */
 final class DeviceFlow {
 
   private static final String ENDPOINT = "device_authorization_endpoint";

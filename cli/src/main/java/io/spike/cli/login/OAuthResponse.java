@@ -10,7 +10,10 @@ import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The parameters of a provider's response or redirect. Not a record, so that {@code toString} cannot reveal a token. */
+/**
+ * The parameters of an OAuth provider's response or redirect. Not a record, so that {@code toString} cannot reveal a
+ * token.
+ */
 final class OAuthResponse {
 
   private static final int OK = 200;

@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The key of a Go deployment: 64 hex digits, or concatenated recovery shards with or without newlines.
+ * The encryption key of a Go SPIKE deployment, parsed from the input of {@code spike operator import-cipher-key}: 64
+ * hex digits, or concatenated recovery shards with or without newlines.
  *
  * @param key 32 bytes, wiped on close
  * @param combined whether it was combined from shards; mismatched shards silently give a wrong key
@@ -34,7 +35,7 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
       to--;
     }
     return isShardStart(text, from)
-        ? new CipherKeyText(combined(text, from, to), true)
+        ? new CipherKeyText(combineShards(text, from, to), true)
         : new CipherKeyText(parseHex(text, from, to), false);
   }
 
@@ -43,7 +44,7 @@ record CipherKeyText(byte[] key, boolean combined) implements AutoCloseable {
         && Arrays.equals(text, at, at + SHARD_PREFIX.length, SHARD_PREFIX, 0, SHARD_PREFIX.length);
   }
 
-  private static byte[] combined(byte[] text, int from, int to) throws CommandException {
+  private static byte[] combineShards(byte[] text, int from, int to) throws CommandException {
     List<Shard> shards = new ArrayList<>();
     try {
       int start = from;

@@ -32,7 +32,7 @@ public final class OperatorCommands {
   private static CommandTable rotate() {
     return new CommandTable()
         .add("root", () -> new OperatorRotateRoot())
-        .add("tenant", () -> OperatorRotateTenant.key())
+        .add("tenant", () -> OperatorRotateTenant.tenant())
         .add("cipher", () -> OperatorRotateTenant.cipher());
   }
 

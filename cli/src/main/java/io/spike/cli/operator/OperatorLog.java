@@ -81,7 +81,7 @@ public final class OperatorLog extends ClusterVerb {
     Renderer renderer = new Renderer(console.out(), format);
     long nextSequence = query.from;
     boolean hasConnected = false;
-    MissingDetailsCounter omissions = new MissingDetailsCounter(query.follow ? console::notice : _ -> {});
+    MissingDetailsCounter missingDetails = new MissingDetailsCounter(query.follow ? console::notice : _ -> {});
     while (true) {
       LogAnswer page;
       try {
@@ -97,20 +97,20 @@ public final class OperatorLog extends ClusterVerb {
       }
       page.entries()
           .forEach(entry -> renderer.printRecord(RawJson.of(LogCodecs.line(entry)), () -> print(console.out(), entry)));
-      page.entries().forEach(omissions::recordOutput);
+      page.entries().forEach(missingDetails::recordOutput);
       console.flush();
       nextSequence = page.next();
       boolean atEnd = nextSequence > page.newest() || query.to != 0 && nextSequence > query.to;
       if (atEnd && !query.follow)
-        return finish(omissions);
+        return finish(missingDetails);
       if (atEnd && !pause())
         return ExitCode.OK;
     }
   }
 
-  private static int finish(MissingDetailsCounter omissions) throws CommandException {
-    if (!omissions.summary().isEmpty())
-      throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + omissions.summary() + ".");
+  private static int finish(MissingDetailsCounter missingDetails) throws CommandException {
+    if (!missingDetails.summary().isEmpty())
+      throw new CommandException(ExitCode.INCOMPLETE, "the listing is incomplete: " + missingDetails.summary() + ".");
     return ExitCode.OK;
   }
 
@@ -135,7 +135,7 @@ public final class OperatorLog extends ClusterVerb {
         + entry.facts() + reason(entry));
   }
 
-  /** The entry's SPIKE path, as far as it is known. */
+  /** The entry's path with its tenant prefix, as far as it is known. */
   private static String fullPath(LogEntry entry) {
     LogEntry.Descriptor descriptor = entry.descriptor();
     String name = entry.tenantName();

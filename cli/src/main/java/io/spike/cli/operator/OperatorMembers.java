@@ -22,8 +22,8 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * {@code spike operator members list}, {@code add} and {@code remove}, and {@code spike operator transfer}. Each prints
- * the resulting members.
+ * {@code spike operator members list}, {@code add} and {@code remove}, and {@code spike operator transfer}. They show
+ * or change the Raft membership or leader, and each prints the resulting members.
  */
 public final class OperatorMembers extends ClusterVerb {
 

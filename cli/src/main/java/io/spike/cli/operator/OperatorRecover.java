@@ -59,7 +59,10 @@ public final class OperatorRecover extends ClusterVerb {
     };
   }
 
-  /** SPIKE appends a folder to its variable, and to the default. */
+  /**
+   * The output directory. As in Go SPIKE, {@code recover} is appended to the variable and to the default, but not to
+   * the flag.
+   */
   private static Path directory(ParsedArguments parsed, Console console) throws CommandException {
     String flagValue = parsed.value(DIRECTORY, "");
     String variable = console.variable(DIRECTORY_VARIABLE);

@@ -24,7 +24,7 @@ public final class OperatorRotateTenant extends ClusterVerb {
   }
 
   /** {@code spike operator rotate tenant}: rotates the key that encrypts a tenant's data. */
-  public static OperatorRotateTenant key() {
+  public static OperatorRotateTenant tenant() {
     return new OperatorRotateTenant(false);
   }
 

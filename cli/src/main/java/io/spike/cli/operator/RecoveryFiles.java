@@ -21,7 +21,10 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** SPIKE's recovery files, {@code spike.recovery.<index>.txt}, in a directory that only its owner can read. */
+/**
+ * Writes the root key's recovery shards (Shamir shares) to files named as in Go SPIKE,
+ * {@code spike.recovery.<index>.txt}, in a directory that only its owner can read.
+ */
 final class RecoveryFiles {
 
   private static final Pattern NAME = Pattern.compile("spike\\.recovery\\.[0-9]+\\.txt");

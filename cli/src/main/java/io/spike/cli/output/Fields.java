@@ -15,6 +15,7 @@ public final class Fields {
     this(UnaryOperator.identity());
   }
 
+  /** {@code naming} transforms each field name, for example to lower case. */
   public Fields(UnaryOperator<String> naming) {
     this.naming = naming;
   }

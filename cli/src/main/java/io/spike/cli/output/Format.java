@@ -7,7 +7,7 @@ import io.spike.cli.line.ParsedArguments;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The output formats, named as in SPIKE. */
+/** The output formats, named as in Go SPIKE. */
 public enum Format {
   HUMAN, JSON, YAML,
   /** For spreadsheets; only commands that print rows offer it, as {@code --csv}. */
@@ -30,13 +30,13 @@ public enum Format {
             .withChoices("human", "json", "yaml"));
   }
 
-  /** The requested format; throws with SPIKE's message if it is invalid. */
+  /** The requested format; throws with Go SPIKE's message if it is invalid. */
   public static Format of(ParsedArguments parsed) throws CommandException {
     return named(parsed.value(OPTION, ""));
   }
 
   /**
-   * The format with this name, or {@link #HUMAN} if empty; throws with SPIKE's message.
+   * The format with this name, or {@link #HUMAN} if empty; throws with Go SPIKE's message.
    *
    * @param others additional formats that the caller handles, for the error message
    */

@@ -32,7 +32,7 @@ public final class Renderer {
     DEFAULT(2, 2, 0),
     /** YAML as Go's yaml.v3 indents it. */
     GO(2, 4, 4),
-    /** SPIKE's layout for secret values. JSON is written as bytes, so that no value becomes a string. */
+    /** Go SPIKE's layout for secret values. JSON is written as bytes, so that no value becomes a string. */
     SECRET(4, 4, 4),
     /** YAML lists are indented below their key. */
     INDENTED_LISTS(2, 2, 2),

@@ -43,7 +43,7 @@ final class PolicyArguments {
     return ALL_FLAGS.stream().anyMatch(parsed::has);
   }
 
-  /** The policy that the flags describe; throws with SPIKE's message if one is missing. */
+  /** The policy that the flags describe; throws with Go SPIKE's message if one is missing. */
   static PutPolicyRequest policy(ParsedArguments parsed) throws CommandException {
     List<String> missing = ALL_FLAGS.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing")
         .toList();
@@ -79,7 +79,7 @@ final class PolicyArguments {
     return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, distinctPermissions, OptionalLong.empty());
   }
 
-  /** Returns the word; throws with SPIKE's message if it is not a permission. */
+  /** Returns the word; throws with Go SPIKE's message if it is not a permission. */
   static String requirePermission(String word, String errorPrefix) throws CommandException {
     if (!VALID_PERMISSIONS.contains(word)) {
       throw CommandException.usage(errorPrefix + "[access_invalid_permission] invalid permission: '" + word

@@ -24,10 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Simulates policy changes against recorded accesses. */
+/**
+ * Has the cluster evaluate the requests in its audit log against changed policies, and prints who would gain or lose
+ * access.
+ */
 final class PolicyChangeSimulator {
 
-  /** Names policies to exclude. */
+  /** The flag that names policies whose deletion is simulated. */
   static final String WITHOUT = "--without";
 
   private static final String SINCE = "--since";
@@ -64,7 +67,7 @@ final class PolicyChangeSimulator {
     }
   }
 
-  /** Returns the exit code; a change takes precedence over a gap. */
+  /** Returns the exit code; a change takes precedence over a gap (unavailable audit records). */
   static int print(Console console, Format format, List<Effect> effects, AuditGapCollector gaps) {
     Renderer renderer = new Renderer(console.out(), format);
     for (Effect effect : effects) {

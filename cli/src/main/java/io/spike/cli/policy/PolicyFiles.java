@@ -26,14 +26,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads policies from YAML or JSON files, in SPIKE's format or as printed by {@code policy get} and {@code policy
- * list}.
+ * Reads policies from YAML or JSON files, in Go SPIKE's format or as printed by {@code policy get} and
+ * {@code policy list}.
  */
 public final class PolicyFiles {
 
   private static final int MAX_BYTES = 1 << 20;
   private static final String STANDARD_INPUT = "-";
-  /** By lowercase spelling: SPIKE prints lowercase names in YAML, and misspells one in JSON. */
+  /** By lowercase spelling: Go SPIKE prints lowercase names in YAML, and misspells one in JSON. */
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
       "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions");
   /** Server-set or descriptive fields, which do not affect what a policy allows. */

@@ -17,6 +17,7 @@ public enum PolicyTemplate {
   TENANT_ADMIN("admin", "admin", "super");
 
   private final String role;
+  /** Matches the rest of the SPIFFE ID, after the tenant's name. */
   private final String idPathPattern;
   private final String permission;
 

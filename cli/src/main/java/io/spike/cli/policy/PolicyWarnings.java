@@ -9,7 +9,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 
-/** Lints policies as they are written. */
+/** Has the cluster lint the policies that a command writes, and prints the findings as warnings. */
 final class PolicyWarnings {
 
   private PolicyWarnings() {}

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Undoes the launcher's changes to the environment, so that child processes get the caller's original one. */
+/**
+ * Undoes the {@code spike} launcher script's changes to the environment, so that child processes get the caller's
+ * original one.
+ */
 public final class CallersEnvironment {
 
   /** Prefix of the variables in which the launcher saves the caller's original values. */

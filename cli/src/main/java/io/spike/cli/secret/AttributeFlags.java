@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The flags that change a secret's attributes. Attributes that they do not name are kept. */
+/**
+ * The flags that change a secret's attributes: type, bound SPIFFE ID, labels, annotations and validity period.
+ * Attributes that they do not name are kept.
+ */
 final class AttributeFlags {
 
   static final String TYPE = "--type";

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Merges flags into a secret's attributes, and starts again if another client changes the secret meanwhile. */
+/**
+ * Applies command-line flags to a secret's attributes (type, labels, validity period) by read-modify-write, and starts
+ * again if another client changes the secret meanwhile.
+ */
 record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Console console) {
 
   private static final int ATTEMPTS = 10;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Arguments shared by the secret commands, with SPIKE's error messages. */
+/** Arguments shared by the secret commands, with Go SPIKE's error messages. */
 final class SecretArguments {
 
   private static final String VERSIONS = "--versions";

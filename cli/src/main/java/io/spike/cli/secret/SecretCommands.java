@@ -13,7 +13,7 @@ public final class SecretCommands {
         .add("put", () -> SecretWrite.put())
         .add("patch", () -> SecretWrite.patch())
         .add("get", () -> new SecretGet())
-        .add("list", () -> SecretList.all())
+        .add("list", () -> SecretList.list())
         .add("find", () -> SecretList.find())
         .add("diff", () -> new SecretDiff())
         .add("rollback", () -> new SecretRollback())

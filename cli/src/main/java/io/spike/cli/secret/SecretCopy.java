@@ -104,49 +104,49 @@ public final class SecretCopy extends ClusterVerb {
 
   private int run(SpikeClient client, Map<String, String> destinations, ParsedArguments parsed, Console console)
       throws CommandException {
-    List<SecretCopyPlan> transfers = new ArrayList<>();
+    List<SecretCopyPlan> plans = new ArrayList<>();
     for (Map.Entry<String, String> pair : destinations.entrySet()) {
-      transfers.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
+      plans.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
     }
-    List<String> conflicts = transfers.stream().filter(SecretCopyPlan::overwrites)
-        .map(transfer -> transfer.destination()
-            + (transfer.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
+    List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
+        .map(plan -> plan.destination()
+            + (plan.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))
         .toList();
     if (!conflicts.isEmpty() && !parsed.has(OVERWRITE))
       throw new CommandException(ExitCode.CONFLICT,
           "Nothing was changed: these destinations exist and differ. Use " + OVERWRITE + " to replace them.",
           conflicts);
-    transfers.stream()
-        .filter(transfer -> transfer.sourceMetadata().newestVersion() > transfer.sourceMetadata().currentVersion())
-        .forEach(transfer -> console.notice("the newest version of " + transfer.source() + " is deleted, so version "
-            + transfer.sourceMetadata().currentVersion()
+    plans.stream()
+        .filter(plan -> plan.sourceMetadata().newestVersion() > plan.sourceMetadata().currentVersion())
+        .forEach(plan -> console.notice("the newest version of " + plan.source() + " is deleted, so version "
+            + plan.sourceMetadata().currentVersion()
             + " is used; Vault clients will be able to read it at the destination"));
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
-    for (int done = 0; done < transfers.size(); done++) {
-      SecretCopyPlan transfer = transfers.get(done);
+    for (int done = 0; done < plans.size(); done++) {
+      SecretCopyPlan plan = plans.get(done);
       try {
         if (!dryRun)
-          transfer.copy(client);
+          plan.copy(client);
         if (!dryRun && isMove)
-          transfer.deleteSource(client);
+          plan.deleteSource(client);
       } catch (CommandException e) {
         throw parsed.has(FolderOperations.RECURSIVE)
-            ? FolderOperations.stoppedAtError(e, transfer.source(), done, transfers.size())
+            ? FolderOperations.stoppedAtError(e, plan.source(), done, plans.size())
             : e;
       }
-      console.out().println(describe(transfer, dryRun));
+      console.out().println(describe(plan, dryRun));
       console.out().flush();
     }
-    if (isMove && transfers.stream().anyMatch(transfer -> transfer.sourceMetadata().currentVersion() > 1))
+    if (isMove && plans.stream().anyMatch(plan -> plan.sourceMetadata().currentVersion() > 1))
       console.notice("earlier versions are not moved; they can be undeleted at the source for 30 days");
     return ExitCode.OK;
   }
 
-  private String describe(SecretCopyPlan transfer, boolean dryRun) {
-    String action = transfer.identical() && !isMove
+  private String describe(SecretCopyPlan plan, boolean dryRun) {
+    String action = plan.identical() && !isMove
         ? dryRun ? "would skip" : "skipped"
         : dryRun ? "would " + operationName() : isMove ? "moved" : "copied";
-    return action + " " + transfer.source() + " -> " + transfer.destination()
-        + (transfer.identical() ? " (already identical)" : transfer.overwrites() ? " (overwrite)" : "");
+    return action + " " + plan.source() + " -> " + plan.destination()
+        + (plan.identical() ? " (already identical)" : plan.overwrites() ? " (overwrite)" : "");
   }
 }

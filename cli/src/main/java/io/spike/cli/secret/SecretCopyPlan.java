@@ -22,6 +22,8 @@ import java.util.OptionalLong;
 
 /**
  * The copy of one secret, as planned from the state of both paths. It is carried out with check-and-set on that state.
+ * Metadata is both settings (such as the version limit) and attributes (such as type and labels). A workload secret is
+ * bound to the one SPIFFE ID that may read it, and a copy must not lose that binding.
  *
  * @param sourceMetadata the source's current version and metadata
  * @param destinationMetadata the destination's current version and metadata
@@ -42,11 +44,11 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
               + ".");
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
-    SecretCopyPlan transfer = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
+    SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
         false);
-    transfer.checkAttributes();
-    if (destinationMetadata.currentVersion() == 0 || transfer.changesMetadata())
-      return transfer;
+    plan.checkAttributes();
+    if (destinationMetadata.currentVersion() == 0 || plan.changesMetadata())
+      return plan;
     try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
         TypedSecret destinationValues = readPlannedVersion(client, destination, destinationMetadata)) {
       return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,

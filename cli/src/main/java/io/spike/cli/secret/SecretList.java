@@ -30,7 +30,7 @@ public final class SecretList extends ClusterVerb {
     this.isFind = isFind;
   }
 
-  public static SecretList all() {
+  public static SecretList list() {
     return new SecretList(false);
   }
 

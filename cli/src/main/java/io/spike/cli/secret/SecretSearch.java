@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike secret list} with filters.
+ * {@code spike secret list} with filters: searches a folder recursively by type, label selector or expiry.
  *
  * @param expiresWithin the value of {@code --expires-within}; empty for none
  */

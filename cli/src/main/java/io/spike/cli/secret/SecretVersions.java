@@ -38,7 +38,7 @@ public final class SecretVersions extends ClusterVerb {
     return new SecretVersions(Change.UNDELETE);
   }
 
-  /** {@code spike secret destroy}, which SPIKE does not have. */
+  /** {@code spike secret destroy}, which Go SPIKE does not have. */
   public static SecretVersions destroy() {
     return new SecretVersions(Change.DESTROY);
   }

@@ -60,7 +60,7 @@ record SecretsByPath(Map<String, SecretValues> byPath) implements AutoCloseable 
             : failure;
   }
 
-  /** The value of a key; throws with SPIKE's message if it is missing. */
+  /** The value of a key; throws with Go SPIKE's message if it is missing. */
   static byte[] requireValue(SecretValues values, String key) throws CommandException {
     byte[] value = values.utf8(key);
     if (value == null)

@@ -20,7 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike secret get --typed}.
+ * Runs {@code spike secret get --typed}: prints secrets with their stored JSON nesting and types, instead of as
+ * strings.
  *
  * @param byPath whether to print an object with one member per path
  * @param key the only key to print; null for all

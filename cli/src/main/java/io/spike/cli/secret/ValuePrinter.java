@@ -23,7 +23,7 @@ record ValuePrinter(Format format, PrintStream out) {
     printSingle(values, () -> printPairs(values));
   }
 
-  /** SPIKE ends this YAML with an empty line. */
+  /** Go SPIKE ends this YAML with an empty line. */
   private void printSingle(Object document, Runnable text) {
     renderer().print(document, text);
     if (format == Format.YAML)

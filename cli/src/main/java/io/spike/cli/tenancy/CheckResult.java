@@ -9,7 +9,8 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * The result of one isolation check.
+ * The result of one tenant isolation check of {@code spike tenancy check}. Its {@code level} says which clusters need
+ * it: 1 any shared one, 2 if tenants distrust each other, 3 if they distrust the operator.
  *
  * @param id is stable, so that scripts can use it
  * @param violations the names of the violations; empty if the check passes

@@ -11,18 +11,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reports the server's warnings about the issuers of the system and of each tenant. */
+/**
+ * The login checks of {@code spike tenancy check}: reports the server's warnings about the trusted JWT issuers, both
+ * the cluster-wide (system) ones and each tenant's.
+ */
 final class IssuerChecks {
 
   private static final String CATEGORY = "login";
   private static final String DETAILS_ADVICE = "; 'spike auth issuer get NAME' has the details";
 
   private final List<IssuerWarning> warnings = new ArrayList<>();
+  /** The tenants, or the system, whose issuers could not be checked. */
   private final List<String> uncheckedOwners = new ArrayList<>();
 
   private IssuerChecks() {}
 
-  /** All are of level 1. Only the first can fail, because the others can be intended. */
+  /**
+   * All are of level 1, which applies to any shared cluster. Only the first can fail, because the others can be
+   * intended.
+   */
   static List<CheckResult> run(SpikeClient client, List<TenantDetails> tenants) {
     IssuerChecks checks = new IssuerChecks();
     checks.fetchWarnings(client, "");

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The isolation checks of a Kubernetes cluster. Levels are as in {@link StoreIsolationCheck}; level 3 adds none. */
+/**
+ * The tenant isolation checks of {@code spike tenancy check --kubernetes}. Level 1 is for any shared cluster and level
+ * 2 for tenants that distrust each other; level 3 adds no Kubernetes checks.
+ */
 final class KubernetesChecks {
 
   private static final String ISOLATION = "isolation";

@@ -3,7 +3,7 @@ package io.spike.cli.tenancy;
 import java.util.Map;
 import java.util.Set;
 
-/** A Kubernetes namespace. */
+/** A Kubernetes namespace, and what its labels say about the tenant that owns it. */
 record Namespace(String name, Map<String, String> labels) {
 
   /** The same as in the admission policies. */

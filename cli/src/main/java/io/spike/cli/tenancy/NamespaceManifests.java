@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The Kubernetes objects of one of a tenant's namespaces, as YAML.
+ * Renders the Kubernetes objects that isolate one of a tenant's namespaces, as YAML. With {@code soleTenant}, its pods
+ * must run on the tenant's own nodes.
  *
  * @param admins Kubernetes groups
  * @param viewers Kubernetes groups
  * @param priorityClasses those that pods may use
- * @param spikeNamespace where Nexus runs
+ * @param spikeNamespace where the secret store's servers (Nexus) run
  */
 record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins,
     List<String> viewers,

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The namespaces of a Kubernetes cluster. */
+/** The namespaces of a Kubernetes cluster, read once for the tenant isolation checks. */
 final class Namespaces {
 
   private final Map<String, Namespace> byName = new TreeMap<>();

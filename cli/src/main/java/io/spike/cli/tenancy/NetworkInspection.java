@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Inspects the NetworkPolicies in tenants' namespaces. */
+/**
+ * Finds tenants' Kubernetes namespaces that have no default-deny NetworkPolicy, and policies that allow traffic with
+ * another tenant or with anywhere.
+ */
 final class NetworkInspection {
 
   /** Stands for a tenant that does not exist yet. Its name is not a valid label value. */
@@ -17,14 +20,14 @@ final class NetworkInspection {
   private static final int MAX_PORT = 65_535;
 
   private final Namespaces namespaces;
-  private final PodAddresses pods;
+  private final PodAddresses podAddresses;
   private final Set<String> ingressDenied = new HashSet<>();
   private final Set<String> egressDenied = new HashSet<>();
   private final List<String> openIngress = new ArrayList<>();
   private final List<String> openEgress = new ArrayList<>();
 
-  NetworkInspection(Kubectl kubectl, Namespaces namespaces, PodAddresses pods) throws CommandException {
-    this.pods = pods;
+  NetworkInspection(Kubectl kubectl, Namespaces namespaces, PodAddresses podAddresses) throws CommandException {
+    this.podAddresses = podAddresses;
     this.namespaces = namespaces;
     kubectl.forEach("networkpolicies.networking.k8s.io", this::inspect);
   }
@@ -91,7 +94,7 @@ final class NetworkInspection {
 
   private boolean isOpenBlock(KubeObject block, String tenant) {
     return (block.text("cidr").endsWith("/0") && block.list("except").isEmpty())
-        || pods.includesAnotherTenant(block.text("cidr"), block.texts("except"), tenant);
+        || podAddresses.includesAnotherTenant(block.text("cidr"), block.texts("except"), tenant);
   }
 
   private boolean selectsAnotherTenant(KubeObject selector, String tenant) {

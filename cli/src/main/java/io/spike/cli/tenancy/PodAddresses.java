@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The IP addresses of tenants' pods. */
+/** The IP addresses of tenants' pods, to tell whether a NetworkPolicy's {@code ipBlock} reaches another tenant. */
 final class PodAddresses {
 
   /** Inclusive. A leading one bit keeps IPv4 and IPv6 addresses apart. */

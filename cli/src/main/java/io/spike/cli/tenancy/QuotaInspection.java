@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Inspects the ResourceQuotas in tenants' namespaces. */
+/**
+ * Finds tenants' Kubernetes namespaces whose ResourceQuotas do not limit CPU and memory, or allow cross-namespace
+ * affinity or the preemption of SPIKE's own server pods (Nexus and Keeper).
+ */
 final class QuotaInspection {
 
   private record Scope(String name, String operator, List<String> values) {

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Inspects RoleBindings and ClusterRoleBindings. A tenant's subjects are the service accounts of its namespaces, and the
- * users and groups that are bound in them.
+ * Finds the Kubernetes RoleBindings and ClusterRoleBindings that break tenant isolation. A tenant's subjects are the
+ * service accounts of its namespaces, and the users and groups that are bound in them.
  */
 final class RbacInspection {
 

@@ -30,7 +30,10 @@ final class SpikePods {
     return namespaces.contains(namespace.name());
   }
 
-  /** True of the system classes even if SPIKE runs outside the cluster. */
+  /**
+   * Whether the class has a higher priority than one of these pods. True of Kubernetes' system classes even if SPIKE
+   * runs outside the cluster.
+   */
   boolean areOutrankedBy(KubeObject priorityClass) {
     return priorityClass.number("value") > lowestPriority;
   }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the isolation checks of the secret store. */
+/** Runs the checks of {@code spike tenancy check} on the secret store's tenants, policies and JWT issuers. */
 final class StoreChecks {
 
   private static final String ERASED = "erased";

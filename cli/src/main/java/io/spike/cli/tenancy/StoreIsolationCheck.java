@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One isolation check. IDs are stable. Levels follow the Kubernetes multi-tenancy benchmarks: 1 for any shared cluster,
- * 2 if tenants distrust each other, 3 if they distrust the operator.
+ * The tenant isolation checks that {@code spike tenancy check} runs on the secret store. IDs are stable. Levels follow
+ * the Kubernetes multi-tenancy benchmarks: 1 for any shared cluster, 2 if tenants distrust each other, 3 if they
+ * distrust the operator. A system policy is one that belongs to no tenant. In a closed tenant, operators can read
+ * values only with a temporary break-glass grant.
  */
 enum StoreIsolationCheck {
   /** No system policy covers more than one tenant. */

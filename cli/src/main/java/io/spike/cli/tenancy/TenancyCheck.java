@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** {@code spike tenancy check}. It checks either the store or Kubernetes, because each needs its own credentials. */
+/**
+ * The {@code spike tenancy check} command: checks that tenants are isolated from each other, either in the secret store
+ * or in Kubernetes, because each needs its own credentials.
+ */
 public final class TenancyCheck implements Verb {
 
   private static final String LEVEL = "--level";

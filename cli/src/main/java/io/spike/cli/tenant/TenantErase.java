@@ -85,6 +85,7 @@ public final class TenantErase extends ClusterVerb {
     return line.toString().strip();
   }
 
+  /** Polls until {@code certificate()}, the sequence number of the confirming log entry, is no longer 0. */
   private static TenantDetails awaitCertificate(SpikeClient client, TenantDetails erased, Duration timeout)
       throws CommandException {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();

@@ -82,7 +82,10 @@ public final class TenantRestore extends ClusterVerb {
     };
   }
 
-  /** The combined result of all pages. */
+  /**
+   * The combined result of all pages. {@code plannedAtPosition} is the log position of the current state that was
+   * compared with {@code targetPosition}.
+   */
   private record Plan(String path, String targetPosition, String plannedAtPosition, List<Change> changes) {}
 
   /** The differences for the secret at this path or, if there is none, for the folder. */

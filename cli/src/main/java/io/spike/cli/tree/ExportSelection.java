@@ -2,7 +2,10 @@ package io.spike.cli.tree;
 
 import io.spike.api.SecretLocation;
 
-/** The tenant, cluster and namespace to which {@code spike export} is limited. An empty name selects all. */
+/**
+ * The tenant, Kubernetes cluster and namespace (segments of a secret's path) to which {@code spike export} is limited.
+ * An empty name selects all.
+ */
 record ExportSelection(String tenant, String cluster, String namespace) {
 
   boolean isEverything() {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * What {@code spike apply} does to one secret. It is carried out with check-and-set on the state that it was planned from.
  *
  * @param desired null if the secret is pruned
- * @param changedFields the fields that differ, if the secret is configured
+ * @param changedFields the fields that differ, if the action is {@code CONFIGURED} (kubectl's word for updated)
  */
 record PlannedSecretChange(String path, Action action, SecretInfo current, SecretTree.@Nullable Secret desired,
     List<String> changedFields) {

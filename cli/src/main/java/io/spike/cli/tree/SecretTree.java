@@ -11,10 +11,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed file of {@code spike apply} and {@code spike export}: secrets by tenant, cluster and namespace.
+ * The parsed file of {@code spike apply} and {@code spike export}: secrets by tenant, Kubernetes cluster and namespace,
+ * which are segments of their paths.
  *
- * @param pruneFolders the folder of each cluster that the file names, even if it lists no secret there; for a partial
- *     cluster, the folders of its namespaces instead
+ * @param pruneFolders where {@code --prune} deletes unlisted secrets: the folder of each cluster that the file names,
+ *     even if it lists no secret there; for a partial cluster, the folders of its namespaces instead
  * @param namespaces the folder of each namespace that the file names, even if it lists no secret there
  * @param secrets in file order
  */

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the console's requests to the cluster. The client adds the credential, and fails over between nodes. */
+/**
+ * Sends the web console's API requests from {@code spike ui} to the cluster. The client adds the credential, and fails
+ * over between nodes.
+ */
 final class ApiForwarder {
 
   /** Only what the console calls, so that a stolen session cannot fetch a backup or the recovery shards. */
@@ -96,7 +99,7 @@ final class ApiForwarder {
     return failure(code.status(), code, message, new HashMap<>());
   }
 
-  /** Restores what Nexus sent, so that the console cannot tell the proxy from a node. */
+  /** Restores what the server sent, so that the console cannot tell the proxy from a node. */
   private static Response failure(SpikeException e) {
     Map<String, String> headers = new HashMap<>(Map.of(Headers.REQUEST_ID, e.requestId()));
     Reason reason = e.reason();

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Serves the console on loopback, and forwards its API requests with one client's identity.
+ * Serves the web console on loopback, and forwards its API requests with one client's identity.
  *
  * <p>Other users of the machine can reach the port and see the browser's command line. The link's token therefore works
  * once, in exchange for a session token. That is not a cookie, because browsers send cookies to every port of a host.

@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a command after changes, one run at a time; changes during a run trigger one more. Its output goes to standard
- * error, because changes are printed on standard output.
+ * Runs the shell command of {@code spike watch --exec} after changes, one run at a time; changes during a run trigger
+ * one more. Its output goes to standard error, because changes are printed on standard output.
  */
 final class ChangeHook implements AutoCloseable {
 

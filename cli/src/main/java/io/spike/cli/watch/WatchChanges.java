@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike watch}: prints changes until interrupted. */
+/** {@code spike watch}: prints changes to secrets and policies until interrupted. */
 public final class WatchChanges extends ClusterVerb {
 
   private static final String FROM = "--from";
