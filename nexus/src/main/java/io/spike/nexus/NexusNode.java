@@ -184,7 +184,7 @@ public final class NexusNode implements AutoCloseable {
         (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock,
         reader::catchUp);
 
-    // Denial and access records.
+    // Audit records. The journal keeps records of reads on this node's disk until they are in the log.
     JournalMarkers markers = components.add(JournalMarkers.open(directory(config, "journal")));
     DenialRecorder denials = components
         .add(new DenialRecorder(store, writer, clock, self.name(), id, directory(config, "journal")));
@@ -195,16 +195,16 @@ public final class NexusNode implements AutoCloseable {
         new JournalLossCheck(markers, store, reader::catchUp, self.name())));
     JournalDrain drain = new JournalDrain(store, raft, journalTask);
 
-    // Keys: from Keepers, or from recovery shards.
+    // The root key: from the Keepers (servers that each hold one shard of it), or from recovery shards.
     KeeperClient keepers = components.add(new KeeperClient(identity, config.roles(), config.keepers()));
     ShardCollector collector = components.add(BootstrapVerifier.newShardCollector(store, keepers, config.threshold()));
     UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
     TenantKeyShards tenantKeyShards = components.add(new TenantKeyShards(store, raft, reader, writer, id));
-    RootKeyRestorer restoration = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
+    RootKeyRestorer restorer = components.add(new RootKeyRestorer(store, raft, reader, writer, tenantKeyShards));
     raft.setTaskHandler(
         request -> JournalDrain.isDrainRequest(request)
             ? drain.handleDrainRequest()
-            : restoration.handlePeerRequest(request));
+            : restorer.handlePeerRequest(request));
 
     // Periodic tasks.
     components.add(new CheckpointTask(store, raft, clock, id));
@@ -228,7 +228,7 @@ public final class NexusNode implements AutoCloseable {
 
     // Status and metrics.
     state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
-        restoration::progress, erasure::mustNotServeReason,
+        restorer::progress, erasure::mustNotServeReason,
         () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
@@ -253,7 +253,7 @@ public final class NexusNode implements AutoCloseable {
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
-        KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
+        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log()),
@@ -296,7 +296,10 @@ public final class NexusNode implements AutoCloseable {
     components.add(probes.attach(state, metrics));
   }
 
-  /** In lite mode only roles decide, as in SPIKE, which has no policies in that mode. */
+  /**
+   * In lite mode, which serves just the cipher API, only roles decide, as in Go SPIKE, which has no policies in that
+   * mode.
+   */
   private Authorizer.PolicyLookup policies(NexusConfig config) {
     return config.isLite() ? (_, _, _) -> Optional.empty() : store.policies()::findAllowingPolicy;
   }

@@ -11,6 +11,9 @@ public sealed interface AuthorizationDecision {
   /** Would be allowed, but the tenant is not serving because it is in this state. */
   record TenantNotServing(Tenant.State state) implements AuthorizationDecision {}
 
-  /** {@code rule} gives the reason as a clause; {@code isPermanent} means that it holds on every later view too. */
+  /**
+   * {@code rule} gives the reason as a clause; {@code isPermanent} means that it holds on every later state of the log
+   * too.
+   */
   record Denied(String rule, boolean isPermanent) implements AuthorizationDecision {}
 }

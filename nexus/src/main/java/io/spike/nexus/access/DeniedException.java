@@ -35,7 +35,7 @@ public final class DeniedException extends Exception {
     return disclosure;
   }
 
-  /** Whether the denial holds on every later view of the log. */
+  /** Whether the denial holds on every later state of the log. */
   public boolean isPermanent() {
     return isPermanent;
   }
@@ -44,7 +44,7 @@ public final class DeniedException extends Exception {
     return access;
   }
 
-  /** The caller, with the reason for the denial. */
+  /** The caller for the audit record; its {@code policy()} holds the reason for the denial. */
   public Caller caller() {
     return caller;
   }

@@ -20,7 +20,8 @@ import java.util.Set;
 
 /**
  * The operations that a caller can request. Each has its audit name, its required permissions, the roles that may use
- * it within a {@link Scope}, and its traits. A pilot is the administrator of a tenant, or of a folder in one.
+ * it within a {@link Scope}, and its traits. A Keeper is a server that holds one shard of the root key. A pilot is the
+ * administrator of a tenant, or of a folder in one.
  */
 public enum Operation {
   /** Write a new version of a secret. */

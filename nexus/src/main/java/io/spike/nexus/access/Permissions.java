@@ -143,8 +143,8 @@ public final class Permissions {
     return switch (decision) {
       case AuthorizationDecision.Allowed(String rule) -> caller(rule);
       case AuthorizationDecision.TenantNotServing(Tenant.State state) -> throw new TenantClosedException(state);
-      case AuthorizationDecision.Denied(String rule, boolean always) ->
-        throw new DeniedException(access, caller(rule), always, Disclosure.NOTHING);
+      case AuthorizationDecision.Denied(String rule, boolean isPermanent) ->
+        throw new DeniedException(access, caller(rule), isPermanent, Disclosure.NOTHING);
     };
   }
 }

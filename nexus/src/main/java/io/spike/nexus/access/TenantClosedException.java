@@ -2,7 +2,10 @@ package io.spike.nexus.access;
 
 import io.spike.store.tenant.Tenant;
 
-/** Thrown when an access would be allowed, but the tenant is suspended, sealed or erased. Has no stack trace. */
+/**
+ * Thrown when an access would be allowed, but the tenant is suspended, sealed or erased. Unrelated to a tenant that is
+ * closed to operators, which causes a denial. Has no stack trace.
+ */
 public final class TenantClosedException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import io.spike.store.proposal.Caller;
 import java.time.Instant;
 
 /**
- * A response that is about to be sent to an authorized caller.
+ * What is audited about a response that is about to be sent to an authorized caller.
  *
  * @param permissions what was requested
  * @param caller the caller as audited, with the rule that allowed it
@@ -13,7 +13,8 @@ import java.time.Instant;
  * @param time when the request arrived
  * @param errorCode the stable error code; empty on success
  * @param secretVersion the secret version whose values it contains; 0 for none
- * @param policyTenant the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
+ * @param policyTenant the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists
+ *     none
  */
 public record AccessEvent(Permissions permissions, Caller caller, String subject, String requestId, Instant time,
     String errorCode,

@@ -9,10 +9,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns authorization decisions into audit records.
  *
- * <p>An allowed write needs no separate record, because its entry names the caller and the rule. A denial is its own
- * entry, committed before the response; see {@link DenialRecorder} for flood control and sealed nodes. A read of a {@linkplain
- * io.spike.nexus.access.Operation#isRecorded() recorded} operation is journaled to this node's disk before the response
- * is sent, and reaches the log shortly afterwards. Paths never appear in the operational log.
+ * <p>An allowed write needs no separate record, because its entry in the replicated log names the caller and the rule.
+ * A denial is its own entry, committed before the response; see {@link DenialRecorder} for flood control and sealed
+ * nodes. A read of a {@linkplain io.spike.nexus.access.Operation#isRecorded() recorded} operation is journaled to this
+ * node's disk before the response is sent, and reaches the log shortly afterwards. Paths never appear in the
+ * operational log.
  */
 public final class Audit {
 

@@ -49,13 +49,13 @@ public final class CheckpointTask implements AutoCloseable {
 
   private Duration tick() throws Exception {
     LogState state = store.state();
-    CheckpointState head = store.log().checkpointState();
-    if (!CheckpointDecider.hasOtherEntries(head.treeSize(), state.sequence(), this::isLogMaintenance)) {
+    CheckpointState lastCheckpoint = store.log().checkpointState();
+    if (!CheckpointDecider.hasOtherEntries(lastCheckpoint.treeSize(), state.sequence(), this::isLogMaintenance)) {
       return TICK;
     }
-    long remaining = head.time() + CheckpointDecider.MIN_INTERVAL_NANOS
+    long remaining = lastCheckpoint.time() + CheckpointDecider.MIN_INTERVAL_NANOS
         - Math.max(Clocks.nanos(clock), state.logTime());
-    if (head.treeSize() > 0 && remaining > 0) {
+    if (lastCheckpoint.treeSize() > 0 && remaining > 0) {
       return Duration.ofNanos(Math.min(remaining, CheckpointDecider.MIN_INTERVAL_NANOS));
     }
     commitCheckpoint();

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * which keeps only a count because there were too many distinct denials.
  *
  * @param recordId a unique ID that makes recording idempotent, followed by the ID of the denied request
- * @param caller the caller, with the reason
+ * @param caller the caller; its {@code policy()} holds the reason for the denial
  * @param resource the resource as sent
  * @param firstTimeNanos the time of the first, nanoseconds since 1970
  * @param lastTimeNanos the time of the last

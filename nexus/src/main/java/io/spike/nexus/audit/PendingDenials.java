@@ -30,14 +30,14 @@ final class PendingDenials {
   private static final Logger LOG = LoggerFactory.getLogger(PendingDenials.class);
   private static final String SUFFIX = ".denials";
 
-  private final AccessRecordCrypto accesses;
+  private final AccessRecordCrypto crypto;
   private final Path currentRunFile;
   private final Deque<Path> previousRunFiles = new ArrayDeque<>();
   private List<Denial> savedDenials = List.of();
 
   /** Uses {@code directory}, creating it if needed. */
-  PendingDenials(Path directory, AccessRecordCrypto accesses) throws IOException {
-    this.accesses = accesses;
+  PendingDenials(Path directory, AccessRecordCrypto crypto) throws IOException {
+    this.crypto = crypto;
     this.currentRunFile = directory.resolve(UUID.randomUUID() + SUFFIX);
     Files.createDirectories(directory);
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*" + SUFFIX + "*")) {
@@ -93,12 +93,12 @@ final class PendingDenials {
   }
 
   private void write(Path file, List<Denial> denials) throws IOException {
-    FileTrees.write(file, accesses.encryptToSealTimeKey(encode(denials)));
+    FileTrees.write(file, crypto.encryptToSealTimeKey(encode(denials)));
   }
 
   private List<Denial> read(Path file) throws IOException {
     try {
-      return decode(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
+      return decode(crypto.decryptBySealTimeKey(Files.readAllBytes(file)));
     } catch (DecryptionException e) {
       LOG.error("the denials in {} are missing from the audit log: {}", file, e.getMessage());
       return List.of();

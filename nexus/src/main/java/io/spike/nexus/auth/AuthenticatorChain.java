@@ -58,7 +58,7 @@ public final class AuthenticatorChain implements Authenticator {
     if (credential.isPresent()) {
       return credential.get();
     }
-    // Without any identity there is no record: unauthenticated clients must not be able to grow the log.
+    // Without any identity there is no audit record: unauthenticated clients must not be able to grow the log.
     throw RejectedCredentialException.invalidToken(
         Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), "the token is not valid");
   }

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One cluster's backups at their target, named by time and position. A backup is valid once an empty marker file next
- * to it shows that it was verified. Only the latest unverified backup is kept, for diagnosis. Backups are ordered by
- * position, because clocks may have been wrong.
+ * One cluster's backups at their target (a directory or bucket), named by time and log position. A backup is valid once
+ * an empty marker file next to it shows that it was verified. Only the latest unverified backup is kept, for diagnosis.
+ * Backups are ordered by position, because clocks may have been wrong.
  *
  * @param prefix the prefix of all their names
  * @param retainedCount how many verified backups to keep

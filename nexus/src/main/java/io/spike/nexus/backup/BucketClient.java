@@ -24,7 +24,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** The SDK's client for one bucket, with its failures as {@link IOException}s. It is built on first use, which keeps it out of a node's start. */
+/**
+ * The AWS SDK's client for the S3 bucket that stores backups, with its failures as {@link IOException}s. It is built on
+ * first use, which keeps it out of a node's start.
+ */
 final class BucketClient {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);

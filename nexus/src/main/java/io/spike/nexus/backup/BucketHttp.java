@@ -10,8 +10,9 @@ import software.amazon.awssdk.http.SdkHttpService;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /**
- * The SDK's HTTP clients. Public because the SDK instantiates it for the STS client of its credential providers, which would otherwise use
- * the JVM's trust store: that is empty in the packaged runtime.
+ * Creates the AWS SDK's HTTP clients, with this machine's certificate authorities or configured ones. Public because
+ * the SDK instantiates it for the STS client of its credential providers, which would otherwise use the JVM's trust
+ * store: that is empty in the packaged runtime.
  */
 public final class BucketHttp implements SdkHttpService {
 

@@ -23,7 +23,9 @@ import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A bucket of an S3-compatible store. A large file is uploaded in parts, each with its own retries. */
+/**
+ * Stores backups in a bucket of an S3-compatible store. A large file is uploaded in parts, each with its own retries.
+ */
 final class BucketTarget implements BackupTarget {
 
   private static final Logger LOG = LoggerFactory.getLogger(BucketTarget.class);

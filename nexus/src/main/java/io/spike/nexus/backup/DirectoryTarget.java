@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An existing directory, such as a mount shared by all nodes. Partial copies left by a crash are listed under their own
- * names, so that they can be deleted.
+ * Stores backups in an existing directory, such as a mount shared by all nodes. Partial copies left by a crash are
+ * listed under their own names, so that they can be deleted.
  */
 record DirectoryTarget(Path directory) implements BackupTarget {
 

@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified backups at the target, and which of them the current recovery shards can decrypt. A backup holds keys
- * wrapped by the root key of its time, so after a rotation older backups need the old shards.
+ * The verified backups at the target, and which of them the current recovery shards (the operators' Shamir shards of
+ * the root key) can decrypt. A backup holds keys wrapped by the root key of its time, so after a rotation older backups
+ * need the old shards.
  *
  * @param entries newest first
  */

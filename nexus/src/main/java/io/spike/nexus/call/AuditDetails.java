@@ -1,6 +1,9 @@
 package io.spike.nexus.call;
 
-/** What a service reports about a call for its access record. Not thread-safe. */
+/**
+ * What a service reports about a request for its access record, the audit record of an allowed request. Not
+ * thread-safe.
+ */
 public final class AuditDetails {
 
   private boolean namesDecrypted;
@@ -9,7 +12,10 @@ public final class AuditDetails {
   private String rule = "";
   private String tenant = "";
 
-  /** Marks the call as decrypting names in the log, so that it needs an access record. */
+  /**
+   * Marks the call as revealing names (such as secret paths) that the log stores encrypted, so that it needs an access
+   * record.
+   */
   public void setNamesDecrypted() {
     namesDecrypted = true;
   }

@@ -14,7 +14,7 @@ import java.time.Instant;
  */
 public final class Call {
 
-  /** The request timeout. SPIKE's Go clients wait ten seconds for the first byte of a response. */
+  /** The request timeout. Go SPIKE's clients wait ten seconds for the first byte of a response. */
   public static final Duration TIME_LIMIT = Duration.ofSeconds(9);
 
   private final Permissions permissions;
@@ -70,7 +70,7 @@ public final class Call {
     return Instant.now().plus(TIME_LIMIT);
   }
 
-  /** The caller and the requested access, checked on the view that serves the response. */
+  /** The caller and the requested access, checked on the snapshot of the log state that serves the response. */
   public Permissions permissions() {
     return permissions;
   }

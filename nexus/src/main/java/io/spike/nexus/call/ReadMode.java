@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consistency and point in time of a read.
  *
- * @param asOf the point in time to read; null for the view's own state
+ * @param asOf the point in time to read; null for the current state
  */
 public record ReadMode(Consistency consistency, @Nullable AsOf asOf) {
 

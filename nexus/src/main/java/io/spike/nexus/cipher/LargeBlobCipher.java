@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles stream-mode bodies too large to buffer. The ciphertext is kept in a {@link CiphertextSpool}, because the response
- * cannot start before the body is read, and no plaintext may be sent before the tag is verified. Thread-safe.
+ * Encrypts and decrypts request bodies too large to buffer. The ciphertext is kept in a {@link CiphertextSpool},
+ * because the response cannot start before the body is read, and no plaintext may be sent before the tag is verified.
+ * Thread-safe.
  */
 final class LargeBlobCipher {
 

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The one forecast of when a disk is full. It uses the faster of two rates: the measured loss of free space, which includes other
- * writers, and the store's growth, which is known right after a start. For one thread.
+ * Forecasts when this node's disk will be full. It uses the faster of two rates: the measured loss of free space, which
+ * includes other writers, and the store's growth, which is known right after a start. Not thread-safe.
  */
 final class DiskForecast {
 

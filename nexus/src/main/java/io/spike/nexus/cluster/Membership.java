@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Membership changes and leadership transfer. Each change is logged before it is made, so none goes unrecorded. A
- * change that would endanger the quorum is rejected first. Thread-safe.
+ * Lists, adds and removes Raft members, and transfers leadership. Each change is logged before it is made, so none goes
+ * unrecorded. A change that would endanger the quorum is rejected first. Thread-safe.
  */
 public final class Membership {
 

@@ -59,7 +59,7 @@ public final class NodeState {
    * @param restoreProgress the progress of a restore that this node leads
    * @param pendingErasureReason why the node must not serve although it is unsealed
    * @param warnings warnings for a serving node, such as diverged nodes or a faulty Keeper
-   * @param journalBacklog access records not yet in the log
+   * @param journalBacklog audit records of reads that are on this node's disk but not yet in the replicated log
    * @param droppedAuditLines the number of requests that the audit stream has dropped
    * @param freeDiskBytes usable disk space in bytes; -1 if unknown
    * @param clockOffsets each voter's clock offset from the median, by name; empty except on the leader
@@ -92,7 +92,7 @@ public final class NodeState {
     components = running;
   }
 
-  /** Takes the history of this node's Raft log into account from now on. */
+  /** From now on, asks Raft whether the cluster already has data and whether this node's log conflicts with it. */
   public void useHistory(RaftNode raft) {
     history = () -> Optional.of(raft.historyStatus());
   }
@@ -231,7 +231,10 @@ public final class NodeState {
         pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 
-  /** The known state of the Keepers, index 1 first; empty before the first query. */
+  /**
+   * The known state of the Keepers (the servers that each hold one root key shard), index 1 first; empty before the
+   * first query.
+   */
   public List<KeeperReport> keepers() {
     return components.keepers.get().orElse(List.of());
   }

@@ -5,7 +5,9 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the state of the cluster's root key. Stateless. */
+/**
+ * Describes the root key's epoch (its generation number) and any rotation in progress, for status output. Stateless.
+ */
 public final class RootKeyReport {
 
   private RootKeyReport() {}

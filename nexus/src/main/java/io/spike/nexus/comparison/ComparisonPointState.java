@@ -18,7 +18,7 @@ final class ComparisonPointState {
 
   private final LogState state;
   private final Optional<ScrubRange> range;
-  private @Nullable ComparisonVote memoryVote;
+  private @Nullable ComparisonVote stateVote;
   private Optional<ComparisonVote> rowsVote;
   private String fault = "";
   private int disputedRounds;
@@ -40,11 +40,11 @@ final class ComparisonPointState {
   }
 
   ComparisonFinding finding() {
-    ComparisonVote vote = memoryVote;
+    ComparisonVote vote = stateVote;
     if (vote == null) {
       // Not on the apply thread: a hash over all tenants takes a while.
       vote = ComparisonVote.Hashed.of(state.digest());
-      memoryVote = vote;
+      stateVote = vote;
     }
     return new ComparisonFinding(index(), vote, rowsVote);
   }
@@ -60,7 +60,7 @@ final class ComparisonPointState {
   }
 
   /** Votes on in-memory state; {@code peerFindings} holds the other nodes' findings by name. */
-  Map<String, ComparisonVote> memoryVotes(String self, Map<String, ComparisonFinding> peerFindings) {
+  Map<String, ComparisonVote> stateVotes(String self, Map<String, ComparisonFinding> peerFindings) {
     Map<String, ComparisonVote> votes = new HashMap<>();
     peerFindings.forEach((node, finding) -> votes.put(node, finding.stateVote()));
     votes.put(self, finding().stateVote());

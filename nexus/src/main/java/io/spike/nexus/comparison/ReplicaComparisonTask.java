@@ -105,22 +105,22 @@ public final class ReplicaComparisonTask implements AutoCloseable {
 
   private void proposeIfDue() throws Exception {
     LogState state = store.state();
-    StateRootHead head = store.log().stateRootHead();
+    StateRootHead lastPoint = store.log().stateRootHead();
     long now = Math.max(Clocks.nanos(clock), state.logTime());
-    if (head.lastSequence() > 0 && now - head.time() < settings.interval.toNanos()) {
+    if (lastPoint.lastSequence() > 0 && now - lastPoint.time() < settings.interval.toNanos()) {
       return;
     }
-    Optional<ScrubRange> range = nextDueRange(head, now);
+    Optional<ScrubRange> range = nextDueRange(lastPoint, now);
     if (range.isPresent()
-        || CheckpointDecider.hasOtherEntries(head.lastSequence(), state.sequence(), this::isLogMaintenance)) {
+        || CheckpointDecider.hasOtherEntries(lastPoint.lastSequence(), state.sequence(), this::isLogMaintenance)) {
       propose(range);
     }
   }
 
   /** Continues the pass from its position in the log; a range that this node did not see is read again. */
-  private Optional<ScrubRange> nextDueRange(StateRootHead head, long now) {
+  private Optional<ScrubRange> nextDueRange(StateRootHead lastPoint, long now) {
     int limit = (int) Math.min(ScrubRange.MAX_LIMIT, (long) settings.scrubBytesPerSecond * SECONDS_PER_RANGE);
-    Optional<ScrubRange> lastProposedRange = head.scrubRange();
+    Optional<ScrubRange> lastProposedRange = lastPoint.scrubRange();
     if (lastProposedRange.isEmpty()) {
       return Optional.of(ScrubRange.first(limit));
     }
@@ -130,7 +130,7 @@ public final class ReplicaComparisonTask implements AutoCloseable {
       return Optional.of(new ScrubRange(lastProposedRange.get().family(), lastProposedRange.get().from(), limit));
     }
     boolean isNewPassDue = ownProgress.get().isLastRange()
-        && now - head.scrubStartTime() >= settings.scrubInterval.toNanos();
+        && now - lastPoint.scrubStartTime() >= settings.scrubInterval.toNanos();
     return isNewPassDue ? Optional.of(ScrubRange.first(limit)) : ownProgress.get().nextRangeToScrub(limit);
   }
 

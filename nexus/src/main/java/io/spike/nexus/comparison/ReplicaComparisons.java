@@ -131,7 +131,7 @@ public final class ReplicaComparisons {
     return scrubProgress;
   }
 
-  // ---- the others
+  // ---- exchange with peers
 
   /** The query to send to peers; empty if all findings are known. */
   synchronized Optional<ComparisonReport> buildPeerRequest() {
@@ -185,7 +185,7 @@ public final class ReplicaComparisons {
     return peerFindings.computeIfAbsent(index, _ -> new HashMap<>());
   }
 
-  // ---- what follows
+  // ---- verdicts
 
   /** Evaluates all open points. Returns why this node must fence itself, as a clause; empty if it need not. */
   synchronized Optional<String> evaluate() {
@@ -207,14 +207,14 @@ public final class ReplicaComparisons {
     Map<String, ComparisonFinding> others = new HashMap<>(peerFindings.getOrDefault(point.index(), Map.of()));
     others.keySet().retainAll(voters);
     int size = voters.size();
-    Map<String, ComparisonVote> memoryVotes = point.memoryVotes(self, others);
-    Optional<String> fenceReason = applyVerdict(point, IN_MEMORY_STATE, memoryVotes, size);
+    Map<String, ComparisonVote> stateVotes = point.stateVotes(self, others);
+    Optional<String> fenceReason = applyVerdict(point, IN_MEMORY_STATE, stateVotes, size);
     if (fenceReason.isPresent() || point.range().isEmpty()) {
-      closeIf(point, memoryVotes.size() == size);
+      closeIf(point, stateVotes.size() == size);
       return fenceReason;
     }
     Map<String, ComparisonVote> rows = point.rowVotes(self, others);
-    closeIf(point, memoryVotes.size() == size && rows.size() == size);
+    closeIf(point, stateVotes.size() == size && rows.size() == size);
     return applyVerdict(point, point.rangeKey(), rows, size);
   }
 

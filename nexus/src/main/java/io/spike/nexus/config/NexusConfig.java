@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param keeperUpdateInterval how often the leader sends every Keeper its shard unconditionally
  * @param threshold the threshold k of the share set created at initialization
  * @param maxShardIndex the largest shard index that a restore accepts
- * @param backendStore SPIKE's setting, in lower case; {@code lite} serves only the cipher, any other value everything
+ * @param backendStore Go SPIKE's setting, in lower case; {@code lite} serves only the cipher, any other value
+ *     everything
  * @param maxSecretVersions how many versions a new secret keeps
  * @param maxCipherBytes the largest plaintext that the cipher accepts
  * @param node this node's name, one of {@code members}
@@ -85,8 +86,9 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   /**
    * Divergence detection settings.
    *
-   * @param interval the minimum time between comparison points, at least a second
-   * @param scrubInterval the minimum time between the starts of two full scrub passes
+   * @param interval the minimum time between two comparisons of the replicas' state hashes, at least a second
+   * @param scrubInterval the minimum time between the starts of two full scrubs, in which the replicas hash and compare
+   *     all stored rows
    * @param scrubBytesPerSecond the rate at which rows are read
    */
   public record Comparison(Duration interval, Duration scrubInterval, int scrubBytesPerSecond) {}
@@ -288,7 +290,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return backendStore.equals("lite");
   }
 
-  /** Whether the configured backend is unsupported here. SPIKE treats an unknown backend as its default. */
+  /** Whether the configured backend is unsupported here. Go SPIKE treats an unknown backend as its default. */
   public boolean isBackendUnsupported() {
     return !isLite() && !backendStore.equals(Setting.BACKEND_STORE.fallback());
   }

@@ -23,10 +23,10 @@ final class Setting {
   static final ServerSetting SHARES = new ServerSetting("SPIKE_NEXUS_SHAMIR_SHARES", "--shamir-shares", "3");
   /** The Shamir threshold, k. */
   static final ServerSetting THRESHOLD = new ServerSetting("SPIKE_NEXUS_SHAMIR_THRESHOLD", "--shamir-threshold", "2");
-  /** The largest shard index that a restore accepts; SPIKE's name and default. */
+  /** The largest shard index that a restore accepts; Go SPIKE's name and default. */
   static final ServerSetting MAX_SHARE_COUNT = new ServerSetting("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT",
       "--shamir-max-share-count", "1000");
-  /** Whether to serve everything or only the cipher; SPIKE's name and default. */
+  /** Whether to serve everything or only the cipher; Go SPIKE's name and default. */
   static final ServerSetting BACKEND_STORE = new ServerSetting("SPIKE_NEXUS_BACKEND_STORE",
       "--backend-store", "sqlite");
   /** How many versions a new secret keeps. */
@@ -51,7 +51,7 @@ final class Setting {
   static final ServerSetting JWT_AUDIENCE = new ServerSetting("SPIKE_NEXUS_JWT_AUDIENCE", "--jwt-audience", null);
   /** The tenant to which JWT logins are confined. */
   static final ServerSetting JWT_TENANT = new ServerSetting("SPIKE_NEXUS_JWT_TENANT", "--jwt-tenant", null);
-  /** The largest plaintext that the cipher accepts; SPIKE's name and default. */
+  /** The largest plaintext that the cipher accepts; Go SPIKE's name and default. */
   static final ServerSetting MAX_CIPHERTEXT = new ServerSetting("SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE",
       "--crypto-max-ciphertext-size", "65536");
   /** Whether a tenant's first write, or first use of the cipher, creates the tenant. */
@@ -77,10 +77,10 @@ final class Setting {
       "--erasure-interval", "10m");
   /** How long a leader waits to prune old values after it starts or log time jumps. */
   static final ServerSetting PRUNING_DELAY = new ServerSetting("SPIKE_NEXUS_PRUNING_DELAY", "--pruning-delay", "1h");
-  /** The minimum time between comparison points. */
+  /** The minimum time between two comparisons of the replicas' state hashes. */
   static final ServerSetting COMPARISON_INTERVAL = new ServerSetting("SPIKE_NEXUS_COMPARISON_INTERVAL",
       "--comparison-interval", "10s");
-  /** The minimum time between the starts of two full scrub passes. */
+  /** The minimum time between the starts of two full scrubs, in which the replicas hash and compare all stored rows. */
   static final ServerSetting SCRUB_INTERVAL = new ServerSetting("SPIKE_NEXUS_SCRUB_INTERVAL",
       "--scrub-interval", "24h");
   /** The rate at which a scrub reads rows. */
@@ -110,7 +110,7 @@ final class Setting {
   static final ServerSetting AUDIT_RESOURCES = new ServerSetting("SPIKE_NEXUS_AUDIT_RESOURCES",
       "--audit-resources", "true");
 
-  /** All settings that a node recognizes. The address meant for SPIKE's clients is ignored. */
+  /** All settings that a node recognizes. The address meant for Go SPIKE's clients is ignored. */
   static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_PILOT", "--trust-root-pilot"),
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "--trust-root-lite-workload"),

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Erases removed values from this node's files: rewrites the store's files, renews the snapshots, waits until the Raft
- * log that contained the values is purged, and then records the erasure in the log. Also runs on sealed nodes. The
- * leader additionally pads the Raft log so that every node can purge it.
+ * Erases destroyed or pruned secret values and other removed data from this node's files: rewrites the store's files,
+ * renews the snapshots, waits until the Raft log that contained the values is purged, and then records the erasure in
+ * the event log. Also runs on sealed nodes. The leader additionally pads the Raft log with filler entries so that every
+ * node can purge it.
  *
  * <p>Files installed from another node may contain values that this node had erased. It then retracts its record and
  * erases again.
@@ -54,8 +55,8 @@ public final class ErasureTask implements AutoCloseable {
   private long nextStartNanos = System.nanoTime();
   /** Likewise for the next query to other nodes. */
   private long nextPeerPollNanos = nextStartNanos;
-  /** The last seen value of {@link RaftNode#inherited}. */
-  private long installedFilesMarker;
+  /** The last seen ID of a transfer of files from another node; 0 if no such files remain to be erased. */
+  private long fileTransferId;
   /** What this node had erased earlier; the files it kept are still clean up to this point. */
   private long previouslyErasedUpTo;
   /** True until this node has caught up on everything acknowledged before it started. */
@@ -67,7 +68,7 @@ public final class ErasureTask implements AutoCloseable {
    *
    * @param target erases what entries up to this sequence number removed
    * @param index at least the index of the last Raft entry that contained them
-   * @param quarantined whether to erase quarantined files too
+   * @param quarantined whether to delete the files that were set aside as damaged too
    */
   private record Job(long target, long index, boolean quarantined) {}
 
@@ -112,9 +113,9 @@ public final class ErasureTask implements AutoCloseable {
     if (cluster == null || status.leader() == null) {
       return;
     }
-    if (raft.files().lastFileTransferId() != installedFilesMarker) {
+    if (raft.files().lastFileTransferId() != fileTransferId) {
       // The files were replaced, so earlier progress no longer applies.
-      installedFilesMarker = raft.files().lastFileTransferId();
+      fileTransferId = raft.files().lastFileTransferId();
       job = null;
       needsCatchUp = true;
     }
@@ -153,11 +154,11 @@ public final class ErasureTask implements AutoCloseable {
       return false;
     }
     Map<String, Long> erasedUpToByNode = store.log().purgedSequenceByNode();
-    if (installedFilesMarker != 0 && cluster.lastRemovalSequence() == 0) {
+    if (fileTransferId != 0 && cluster.lastRemovalSequence() == 0) {
       markInstalledFilesErased();
     }
     previouslyErasedUpTo = erasedUpToByNode.getOrDefault(nodeName, 0L);
-    if (installedFilesMarker != 0 && previouslyErasedUpTo > 0) {
+    if (fileTransferId != 0 && previouslyErasedUpTo > 0) {
       LOG.warn("repeating erasure: this node's files came from another node and may still contain destroyed values");
       if (!recordErasure(0)) {
         return false;
@@ -169,8 +170,8 @@ public final class ErasureTask implements AutoCloseable {
   }
 
   private void markInstalledFilesErased() throws IOException {
-    raft.files().markReceivedFilesErased(installedFilesMarker);
-    installedFilesMarker = 0;
+    raft.files().markReceivedFilesErased(fileTransferId);
+    fileTransferId = 0;
   }
 
   private boolean isBehind(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
@@ -180,7 +181,7 @@ public final class ErasureTask implements AutoCloseable {
   }
 
   private boolean isDue(long lastRemovalSequence, Map<String, Long> erasedUpToByNode) {
-    return installedFilesMarker != 0 || erasedUpToByNode.getOrDefault(nodeName, 0L) < lastRemovalSequence
+    return fileTransferId != 0 || erasedUpToByNode.getOrDefault(nodeName, 0L) < lastRemovalSequence
         && System.nanoTime() - nextStartNanos >= 0;
   }
 
@@ -189,7 +190,7 @@ public final class ErasureTask implements AutoCloseable {
     long index = store.log().lastRemovalIndex();
     LOG.info("erasing data removed by entries up to {}", target);
     store.log().purgeRemoved();
-    job = new Job(target, index, installedFilesMarker == 0 || previouslyErasedUpTo < target);
+    job = new Job(target, index, fileTransferId == 0 || previouslyErasedUpTo < target);
     nextStartNanos = System.nanoTime() + interval.toNanos();
     nextPeerPollNanos = System.nanoTime();
   }

@@ -41,7 +41,7 @@ final class LogPaddingSchedule {
   /**
    * Whether to pad now.
    *
-   * @param upTo the erasure target; a new target resets the backoff
+   * @param upTo the sequence number up to which nodes must erase; a new target resets the backoff
    * @param laggingNodes the reachable nodes that have not erased it
    */
   boolean isDue(long upTo, Set<String> laggingNodes, long now) {

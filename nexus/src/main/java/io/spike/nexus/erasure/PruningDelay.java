@@ -8,20 +8,20 @@ import java.time.Duration;
  */
 final class PruningDelay {
 
-  private final long pauseLength;
+  private final long pauseNanos;
   private long endNanos;
   private long lastLogTime;
 
   /** Starts with a pause of this length; {@code nowNanos} is a {@link System#nanoTime} value. */
-  PruningDelay(Duration pauseLength, long nowNanos) {
-    this.pauseLength = pauseLength.toNanos();
-    this.endNanos = nowNanos + this.pauseLength;
+  PruningDelay(Duration pause, long nowNanos) {
+    this.pauseNanos = pause.toNanos();
+    this.endNanos = nowNanos + this.pauseNanos;
   }
 
   /** Whether the pause is in effect; {@code logTime} is 0 while there is no log. */
   boolean isActive(long logTime, long nowNanos) {
-    if (lastLogTime != 0 && logTime - lastLogTime > pauseLength) {
-      endNanos = nowNanos + pauseLength;
+    if (lastLogTime != 0 && logTime - lastLogTime > pauseNanos) {
+      endNanos = nowNanos + pauseNanos;
     }
     lastLogTime = logTime;
     return endNanos - nowNanos > 0;

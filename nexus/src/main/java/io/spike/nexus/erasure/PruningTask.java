@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On an unsealed leader, prunes values that have been unreadable for the history retention period. Runs from
- * construction to {@link #close()}.
+ * On an unsealed leader, permanently removes (prunes) secret values that have been unreadable for the history retention
+ * period. Runs from construction to {@link #close()}.
  *
- * <p>Runs once per day of log time, because every removal makes all nodes rewrite their files. It scans old entries in
- * small steps and resumes where the previous day ended. A node that leads for the first time since it started begins at
- * the first entry.
+ * <p>Runs once per day of log time (the timestamps of the log's entries), because every removal makes all nodes rewrite
+ * their files. It scans old entries in small steps and resumes where the previous day ended. A node that leads for the
+ * first time since it started begins at the first entry.
  *
  * <p>Pruning is irreversible, so it pauses after the process starts and after log time jumps: an old backup may have
  * been restored to recover deleted data, or a clock may be wrong.

@@ -25,11 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On an unsealed leader, removes access records and denials older than their tenant's retention period. Runs from
- * construction to {@link #close()}.
+ * On an unsealed leader, removes audit records, of allowed and of denied requests, that are older than their tenant's
+ * retention period. Runs from construction to {@link #close()}.
  *
- * <p>Like {@link PruningTask}, it runs once per day of log time, in small steps, and pauses after the process starts or
- * log time jumps. A retention change applies immediately, including to old records.
+ * <p>Like {@link PruningTask}, it runs once per day of log time (the timestamps of the log's entries), in small steps,
+ * and pauses after the process starts or log time jumps. A retention change applies immediately, including to old
+ * records.
  */
 public final class RetentionTask implements AutoCloseable {
 

@@ -30,7 +30,7 @@ public final class AuthFeature {
   private final JwtSvids svids;
   private final Logins logins;
   private final AuthenticatorChain chain;
-  private final OidcCodeFlow codes;
+  private final OidcCodeFlow codeFlow;
   private final boolean lite;
 
   public AuthFeature(NodeContext node, SvidSource identity) {
@@ -42,15 +42,16 @@ public final class AuthFeature {
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     logins = new Logins(registry, tokens, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
-    codes = new OidcCodeFlow(config.console() == null ? null : config.console().url());
+    codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
     lite = node.config().isLite();
   }
 
-  /** In lite mode there is no token listener, and so no login. */
+  /** Lite mode (cipher API only) has no port for clients without a certificate, and so no login. */
   public List<SpikeRoute<?>> routes() {
     return lite
         ? List.of()
-        : Stream.concat(IssuerRoutes.of(issuers).stream(), SessionRoutes.of(logins, tokens, codes).stream()).toList();
+        : Stream.concat(IssuerRoutes.of(issuers).stream(), SessionRoutes.of(logins, tokens, codeFlow).stream())
+            .toList();
   }
 
   /** Starts refreshing the issuers' published keys. */

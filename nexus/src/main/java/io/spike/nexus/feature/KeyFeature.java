@@ -26,7 +26,7 @@ public final class KeyFeature {
   private KeyFeature() {}
 
   public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
-      RootKeyRestorer restoration, RootRotations rootRotations, TenantRotations tenantRotations,
+      RootKeyRestorer restorer, RootRotations rootRotations, TenantRotations tenantRotations,
       TenantFeature tenants) {
     EventStore store = node.store();
     LogReader reader = node.reader();
@@ -34,11 +34,11 @@ public final class KeyFeature {
     NexusConfig config = node.config();
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(OperatorRoutes.of(new ClusterSealer(store, reader, writer, collector),
-        new RecoveryShards(store, reader, writer, restoration, config.maxShardIndex()),
+        new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
             node.id())));
-    routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restoration, tenantRotations),
+    routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restorer, tenantRotations),
         tenants.lifecycle));
     return routes;
   }

@@ -10,7 +10,7 @@ import io.spike.store.EventStore;
 import java.time.InstantSource;
 
 /**
- * The infrastructure that all features are built on.
+ * The infrastructure that the {@code *Feature} classes share when they create their services and routes.
  *
  * @param id the node's SPIFFE ID, which is the actor of the entries that it writes itself
  */

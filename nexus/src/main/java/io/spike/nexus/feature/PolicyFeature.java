@@ -24,7 +24,7 @@ public final class PolicyFeature {
     lite = node.config().isLite();
   }
 
-  /** In lite mode, as in SPIKE, there are none. */
+  /** In lite mode (cipher API only) there are none, as in Go SPIKE. */
   public List<SpikeRoute<?>> routes() {
     return lite
         ? List.of()

@@ -39,7 +39,7 @@ public final class SecretFeature {
     lite = node.config().isLite();
   }
 
-  /** In lite mode, as in SPIKE, there are no secret routes. */
+  /** In lite mode (cipher API only) there are no secret routes, as in Go SPIKE. */
   public List<SpikeRoute<?>> routes() {
     List<SpikeRoute<?>> routes = new ArrayList<>(WatchRoutes.of(watches));
     if (!lite) {

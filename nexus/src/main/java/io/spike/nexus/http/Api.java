@@ -35,14 +35,14 @@ public interface Api {
     return RequestId.random();
   }
 
-  /** The read mode, by default from the native headers. Called after the caller is authorized. */
+  /** The read mode, by default from the main API's headers. Called after the caller is authorized. */
   default ReadMode readMode(Operation operation, HttpRequest request) throws Failure {
     return ReadHeaders.parseReadMode(operation, request);
   }
 
   /**
    * Renders the status, content type and body of a failure outside a route; the rest is filled in. Failures from {@link
-   * #find} are passed unchanged, so an API can define its own for a status that no native code has.
+   * #find} are passed unchanged, so an API can define its own for a status that no error code has.
    */
   HttpResponse renderFailure(Failure failure);
 

@@ -13,8 +13,9 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the console's files in front of the APIs. Only the files require the console's host name, because API clients
- * use others. A browser could send a client certificate for another site, so no API accepts a foreign origin.
+ * Serves the web console's static files in front of the APIs. Only the files require the console's host name, because
+ * API clients use others. A browser could send a client certificate for another site, so no API accepts a foreign
+ * origin.
  */
 public final class ConsoleHandler extends Handler.Wrapper {
 

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a route of any API: parse the request, authenticate, authorize, validate, execute. A few routes also authorize
- * before parsing. {@link CallErrors} maps every error to a {@link Failure}. {@link Audit} records every denial, and every
+ * before parsing. {@link Failures} maps every error to a {@link Failure}. {@link Audit} records every denial, and every
  * response whose operation or service requires it.
  *
- * <p>As in SPIKE, malformed JSON is therefore 400 even for an unauthorized caller, and an unauthorized caller gets 401
- * for an invalid path. Thread-safe.
+ * <p>As in Go SPIKE, malformed JSON is therefore 400 even for an unauthorized caller, and an unauthorized caller gets
+ * 401 for an invalid path. Thread-safe.
  */
 final class Pipeline {
 
@@ -36,17 +36,17 @@ final class Pipeline {
   private final Authenticator authenticator;
   private final Authorizer authorizer;
   private final Audit audit;
-  private final Supplier<LogState> view;
+  private final Supplier<LogState> logState;
   private final Router.ReadBarrier readBarrier;
   private final Supplier<Optional<Failure>> notReady;
 
   /** @param notReady why the node cannot serve data now */
-  Pipeline(Authenticator authenticator, Authorizer authorizer, Audit audit, Supplier<LogState> view,
+  Pipeline(Authenticator authenticator, Authorizer authorizer, Audit audit, Supplier<LogState> logState,
       Router.ReadBarrier readBarrier, Supplier<Optional<Failure>> notReady) {
     this.authenticator = authenticator;
     this.authorizer = authorizer;
     this.audit = audit;
-    this.view = view;
+    this.logState = logState;
     this.readBarrier = readBarrier;
     this.notReady = notReady;
   }
@@ -208,7 +208,7 @@ final class Pipeline {
       }
       throw e;
     }
-    Optional<Tenant> tenant = authorizer.tenant(permissions.access(), view.get());
+    Optional<Tenant> tenant = authorizer.tenant(permissions.access(), logState.get());
     if (tenant.isPresent()) {
       throttle.acquire(tenant.get());
     }
@@ -227,13 +227,13 @@ final class Pipeline {
   /** Catches up before denying, because the permission may have been granted through another node. */
   private Caller authorize(Permissions permissions, Instant deadline) throws Exception {
     try {
-      return permissions.authorize(view.get());
+      return permissions.authorize(logState.get());
     } catch (DeniedException e) {
       if (e.isPermanent()) {
         throw e;
       }
       readBarrier.await(deadline);
-      return permissions.authorize(view.get());
+      return permissions.authorize(logState.get());
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the native headers for read consistency and point-in-time reads. */
+/** Parses the main API's request headers for read consistency and point-in-time reads. */
 final class ReadHeaders {
 
   private ReadHeaders() {}

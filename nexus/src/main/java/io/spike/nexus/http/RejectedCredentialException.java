@@ -43,7 +43,7 @@ public final class RejectedCredentialException extends Exception {
     return new RejectedCredentialException(caller, requested, String.valueOf(getMessage()), response, recorded);
   }
 
-  /** Returns a copy that appears only in the audit stream, not in the log. */
+  /** Returns a copy that appears only in the audit stream on standard output, not in the replicated log. */
   public RejectedCredentialException unrecorded() {
     return new RejectedCredentialException(caller, resource, String.valueOf(getMessage()), response, false);
   }

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects facts about one request for the access record and the audit stream. Not thread-safe. */
+/**
+ * Collects what is audited about one request: for its access record, which goes to the replicated log, and for its line
+ * in the audit stream on standard output. Not thread-safe.
+ */
 final class RequestContext {
 
   private static final String FALLBACK_ACTION = "fallback";
@@ -109,7 +112,7 @@ final class RequestContext {
     return response.error() == null ? Integer.toString(response.status()) : response.error();
   }
 
-  /** The audit stream line for a response; uses SPIKE's wording if no operation matched. */
+  /** The audit stream line for a response; uses Go SPIKE's wording if no operation matched. */
   AuditLine auditLine(String node, HttpRequest in, String target, HttpResponse response) {
     boolean failed = response.status() >= MIN_ERROR_STATUS;
     String action = operation != null

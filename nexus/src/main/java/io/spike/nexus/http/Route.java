@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * failures. Only the {@link Pipeline} calls these functions; it adds authorization, auditing and error mapping.
  *
  * @param <Q> the request; closed at the end if it is {@link AutoCloseable}
- * @param resource what to authorize: a SPIKE path as sent, or a path that stands for the operation
+ * @param resource what to authorize: a secret's full path as sent, or a path that stands for the operation
+ * @param subject what the audit record names as the target of the request
  * @param validator returns a message naming the invalid field, or null; runs after authorization
  * @param handler calls a service and renders its result
  * @param failureRenderer renders the status, content type and body of a failure; null for the API's default

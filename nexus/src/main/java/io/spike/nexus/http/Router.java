@@ -45,7 +45,10 @@ public final class Router extends Handler.Abstract.NonBlocking {
   /** Catches this node up with the cluster. */
   @FunctionalInterface
   public interface ReadBarrier {
-    /** Returns once the view includes every write acknowledged by any node before this call; throws if that fails. */
+    /**
+     * Returns once this node's state includes every write acknowledged by any node before this call; throws if that
+     * fails.
+     */
     void await(Instant deadline) throws Exception;
   }
 

@@ -15,8 +15,8 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streamed request body, for a virtual thread. Reads block, but never past {@link #deadline} or for longer than {@link
- * #TIMEOUT}. Not thread-safe. Needs no closing.
+ * A streamed request body, for a virtual thread. Reads block, but never past {@link #deadline} or for longer than
+ * {@link #IDLE_TIMEOUT}. Not thread-safe. Needs no closing.
  */
 public final class StreamingBody extends BulkInputStream {
 

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the policy that allowed a recorded request. A record has the policy's name and version, which a policy of the system tenant
- * and one of the record's tenant may share. For one thread.
+ * Finds the policy that allowed a recorded request. A record has the policy's name and version, which a policy of the
+ * system tenant and one of the record's tenant may share. Not thread-safe.
  */
 public final class AllowingPolicyFinder {
 
@@ -68,8 +68,8 @@ public final class AllowingPolicyFinder {
     return store.history().asOf(sequence).policy(SYSTEM, system.name())
         .filter(policyAtTheTime -> policyAtTheTime.version() == system.version())
         .isPresent()
-        && Optional.ofNullable(store.state().tenants().get(tenant)).filter(head -> PastSetting
-            .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
+        && Optional.ofNullable(store.state().tenants().get(tenant)).filter(current -> PastSetting
+            .of(current, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
   }
 
   private Optional<PolicySet> singlePolicy(int tenant, IndexedRecord record) {

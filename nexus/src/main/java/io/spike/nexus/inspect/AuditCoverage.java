@@ -59,7 +59,7 @@ final class AuditCoverage {
   List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader, boolean needsDenialDetails) {
     LogState state = store.state();
     List<IndexedRecord> lostJournals = new ArrayList<>();
-    Map<Integer, IndexedRecord> missing = missingRecordGaps(filter, indexReader, lostJournals);
+    Map<Integer, IndexedRecord> missing = newestGapByTenant(filter, indexReader, lostJournals);
     List<AuditGap> gaps = new ArrayList<>();
     for (int number : affectedTenants(filter, state)) {
       Tenant tenant = state.tenants().get(number);
@@ -73,7 +73,7 @@ final class AuditCoverage {
         Stream.concat(Stream.ofNullable(missing.get(number)),
             lostJournals.stream().filter(lost -> mayAffect(lost, tenant)).limit(1))
             .max(Comparator.comparingLong(gap -> gap.position().time()))
-            .ifPresent(newest -> gaps.add(missingRecordGaps(number, newest)));
+            .ifPresent(newest -> gaps.add(missingRecordsGap(number, newest)));
       }
     }
     if (needsDenialDetails && selects(filter, RecordKind.DENIALS)) {
@@ -140,9 +140,9 @@ final class AuditCoverage {
   }
 
   private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter) {
-    RetentionState head = store.log().retention(tenant);
+    RetentionState retention = store.log().retention(tenant);
     long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category))
-        .mapToLong(head::removedUpTo).max()
+        .mapToLong(retention::removedUpTo).max()
         .orElse(0);
     return newest == 0 || !reachesBackTo(newest, filter)
         ? Optional.empty()
@@ -161,7 +161,7 @@ final class AuditCoverage {
    *
    * @param lostJournals receives the gaps that name no tenant, newest first
    */
-  private static Map<Integer, IndexedRecord> missingRecordGaps(AuditFilter filter, IndexReader indexReader,
+  private static Map<Integer, IndexedRecord> newestGapByTenant(AuditFilter filter, IndexReader indexReader,
       List<IndexedRecord> lostJournals) {
     Map<Integer, IndexedRecord> newest = new HashMap<>();
     indexReader.forEachGap(filter.since(), gap -> {
@@ -178,7 +178,10 @@ final class AuditCoverage {
     return newest;
   }
 
-  /** A tenant loses nothing with a journal if the node has committed records since the tenant's mode became strict. */
+  /**
+   * Whether the loss of a node's journal (its local buffer of audit records) may affect a tenant. It does not if the
+   * node has committed records since the tenant's recording mode became strict.
+   */
   private boolean mayAffect(IndexedRecord lostJournal, Tenant tenant) {
     long reported = lostJournal.position().sequence();
     if (tenant.firstSequence() > reported) {
@@ -189,7 +192,7 @@ final class AuditCoverage {
         || mode.setAtSequence() > LostJournal.parse(lostJournal.access().path()).orElseThrow().lastEntry();
   }
 
-  private AuditGap missingRecordGaps(int tenant, IndexedRecord newest) {
+  private AuditGap missingRecordsGap(int tenant, IndexedRecord newest) {
     String verb = LostJournal.parse(newest.access().path()).isPresent() ? " may be" : " are";
     return new AuditGap(AuditGap.RECORDS_MISSING, tenantName(tenant),
         "records of " + describe(tenant) + " from before " + Clocks.instant(newest.position().time())

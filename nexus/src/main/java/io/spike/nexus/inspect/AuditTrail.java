@@ -43,7 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs audit queries against the {@linkplain AuditIndex index}. A caller confined to a tenant sees only that tenant.
+ * Runs audit queries against this node's {@linkplain AuditIndex index} of the audit records in the event log. Results
+ * list their "gaps", the reasons why they may be incomplete. A caller confined to a tenant sees only that tenant.
  * Thread-safe.
  *
  * <p>A result includes every entry acknowledged before the query; while the index lags, the query fails as not ready.
@@ -80,7 +81,7 @@ public final class AuditTrail {
     T execute(IndexReader indexReader, ReadView view) throws Exception;
   }
 
-  /** Queries an index that is at least as current as the view. Rejects point-in-time requests. */
+  /** Queries an index that is at least as current as the state being read. Rejects point-in-time requests. */
   <T> Result<T> run(Call call, Query<T> query) throws Exception {
     if (call.mode().asOf() != null) {
       throw Failure.badRequest("this audit query supports only the current state; run it without " + Headers.AS_OF

@@ -98,7 +98,7 @@ public final class ChangeReport {
     };
   }
 
-  /** The subject of an entry. Blinded names would suffice, except that all members share one stream. */
+  /** What an entry changed. The hashed name in its header would suffice, except that all members share one. */
   private record Item(String subject, String tenant, String name) {}
 
   private final class PageBuilder {

@@ -76,14 +76,14 @@ public final class DenialExplainer {
     var access = denial.access();
     long sequence = denial.position().sequence();
     Optional<Permission> permission = Operation.permission(access.operation());
-    List<WhyAnswer.Near> near = new ArrayList<>();
+    List<WhyAnswer.Near> nearMisses = new ArrayList<>();
     WhyAnswer.@Nullable Lost lostPermission = null;
     boolean allowedNow = false;
     Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
         .flatMap(new AuditCoverage(store)::gapIfUnavailable);
     if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
       store.history().asOf(sequence).explain(access.actor(), access.path(), permission.get()).nearMisses().stream()
-          .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(near::add);
+          .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(nearMisses::add);
       lostPermission = store.policies().lastRevocation(access.actor(), access.path(), permission.get(), sequence)
           .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
       Principal caller = authorizer.principal(SpiffeId.parse(access.actor()));
@@ -94,7 +94,8 @@ public final class DenialExplainer {
     }
     return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
         access.path(),
-        access.policy(), access.count(), near, lostPermission, allowedNow, null, unavailableTenantGap.stream().toList(),
+        access.policy(), access.count(), nearMisses, lostPermission, allowedNow, null,
+        unavailableTenantGap.stream().toList(),
         access.login());
   }
 
@@ -105,9 +106,9 @@ public final class DenialExplainer {
             .equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
   }
 
-  private WhyAnswer.Near toNearMiss(Explanation.NearMiss near) {
-    var policy = near.policy();
-    return new WhyAnswer.Near(policy.name(), policy.version(), near.mismatch().description(),
+  private WhyAnswer.Near toNearMiss(Explanation.NearMiss nearMiss) {
+    var policy = nearMiss.policy();
+    return new WhyAnswer.Near(policy.name(), policy.version(), nearMiss.mismatch().description(),
         policy.text().spiffeIdPattern(), policy.text().pathPattern(), author(policy.sequence()),
         position(policy.sequence()));
   }

@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replays recorded accesses, including denied ones, against proposed policies. The change applies to the caller's
- * tenant if it is confined to one, and otherwise to the system tenant. Thread-safe.
+ * Replays recorded accesses, including denied ones, against proposed policies, to show who would gain or lose access.
+ * The change applies to the caller's tenant if it is confined to one, and otherwise to the system tenant. Thread-safe.
  */
 public final class PolicySimulation {
 
@@ -63,9 +63,10 @@ public final class PolicySimulation {
     return trail.run(call, (indexReader, view) -> {
       AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", "", "", "", "",
           AuditTrail.nanos(since), 0, 0, 0);
-      EffectCollector run = new EffectCollector(policiesAfterChange(call, change, view.state()));
-      IndexedRecord.Position last = indexReader.scan(filter, trail.decodeCursor(after), MAX_SCANNED_RECORDS, run::add);
-      return new SimulateAnswer(run.effects(), run.accesses, trail.encodeCursor(last), null,
+      EffectCollector collector = new EffectCollector(policiesAfterChange(call, change, view.state()));
+      IndexedRecord.Position last = indexReader.scan(filter, trail.decodeCursor(after), MAX_SCANNED_RECORDS,
+          collector::add);
+      return new SimulateAnswer(collector.effects(), collector.accesses, trail.encodeCursor(last), null,
           trail.gapsIncludingDenialDetails(filter, indexReader));
     });
   }

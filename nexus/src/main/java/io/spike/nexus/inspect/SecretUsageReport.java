@@ -271,8 +271,8 @@ public final class SecretUsageReport {
               boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
               position(policy)))
           .forEach(patterns::add));
-      // The patterns define who has access; the identities are only examples. So only unreadable policies make the
-      // result incomplete.
+      // The patterns define who has access; the identities are only those seen so far. So only unreadable
+      // policies make the result incomplete.
       return new WhoCanAnswer(allowedIdentities, patterns, null,
           new AuditCoverage(store).gapIfUnavailable(tenant).stream().toList());
     });
@@ -293,7 +293,7 @@ public final class SecretUsageReport {
 
   private long setting(int tenant, TenantSetting setting, long sequence) {
     return Optional.ofNullable(store.state().tenants().get(tenant))
-        .map(head -> PastSetting.of(head, setting, sequence, store.log()::requireEntry).value()).orElse(0L);
+        .map(current -> PastSetting.of(current, setting, sequence, store.log()::requireEntry).value()).orElse(0L);
   }
 
   /**

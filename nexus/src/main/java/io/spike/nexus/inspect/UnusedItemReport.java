@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Finds secrets that are not read and policies that allow no actual request. Thread-safe. */
+/**
+ * Finds, from the audit records, secrets that nobody has read and policies that have allowed no request since a given
+ * time. Thread-safe.
+ */
 public final class UnusedItemReport {
 
   /** Secrets scanned per response. */
@@ -63,8 +66,8 @@ public final class UnusedItemReport {
         .filter(Secret::isLive);
     long lastReadTime = indexReader.usesOf(path).stream().filter(use -> use.newestRecord().isRead())
         .mapToLong(use -> use.newestRecord().position().time()).max().orElse(0);
-    return secret.filter(head -> isUnused(head.updated(), lastReadTime, since))
-        .map(head -> new UnusedAnswer.Unused(path, Clocks.instant(head.updated()), instant(lastReadTime)));
+    return secret.filter(live -> isUnused(live.updated(), lastReadTime, since))
+        .map(live -> new UnusedAnswer.Unused(path, Clocks.instant(live.updated()), instant(lastReadTime)));
   }
 
   private List<UnusedAnswer.Unused> findUnusedPolicies(@Nullable Integer visibleTenant, IndexReader indexReader,

@@ -32,7 +32,7 @@ final class ValueExposureCheck {
   private final Set<String> ignoredKeys;
   private final byte[] salt = Crypto.random(Crypto.KEY_BYTES);
 
-  /** As in {@link io.spike.api.SecretUse}. */
+  /** Whether a version's values are still in use and, if another version has them, which one ({@code carried}). */
   record VersionExposure(State state, @Nullable Carried carried) {}
 
   /** The digests of a version's values, by top-level key. */
@@ -44,14 +44,14 @@ final class ValueExposureCheck {
     }
   }
 
-  /** @param ignoredKeys keys of served versions whose values do not count */
+  /** @param ignoredKeys keys of live versions whose values do not count */
   ValueExposureCheck(EventStore store, SecretUsageReport.ValueSplitter valueSplitter, Collection<String> ignoredKeys) {
     this.valueSplitter = valueSplitter;
     this.store = store;
     this.ignoredKeys = Set.copyOf(ignoredKeys);
   }
 
-  /** The current state of each of the {@code known} versions of the secret at a SPIKE path. */
+  /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
     Optional<Secret> secret = TenantPath.find(path)
         .flatMap(secretPath -> store.tenants().number(secretPath.tenant()).filter(store.keys()::isTenantLoaded)
@@ -60,9 +60,9 @@ final class ValueExposureCheck {
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
-      LiveVersions served = new LiveVersions(secret.get());
+      LiveVersions liveVersions = new LiveVersions(secret.get());
       VersionEntries.of(secret.get(), known, store.log()::requireEntry)
-          .forEach((version, entry) -> found.put(version, served.find(version, entry)));
+          .forEach((version, entry) -> found.put(version, liveVersions.find(version, entry)));
     }
     return found;
   }
@@ -88,25 +88,25 @@ final class ValueExposureCheck {
       Set<ByteBuffer> known = new HashSet<>();
       exposedDigests.get().byKey.values().forEach(known::addAll);
       Optional<VersionExposure> current = secret.live(0)
-          .flatMap(served -> findReusedValues(served, known, State.CURRENT));
+          .flatMap(live -> findReusedValues(live, known, State.CURRENT));
       if (current.isPresent() || secret.live(version).isPresent()) {
         return current.orElse(new VersionExposure(State.LIVE, null));
       }
       return secret.versions().reversed().stream().filter(Secret.Version::live)
-          .flatMap(served -> findReusedValues(served, known, State.LIVE).stream()).findFirst().orElse(GONE);
+          .flatMap(live -> findReusedValues(live, known, State.LIVE).stream()).findFirst().orElse(GONE);
     }
 
-    private Optional<VersionExposure> findReusedValues(Secret.Version served, Set<ByteBuffer> known, State state) {
-      Optional<ValueDigests> liveDigests = digests.computeIfAbsent(served.sequence(), ValueExposureCheck.this::digests);
+    private Optional<VersionExposure> findReusedValues(Secret.Version live, Set<ByteBuffer> known, State state) {
+      Optional<ValueDigests> liveDigests = digests.computeIfAbsent(live.sequence(), ValueExposureCheck.this::digests);
       if (liveDigests.isEmpty()) {
-        // Destroyed since the head was read.
+        // Destroyed since the secret was loaded.
         return Optional.of(assumeStillCurrent());
       }
       List<String> keys = liveDigests.get().keysWithAny(known).stream().filter(key -> !ignoredKeys.contains(key))
           .toList();
       return keys.isEmpty()
           ? Optional.empty()
-          : Optional.of(new VersionExposure(state, new Carried(served.number(), keys.size(), keys, false)));
+          : Optional.of(new VersionExposure(state, new Carried(live.number(), keys.size(), keys, false)));
     }
 
     private VersionExposure assumeStillCurrent() {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A SPIFFE ID in which whole segments are claims: {@code /ci/{repository_owner}/{repository|basename}}. A claim always
- * yields exactly one segment. Immutable.
+ * A template that maps a JWT to a SPIFFE ID by replacing whole segments with claims: {@code
+ * /ci/{repository_owner}/{repository|basename}}. A claim always yields exactly one segment. Immutable.
  */
 final class IdentityTemplate {
 

@@ -69,7 +69,7 @@ final class IssuerRoleBinding {
   boolean trustsUnverifiedEmail(Map<String, List<String>> issuerClaims) {
     Set<String> bound = Stream.concat(issuerClaims.keySet().stream(), role.boundClaims().keySet().stream())
         .map(JwtClaims::claimName).collect(Collectors.toSet());
-    // Claims rejects every value but true, so it is enough that the claim must be present.
+    // JwtClaims rejects every value but true, so it is enough that the claim must be present.
     return (template.uses("email") || bound.contains("email")) && !bound.contains("email_verified");
   }
 
@@ -118,7 +118,7 @@ final class IssuerRoleBinding {
   private @Nullable String privilegedError(String tenant) {
     if (!privileges.scope.map(Scope::tenant).orElse("").equals(tenant)
         || (tenant.isEmpty() ? privileges.scope.isPresent() : !privileges.roles.isEmpty())) {
-      // A tenant must be able to see, in its own issuers, everyone who can log in as its pilot.
+      // A tenant must be able to see, in its own issuers, everyone who can log in as its administrator ("pilot").
       return tenant.isEmpty()
           ? "only a tenant's own issuer can yield its pilots and auditors; create the issuer in that tenant"
           : "a tenant's issuer yields only IDs of that tenant";

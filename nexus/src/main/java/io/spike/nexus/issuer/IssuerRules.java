@@ -140,13 +140,13 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   @FunctionalInterface
   private interface Parser {
-    Object requireParseable(String text) throws IOException;
+    Object parse(String text) throws IOException;
   }
 
   private static void requireParseable(String field, String text, Parser parser) throws Failure {
     try {
       if (!text.isEmpty()) {
-        var _ = parser.requireParseable(text);
+        var _ = parser.parse(text);
       }
     } catch (IllegalArgumentException | IOException e) {
       throw Failure.badRequest(field + " is invalid: " + e.getMessage());

@@ -209,7 +209,7 @@ public final class Issuers {
     reader.catchUp(call.deadline());
     SortedSet<String> names = new TreeSet<>();
     for (String tenant : List.of(namespace, "")) {
-      // A tenant's pilot is authorized for the system's path too, which then stands for its own tenant.
+      // A tenant's administrator is authorized for the system tenant's path too, which then means its own tenant.
       if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
           && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""),
               store.state())) {
@@ -245,7 +245,7 @@ public final class Issuers {
     return number;
   }
 
-  /** A tenant's pilot or auditor need not name the tenant, and was not authorized for another one. */
+  /** A tenant's administrator or auditor need not name the tenant, and was not authorized for another one. */
   private static String tenantOf(Call call, String named) {
     return call.principal().scope().map(Scope::tenant).orElse(named);
   }

@@ -12,7 +12,7 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * Where an issuer publishes its keys. Fetching follows no redirects and sends no credentials.
+ * Where a JWT issuer publishes its signing keys. Fetching follows no redirects and sends no credentials.
  *
  * @param issuer the issuer that a discovery document must name
  */

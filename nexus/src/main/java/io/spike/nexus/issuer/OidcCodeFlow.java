@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The console's OAuth authorization code grant with PKCE. The node calls the provider, so that the page needs no other
- * origin. The browser keeps the state and the verifier, so any node can finish a login. Thread-safe.
+ * Signs users in to the web console, through the OAuth authorization code grant with PKCE. The node calls the provider,
+ * so that the page needs no other origin. The browser keeps the state and the verifier, so any node can finish a login.
+ * Thread-safe.
  */
 public final class OidcCodeFlow {
 

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * How far the provider of an issuer with a client ID is trusted with interactive logins. Whoever runs a provider can
- * forward its users to another one and collect their codes (RFC 9700, section 4.4), whatever name and client ID its
- * issuer has. Decided at each login from the current issuers, so it does not matter when or how they were stored.
+ * How far the OIDC provider behind a configured JWT issuer is trusted with interactive logins, which need a client ID.
+ * A system issuer is one that belongs to no tenant. Whoever runs a provider can forward its users to another one and
+ * collect their codes (RFC 9700, section 4.4), whatever name and client ID its issuer has. Decided at each login from
+ * the current issuers, so it does not matter when or how they were stored.
  */
 public enum ProviderTrust {
 
@@ -15,7 +16,7 @@ public enum ProviderTrust {
   TRUSTED,
   /** A superuser chose it for a tenant. Logins need a {@link io.spike.api.MixUpDefense}; the device flow has none. */
   UNTRUSTED,
-  /** A tenant's pilot could have chosen it, so nobody is sent there. */
+  /** A tenant's administrator could have chosen it, so nobody is sent there. */
   UNAPPROVED;
 
   /** What to do about an unapproved provider. */
@@ -44,7 +45,9 @@ public enum ProviderTrust {
         && one.caBundle().strip().equals(other.caBundle().strip());
   }
 
-  /** No version has let a pilot set a {@link KeyLocation}, which includes the provider's URL and CA. */
+  /**
+   * No version has let a tenant's administrator set a {@link KeyLocation}, which includes the provider's URL and CA.
+   */
   private static boolean isChosenBySuperuser(Issuer issuer) {
     return issuer.tenant().isEmpty() || KeyLocation.of(issuer).isPresent();
   }

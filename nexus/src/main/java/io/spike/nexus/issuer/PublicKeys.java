@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses signing keys. Errors are {@link IllegalArgumentException}s that never quote the input. */
+/**
+ * Parses the public signing keys of JWT issuers. Errors are {@link IllegalArgumentException}s that never quote the
+ * input.
+ */
 final class PublicKeys {
 
   private static final int MAX_KEYS = 100;

@@ -12,7 +12,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Caches an issuer's published keys, follows their rotation, and keeps them through an outage. Thread-safe. */
+/**
+ * Caches a JWT issuer's published signing keys, follows their rotation, and keeps them through an outage. Thread-safe.
+ */
 final class RemoteKeys implements KeySource {
 
   /** How long a key that the issuer has withdrawn is still accepted, as long as the issuer is reachable. */

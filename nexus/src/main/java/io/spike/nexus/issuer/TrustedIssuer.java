@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A stored issuer, ready to authenticate JWTs. Thread-safe. */
+/**
+ * An external JWT issuer that is trusted for login: verifies its JWTs and maps them to SPIFFE IDs through its roles.
+ * Thread-safe.
+ */
 public final class TrustedIssuer {
 
   private static final int MAX_SUBJECT_BYTES = 255;

@@ -13,9 +13,9 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 
 /**
- * Encrypts the audit record of a request and appends it to the local {@link Journal}, under the tenant concerned: the
- * one whose keys the cipher used, to which the caller is confined, whose policy allowed a listing, or that owns the
- * path. Thread-safe; no lock is held while a record is encrypted.
+ * Encrypts the audit record of a request and appends it to the local {@link Journal}, a write-ahead buffer for the
+ * replicated log, under the tenant concerned: the one whose keys the cipher used, to which the caller is confined,
+ * whose policy allowed a listing, or that owns the path. Thread-safe; no lock is held while a record is encrypted.
  */
 public final class AccessJournal implements Audit.AccessLog {
 

@@ -117,8 +117,8 @@ public final class Journal implements AutoCloseable {
   /**
    * Opens or creates the journal in {@code directory}.
    *
-   * @param lastCommittedRunId for a tenant, this node's latest start that has records in the log, or 0. Called once per tenant,
-   *     at its first record, when the node is up to date
+   * @param lastCommittedRunId for a tenant, the ID of this node's latest run that has records in the log, or 0. Called
+   *     once per tenant, at its first record, when the node is up to date
    */
   public static Journal open(Path directory, InstantSource clock, IntToLongFunction lastCommittedRunId)
       throws IOException {
@@ -169,7 +169,7 @@ public final class Journal implements AutoCloseable {
     List<PendingRecord> records = new ArrayList<>();
     long addedBytes = 0;
     for (PendingAppend each; (each = queue.poll()) != null;) {
-      // A clock that was set back must not put this start before one that the log knows.
+      // A clock that was set back must not put this run before one that the log knows.
       RecordCounter counter = countersByTenant.computeIfAbsent(each.tenant,
           number -> new RecordCounter(Math.max(runId, lastCommittedRunId.applyAsLong(number) + 1)));
       PendingRecord record = new PendingRecord(each.tenant, counter.runId, counter.lastNumber + 1, each.encrypted);
@@ -270,7 +270,7 @@ public final class Journal implements AutoCloseable {
     lock.lock();
     try {
       JournalFile oldest = files.peek();
-      return oldest == null ? Backlog.NONE : new Backlog(bytes, age(oldest.oldestRecordTime()));
+      return oldest == null ? Backlog.NONE : new Backlog(bytes, age(oldest.pendingSince()));
     } finally {
       lock.unlock();
     }

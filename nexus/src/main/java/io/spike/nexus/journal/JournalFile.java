@@ -14,9 +14,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One journal file: a sequence of records, {@code u32 length ‖ u32 CRC-32C ‖ u32 tenant ‖ u64 start ‖ u64 number ‖
- * encrypted record}, where the length and checksum cover the fields after them. Appending requires the journal's lock;
- * everything else is thread-safe.
+ * One file of the {@link Journal}, the local buffer of audit records that are not yet in the replicated log. It is a
+ * sequence of records, {@code u32 length ‖ u32 CRC-32C ‖ u32 tenant ‖ u64 run ID ‖ u64 number ‖ encrypted record},
+ * where the length and checksum cover the fields after them. Appending requires the journal's lock; everything else is
+ * thread-safe.
  */
 final class JournalFile {
 
@@ -25,7 +26,7 @@ final class JournalFile {
 
   private volatile int unreadableBytes;
   private final Path path;
-  private final Instant oldestRecordTime;
+  private final Instant pendingSince;
   /**
    * Null for a file from an earlier start, and once ended. Not a channel, which an interrupt would close for all
    * threads.
@@ -37,9 +38,9 @@ final class JournalFile {
   /** Whether there may be a partial write after {@link #bytes}. */
   private volatile boolean hasTornWrite;
 
-  private JournalFile(Path path, Instant oldestRecordTime, @Nullable RandomAccessFile out, long bytes) {
+  private JournalFile(Path path, Instant pendingSince, @Nullable RandomAccessFile out, long bytes) {
     this.path = path;
-    this.oldestRecordTime = oldestRecordTime;
+    this.pendingSince = pendingSince;
     this.out = out;
     this.bytes = bytes;
     this.directorySynced = out == null;
@@ -54,9 +55,9 @@ final class JournalFile {
     return new JournalFile(path, Files.getLastModifiedTime(path).toInstant(), null, Files.size(path));
   }
 
-  /** The time of its first record; for a file from an earlier start, of its last. */
-  Instant oldestRecordTime() {
-    return oldestRecordTime;
+  /** When the file was created; for a file from an earlier process start, when it was last written. */
+  Instant pendingSince() {
+    return pendingSince;
   }
 
   long bytes() {

@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * At startup, writes a gap record to the audit log if {@link JournalMarkers} shows that buffered audit records may have
- * been lost.
+ * At startup, writes a gap record to the audit log if {@link JournalMarkers} shows that audit records in this node's
+ * journal, its local buffer for the replicated log, may have been lost.
  */
 public record JournalLossCheck(JournalMarkers markers, EventStore store, LogWriter.CatchUp catchUp, String node)
     implements

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Uses marker files to detect at startup that the local audit journal may have lost records, after a machine crash or a
- * replaced disk. Record numbers cannot show this, because the lost records are the last of their run. A marker stays on
- * disk until the loss is reported.
+ * Uses marker files to detect at startup that the journal (this node's on-disk buffer of audit records) may have lost
+ * records, after a machine crash or a replaced disk. Record numbers cannot show this, because the lost records are the
+ * last of their process run. A marker stays on disk until the loss is reported.
  */
 public final class JournalMarkers implements AutoCloseable {
 

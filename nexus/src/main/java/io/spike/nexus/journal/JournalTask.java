@@ -36,9 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves audit records from the local journal into the replicated log: within a second of their arrival, when the node
- * closes, and after a crash as soon as the node is unsealed. The log tracks which records it has, so this task keeps no
- * state and need not know the outcome of an attempt. Runs from construction to {@link #close()}.
+ * Moves audit records from the journal, this node's on-disk write-ahead buffer, into the replicated log: within a
+ * second of their arrival, when the node closes, and after a crash as soon as the node is unsealed. The log tracks
+ * which records it has, so this task keeps no state and need not know the outcome of an attempt. Runs from construction
+ * to {@link #close()}.
  *
  * <p>A problem with one tenant's records does not block other tenants. If the log can never accept records, it notes
  * that they are missing.
@@ -69,7 +70,7 @@ public final class JournalTask implements AutoCloseable {
   /** Null once it has succeeded. Guarded by {@link #submitLock}. */
   private @Nullable Preparation preparation;
 
-  /** Work that must see the log before it has any record of this start. Repeated until it succeeds. */
+  /** Work that must see the log before it has any record of this process run. Repeated until it succeeds. */
   @FunctionalInterface
   public interface Preparation {
     void run(JournalTask task, Instant deadline) throws Exception;
@@ -223,8 +224,8 @@ public final class JournalTask implements AutoCloseable {
   }
 
   /**
-   * Drops records of one tenant and start. Later record numbers would show the gap, but there may be none, so the loss
-   * is also recorded in the system tenant.
+   * Drops records of one tenant and process run. Later record numbers would show the gap, but there may be none, so the
+   * loss is also recorded in the system tenant.
    */
   private void drop(List<PendingRecord> records, String reason) throws Failure {
     if (records.isEmpty()) {
@@ -261,9 +262,9 @@ public final class JournalTask implements AutoCloseable {
     if (next == records.size()) {
       return next;
     }
-    AccessRecordProgress head = store.log().accessRecordProgress(records.get(next).tenant(), node);
+    AccessRecordProgress progress = store.log().accessRecordProgress(records.get(next).tenant(), node);
     int pending = next;
-    while (pending < records.size() && head.covers(records.get(pending).runId(), records.get(pending).number())) {
+    while (pending < records.size() && progress.covers(records.get(pending).runId(), records.get(pending).number())) {
       pending++;
     }
     return pending;

@@ -1,10 +1,10 @@
 package io.spike.nexus.journal;
 
 /**
- * An audit record in the local journal that is not yet committed to the replicated log.
+ * An audit record in this node's on-disk buffer (the {@link Journal}) that is not yet committed to the replicated log.
  *
- * @param runId identifies the process start that served the request
- * @param number its number within that start and tenant, from 1
+ * @param runId identifies the process run that served the request
+ * @param number its number within that run and tenant, from 1
  * @param encrypted not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -5,7 +5,7 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.util.Locale;
 
-/** How a tenant's access records are written to the log. */
+/** How a tenant's access records (the audit records of allowed requests) are written to the replicated log. */
 public enum RecordingMode {
   /**
    * One record per response, but beyond ten identical ones in about a second, the rest become one record with a count

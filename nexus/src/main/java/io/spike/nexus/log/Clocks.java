@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Conversions for log time: nanoseconds since 1970-01-01T00:00:00Z. */
+/** Conversions for log time, the timestamp of event log entries: nanoseconds since 1970-01-01T00:00:00Z. */
 public final class Clocks {
 
   private static final long MAX_LEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -23,8 +23,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves reads at their requested consistency. Each is authorized and served under the same permissions, so new data is
- * never returned under old permissions. Thread-safe.
+ * Serves reads of the replicated store at their requested consistency: linearizable, at least a given log position, or
+ * local. A view is the snapshot of the applied log state that a read uses. Each read is authorized and served under the
+ * same permissions, so new data is never returned under old permissions. Thread-safe.
  */
 public final class LogReader {
 
@@ -70,7 +71,7 @@ public final class LogReader {
       case Consistency.Local _ -> {
       }
     }
-    // Reads use the latest heads, so retry if permissions changed meanwhile.
+    // Reads use the latest stored records, so retry if permissions changed meanwhile.
     while (true) {
       LogState state = store.state();
       call.permissions().authorize(state);

@@ -19,8 +19,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Rejects writes that exceed {@link MetadataLimits}. The check runs before the log, so a node serializes the metadata
- * writes of a tenant with limits; otherwise concurrent writes could all claim the same free space. Thread-safe.
+ * Rejects writes that exceed {@link MetadataLimits}. The check runs before the write is proposed to Raft, so a node
+ * serializes the metadata writes of a tenant with limits; otherwise concurrent writes could all claim the same free
+ * space. Thread-safe.
  */
 final class MetadataQuota {
 

@@ -59,12 +59,12 @@ public final class ReadView {
         : past.version(tenant, path, number);
   }
 
-  /** The SPIKE paths of all secrets that begin with {@code prefix}, in order. */
+  /** The full paths of all secrets that begin with {@code prefix}, in order. */
   public List<String> paths(String prefix) {
     return past == null ? store.secrets().paths(prefix, state) : past.paths(prefix);
   }
 
-  /** The first SPIKE path that begins with {@code prefix} and is not before {@code from}. */
+  /** The first full path that begins with {@code prefix} and is not before {@code from}. */
   public Optional<String> firstPath(String prefix, String from) {
     return past == null ? store.secrets().firstPath(prefix, from, state) : past.firstPath(prefix, from);
   }

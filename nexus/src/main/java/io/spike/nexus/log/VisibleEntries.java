@@ -53,7 +53,10 @@ public final class VisibleEntries {
         || entry.event() instanceof TenantEvent.TenantChanged changed && changed.tenant() == tenant;
   }
 
-  /** Its creation, key rotations and the like, which its auditor's queries find. The facts of each begin with its number. */
+  /**
+   * The tenant's creation, key rotations and the like, which its auditor's queries find. The encoded data of each
+   * begins with the tenant's number.
+   */
   private static boolean isEventAboutTenant(int tenant, Entry entry) {
     return entry.event() instanceof TenantEvent event && ByteBuffer.wrap(event.encodeData()).getInt() == tenant;
   }
@@ -61,6 +64,6 @@ public final class VisibleEntries {
   private static boolean isInScope(Scope scope, Entry entry, EventStore store) {
     return entry.header().kind().subject() == Subject.SECRET
         && store.history().descriptor(entry.header().sequence())
-            .filter(opened -> scope.covers("tenants/" + scope.tenant() + "/" + opened.path())).isPresent();
+            .filter(descriptor -> scope.covers("tenants/" + scope.tenant() + "/" + descriptor.path())).isPresent();
   }
 }

@@ -30,7 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Metrics for the node's serving state, progress and Keepers, read from memory. Thread-safe. */
+/**
+ * Prometheus metrics for the node's seal state, Raft progress, audit backlog and the Keepers (servers that each hold
+ * one root key shard), read from memory. Thread-safe.
+ */
 final class StateMetrics implements MultiCollector {
 
   private static final double NANOS_PER_SECOND = 1e9;

@@ -44,13 +44,14 @@ final class TenantMetrics implements MultiCollector {
     this.nameOf = nameOf;
   }
 
-  private record TenantFillLevel(String name, Tenant tenant, Usage use) {
+  private record TenantFillLevel(String name, Tenant tenant, Usage usage) {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double usedRatio() {
       return DoubleStream
-          .of(ratioOf(use.bytes(), TenantSetting.MAX_BYTES), ratioOf(use.secrets(), TenantSetting.MAX_SECRETS),
-              ratioOf(use.versions(), TenantSetting.MAX_VERSIONS), ratioOf(use.policies(), TenantSetting.MAX_POLICIES))
+          .of(ratioOf(usage.bytes(), TenantSetting.MAX_BYTES), ratioOf(usage.secrets(), TenantSetting.MAX_SECRETS),
+              ratioOf(usage.versions(), TenantSetting.MAX_VERSIONS),
+              ratioOf(usage.policies(), TenantSetting.MAX_POLICIES))
           .max()
           .orElse(0);
     }
@@ -70,24 +71,24 @@ final class TenantMetrics implements MultiCollector {
                 + "at the limit, 0 without limits.",
             fullest, TenantFillLevel::usedRatio),
         gauge("spike_tenant_bytes", "Encrypted size of a tenant's secret versions.", fullest,
-            usage -> usage.use.bytes()),
+            level -> level.usage.bytes()),
         gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.",
             withLimit(fullest,
                 TenantSetting.MAX_BYTES),
-            usage -> usage.tenant.settings().get(TenantSetting.MAX_BYTES)),
+            level -> level.tenant.settings().get(TenantSetting.MAX_BYTES)),
         gauge("spike_tenant_secrets", "Number of a tenant's secrets that have a value.", fullest,
-            usage -> usage.use.secrets()),
+            level -> level.usage.secrets()),
         gauge("spike_tenant_limit_secrets", "Limit on the number of a tenant's secrets.",
             withLimit(fullest,
                 TenantSetting.MAX_SECRETS),
-            usage -> usage.tenant.settings().get(TenantSetting.MAX_SECRETS)));
+            level -> level.tenant.settings().get(TenantSetting.MAX_SECRETS)));
   }
 
   private List<TenantFillLevel> fullestTenants() {
     try {
       return tenants.get().stream()
           .filter(tenant -> tenant.number() != SYSTEM && tenant.state() != Tenant.State.ERASED)
-          .flatMap(this::usage).sorted(Comparator.comparingDouble(TenantFillLevel::usedRatio).reversed())
+          .flatMap(this::fillLevel).sorted(Comparator.comparingDouble(TenantFillLevel::usedRatio).reversed())
           .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
       // No names are available while sealed or while the store is replaced; still report the other metrics.
@@ -95,20 +96,20 @@ final class TenantMetrics implements MultiCollector {
     }
   }
 
-  private Stream<TenantFillLevel> usage(Tenant tenant) {
+  private Stream<TenantFillLevel> fillLevel(Tenant tenant) {
     return nameOf.apply(tenant.number()).map(name -> new TenantFillLevel(name, tenant, usageOf.apply(tenant.number())))
         .stream();
   }
 
   private static List<TenantFillLevel> withLimit(List<TenantFillLevel> all, TenantSetting limit) {
-    return all.stream().filter(usage -> usage.tenant.settings().get(limit) != 0).toList();
+    return all.stream().filter(level -> level.tenant.settings().get(limit) != 0).toList();
   }
 
   private static GaugeSnapshot gauge(String name, String help, List<TenantFillLevel> levels,
       ToDoubleFunction<TenantFillLevel> value) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    levels.forEach(usage -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", usage.name))
-        .value(value.applyAsDouble(usage)).build()));
+    levels.forEach(level -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", level.name))
+        .value(value.applyAsDouble(level)).build()));
     return gauge.build();
   }
 }

@@ -20,7 +20,7 @@ public final class MountRules {
   static final int MAX_PATH_LENGTH = 128;
   static final int MAX_FOLDER_BYTES = 256;
 
-  /** The first segments of the native API's routes, which take precedence over the Vault API. */
+  /** The first segments of the main API's routes, which take precedence over the Vault API. */
   private static final Set<String> NATIVE_API_SEGMENTS = Set.of("acl", "audit", "bootstrap", "cipher", "cluster",
       "keys", "operator",
       "secrets", "store", "tenants", "watch");

@@ -46,8 +46,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Exports a tenant as of one point in time, in chunks encrypted for another cluster. Plaintext exists only in this
- * node's memory, a little at a time. Thread-safe.
+ * Exports a tenant's secrets, policies and history (its log entries, with proofs) as of one point in time, in chunks
+ * encrypted for another cluster. Plaintext exists only in this node's memory, a little at a time. Thread-safe.
  */
 public final class TenantExport {
 
@@ -150,7 +150,7 @@ public final class TenantExport {
    *
    * @param sequence the entry as of which all chunks are taken
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
-   * @param name the SPIKE path or policy reached; empty for none
+   * @param name the secret's full path or the policy's name reached; empty for none
    */
   private record Cursor(byte[] exportId, long chunkNumber, long sequence, Stage stage, long version, String name) {
 

@@ -63,8 +63,8 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * Imports a tenant from another cluster, chunk by chunk. Existing data is never changed, so any chunk can be repeated,
- * and an interrupted import is resumed by starting over. Thread-safe.
+ * Imports a tenant from another cluster's export file, chunk by chunk. Existing data is never changed, so any chunk can
+ * be repeated, and an interrupted import is resumed by starting over. Thread-safe.
  */
 public final class TenantImport {
 
@@ -77,7 +77,7 @@ public final class TenantImport {
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
-  private final SecretImport versions;
+  private final SecretImport secretImport;
   private final Policies policies;
   private final TenantLifecycle tenants;
   private final Predicate<byte[]> isValidValuesJson;
@@ -87,13 +87,14 @@ public final class TenantImport {
    * @param isValidValuesJson whether bytes are values of a secret in their stored form
    * @param isTrustedDomain whether this node has the bundle of a trust domain
    */
-  public TenantImport(EventStore store, LogReader reader, LogWriter writer, SecretImport versions, Policies policies,
+  public TenantImport(EventStore store, LogReader reader, LogWriter writer, SecretImport secretImport,
+      Policies policies,
       TenantLifecycle tenants, Predicate<byte[]> isValidValuesJson, Predicate<String> isTrustedDomain) {
     this.isTrustedDomain = isTrustedDomain;
     this.store = store;
     this.reader = reader;
     this.writer = writer;
-    this.versions = versions;
+    this.secretImport = secretImport;
     this.policies = policies;
     this.tenants = tenants;
     this.isValidValuesJson = isValidValuesJson;
@@ -119,7 +120,7 @@ public final class TenantImport {
   /**
    * Imports one chunk.
    *
-   * @param logKey the key that must have signed it; empty for any
+   * @param logKey the source cluster's public log key, which must have signed it; empty for any
    * @param dryRun whether to report what would be done without changing anything
    */
   public Result<ChunkResult> importChunk(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
@@ -288,10 +289,10 @@ public final class TenantImport {
               + origin.logKey().substring(0, origin.logKey().indexOf('+'))
               + (version.author().isEmpty() ? "" : ", by " + version.author()));
       if (dryRun || tenant.isEmpty()) {
-        return tenant.isEmpty() || !versions.isImported(tenant.get(), imported);
+        return tenant.isEmpty() || !secretImport.isImported(tenant.get(), imported);
       }
       try {
-        Result<Boolean> result = versions.importVersion(call, stepRequestId(fullPath + "/" + version.number()),
+        Result<Boolean> result = secretImport.importVersion(call, stepRequestId(fullPath + "/" + version.number()),
             tenant.get(),
             imported);
         lastWritePosition = result.position();

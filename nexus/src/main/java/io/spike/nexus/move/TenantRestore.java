@@ -161,25 +161,25 @@ public final class TenantRestore {
       this.targetMetadata = metadata.asOf(target, to);
     }
 
-    /** The change to the secret at a SPIKE path; empty if readers already see the earlier state. */
+    /** The change to the secret at a full path; empty if readers already see the earlier state. */
     Optional<Change> restoreSecret(String fullPath) throws Exception {
       String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
-      Secret head = Objects.requireNonNull(state.stored());
-      Optional<Secret.Version> currentVersion = head.live(0).filter(version -> state.describe(version).isReadable());
+      Secret stored = Objects.requireNonNull(state.stored());
+      Optional<Secret.Version> currentVersion = stored.live(0).filter(version -> state.describe(version).isReadable());
       Optional<Secret.Version> targetVersion = target.version(tenant, path, 0)
           .filter(version -> targetMetadata.secretWithoutVersions(tenant, path).describe(version).isReadable());
       if (currentVersion.map(Secret.Version::number).equals(targetVersion.map(Secret.Version::number))) {
         return Optional.empty();
       }
       if (targetVersion.isEmpty()) {
-        return Optional.of(apply(fullPath, head, currentVersion, targetVersion, delete(path, head)));
+        return Optional.of(apply(fullPath, stored, currentVersion, targetVersion, delete(path, stored)));
       }
       Optional<byte[]> value = store.secrets().value(targetVersion.get());
       try {
         if (value.isEmpty()) {
           return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.LOST, 0,
-              removalReason(head, targetVersion.get())));
+              removalReason(stored, targetVersion.get())));
         }
         if (hasValue(currentVersion, value.get())) {
           return Optional.empty();
@@ -188,18 +188,18 @@ public final class TenantRestore {
         return targetAttributes.type() == SecretType.WORKLOAD && !targetAttributes.hasConsumerOf(state.attributes())
             ? Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
                 "its values were for a workload that it is no longer bound to"))
-            : Optional.of(apply(fullPath, head, currentVersion, targetVersion, Mutation.withReason(reason, path,
-                state.writeCommand(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
+            : Optional.of(apply(fullPath, stored, currentVersion, targetVersion, Mutation.withReason(reason, path,
+                state.writeCommand(OptionalLong.of(stored.current()), stored.maxVersions()), value.get())));
       } finally {
         value.ifPresent(Crypto::wipe);
       }
     }
 
     /** Deletes all live versions; otherwise readers would get the previous one. */
-    private Mutation delete(String path, Secret head) {
-      List<Long> live = head.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
+    private Mutation delete(String path, Secret stored) {
+      List<Long> live = stored.versions().stream().filter(Secret.Version::live).map(Secret.Version::number).toList();
       return Mutation.withReason(reason, path,
-          new SecretCommand.IfCurrent(head.current(), new SecretCommand.DeleteVersions(live)));
+          new SecretCommand.IfCurrent(stored.current(), new SecretCommand.DeleteVersions(live)));
     }
 
     private boolean hasValue(Optional<Secret.Version> currentVersion, byte[] expected) {
@@ -211,12 +211,12 @@ public final class TenantRestore {
       }
     }
 
-    private Change apply(String fullPath, Secret head, Optional<Secret.Version> currentVersion,
+    private Change apply(String fullPath, Secret stored, Optional<Secret.Version> currentVersion,
         Optional<Secret.Version> targetVersion,
         Mutation mutation)
         throws Exception {
       Becomes action = targetVersion.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
-      if (concurrencyBaseline.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head
+      if (concurrencyBaseline.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != stored
           .current()) {
         return conflict(fullPath, currentVersion, targetVersion);
       }
@@ -246,8 +246,8 @@ public final class TenantRestore {
     }
 
     /** Looks for the entry after the restore point that removed the value. */
-    private String removalReason(Secret head, Secret.Version version) {
-      for (long at = head.lastSequence(); at > target.sequence();) {
+    private String removalReason(Secret stored, Secret.Version version) {
+      for (long at = stored.lastSequence(); at > target.sequence();) {
         var entry = store.log().requireEntry(at);
         Header header = entry.header();
         if (entry.event() instanceof SecretEvent.ValuesRemoved removed

@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A submitted policy, not yet validated. */
+/** An access policy as submitted, not yet validated. */
 public record PolicyDraft(String name, String spiffeIdPattern, String pathPattern, List<String> permissions) {
 
   public static final String PERMISSIONS = Arrays.stream(Permission.values()).map(Permission::wireName)
       .collect(Collectors.joining(", "));
 
   /**
-   * Validates the policy against SPIKE's rules and limits on the compiled RE2 patterns.
+   * Validates the policy against Go SPIKE's rules and limits on the compiled RE2 patterns.
    *
-   * @return null if valid; otherwise a message with the field's SPIKE name and the limit
+   * @return null if valid; otherwise a message with the field's JSON name and the limit
    */
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),

@@ -43,7 +43,7 @@ public final class LogProofs {
     this.prover = new Prover(store);
   }
 
-  /** The newest signed head of the log. */
+  /** The newest signed tree head of the log. */
   public Result<String> checkpoint() throws Failure {
     LogState state = store.state();
     String checkpoint = store.log().checkpointState().checkpoint();
@@ -105,7 +105,8 @@ public final class LogProofs {
   }
 
   /**
-   * Proves all entries of a span. A caller confined to a tenant can prove only a span of that tenant's entries.
+   * Proves all entries of a span, a range of consecutive entries. A caller confined to a tenant can prove only a span
+   * of that tenant's entries.
    *
    * @param first the first sequence number, from 1
    * @param last the last sequence number, at least {@code first}

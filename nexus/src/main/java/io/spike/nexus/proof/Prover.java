@@ -73,11 +73,11 @@ public final class Prover {
    * @throws IllegalArgumentException if there is no such entry, or no checkpoint covers it
    */
   public AuditBundle prove(long sequence) {
-    CheckpointState head = store.log().checkpointState();
+    CheckpointState latest = store.log().checkpointState();
     byte[] stored = store.log().entryBytes(sequence)
         .orElseThrow(() -> new IllegalArgumentException("there is no entry " + sequence));
     Cluster cluster = store.state().cluster();
-    if (cluster == null || head.treeSize() < sequence) {
+    if (cluster == null || latest.treeSize() < sequence) {
       throw new IllegalArgumentException("no checkpoint covers entry " + sequence);
     }
     Header header = EntryCodec.decode(stored).header();
@@ -85,7 +85,8 @@ public final class Prover {
     List<OpenedPart> parts = descriptor
         .map(d -> List.of(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content()))).orElse(List.of());
     return new AuditBundle(AuditBundle.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), sequence, stored, store.log().tree().inclusionProof(sequence - 1, head.treeSize()), parts,
+        latest.checkpoint(), sequence, stored,
+        store.log().tree().inclusionProof(sequence - 1, latest.treeSize()), parts,
         toAuditRecord(header, descriptor));
   }
 
@@ -105,13 +106,13 @@ public final class Prover {
    * @param to 0 for the checkpoint's size
    */
   public Optional<ConsistencyProof> proveConsistency(long size, long to) {
-    CheckpointState head = store.log().checkpointState();
-    if (head.checkpoint().isEmpty()) {
+    CheckpointState latest = store.log().checkpointState();
+    if (latest.checkpoint().isEmpty()) {
       return Optional.empty();
     }
-    long newer = to == 0 ? head.treeSize() : to;
+    long newer = to == 0 ? latest.treeSize() : to;
     List<byte[]> hashes = size < newer ? store.log().tree().consistencyProof(size, newer) : List.of();
-    return Optional.of(new ConsistencyProof(head.checkpoint(), hashes));
+    return Optional.of(new ConsistencyProof(latest.checkpoint(), hashes));
   }
 
   /**
@@ -122,7 +123,7 @@ public final class Prover {
    * @throws SealedException if another tenant's keys have not arrived yet
    */
   public AuditSpan proveSpan(long first, long last, SortedSet<Long> support) {
-    CheckpointState head = store.log().checkpointState();
+    CheckpointState latest = store.log().checkpointState();
     Cluster cluster = store.state().requireCluster();
     List<AuditSpan.Entry> entries = new ArrayList<>();
     SortedSet<Long> leaves = new TreeSet<>();
@@ -131,12 +132,12 @@ public final class Prover {
       leaves.add(at - 1);
     }
     List<AuditSpan.Support> supportProofs = support.stream().map(at -> new AuditSpan.Support(storedBytes(at),
-        store.log().tree().inclusionProof(at - 1, head.treeSize()),
+        store.log().tree().inclusionProof(at - 1, latest.treeSize()),
         discloseEntry(store.log().requireEntry(at), false).parts()))
         .toList();
     return new AuditSpan(supportProofs.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
         LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), first, store.log().tree().multiProof(leaves, head.treeSize()), entries, supportProofs);
+        latest.checkpoint(), first, store.log().tree().multiProof(leaves, latest.treeSize()), entries, supportProofs);
   }
 
   /** The entries outside of a span that a verifier needs: those that name its tenants, and those that removed its records. */
@@ -176,7 +177,7 @@ public final class Prover {
    * Proves one page of the entries of and about a tenant, starting at {@code first}; the page says where it ends. The
    * store and the tenant must be unsealed.
    *
-   * @param checkpoint a signed head
+   * @param checkpoint a signed tree head
    * @param size its size, at least {@code first}
    * @param max the maximum log entries to scan, so that a request for a quiet tenant stays short
    */

@@ -34,13 +34,13 @@ public final class BootstrapVerifier {
   private static final Duration DISTRIBUTION_TIMEOUT = Duration.ofSeconds(3);
 
   private final EventStore store;
-  private final ClusterInitializer initialization;
+  private final ClusterInitializer initializer;
   private final UnsealLoop unsealing;
   private final String nodeSpiffeId;
 
   /**
    * @param collector still owned by the caller
-   * @param threshold the threshold k of the share set created at initialization
+   * @param threshold the Shamir threshold k of the share set created at initialization
    * @param shares its number of shares, n
    * @param nodeSpiffeId this node's SPIFFE ID
    */
@@ -48,7 +48,7 @@ public final class BootstrapVerifier {
       UnsealLoop unsealing,
       int threshold, int shares, String nodeSpiffeId) {
     this.store = store;
-    this.initialization = new ClusterInitializer(store, raft, reader, collector, threshold, shares);
+    this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares);
     this.unsealing = unsealing;
     this.nodeSpiffeId = nodeSpiffeId;
   }
@@ -68,7 +68,7 @@ public final class BootstrapVerifier {
   public Result<String> verify(Call call, byte[] encrypted) throws Exception {
     if (store.state().cluster() == null) {
       Caller caller = new Caller(nodeSpiffeId, "verify call of " + call.principal(), "");
-      initialization.initialize(candidate -> tryDecrypt(candidate, encrypted).isPresent(), caller, call.deadline());
+      initializer.initialize(candidate -> tryDecrypt(candidate, encrypted).isPresent(), caller, call.deadline());
     }
     awaitDistributed(Instant.now().plus(DISTRIBUTION_TIMEOUT));
     if (!store.unsealing().isUnsealed()) {

@@ -58,10 +58,10 @@ final class ClusterInitializer {
   }
 
   /**
-   * Returns once the cluster is initialized in this node's view, by this call or another.
+   * Returns once the cluster is initialized in this node's state, by this call or another.
    *
    * @param isCallersKey tests whether a candidate is the key that the caller knows
-   * @param caller this node, with the reason
+   * @param caller the actor for the log entry: this node's ID, with a note on what triggered the initialization
    * @throws Failure if the Keepers' shards yield no such key
    */
   void initialize(Predicate<SecretBytes> isCallersKey, Caller caller, Instant deadline) throws Exception {

@@ -24,8 +24,8 @@ sealed interface KeyPeerRequest {
       long timeoutMillis) implements KeyPeerRequest {}
 
   /**
-   * The root key for a sealed node, to use once its view includes {@code sequence}. The response is one byte, 1 if it
-   * is unsealed.
+   * The root key for a sealed node, to use once it has applied the log entry {@code sequence}. The response is one
+   * byte, 1 if it is unsealed.
    */
   record InstallKey(long sequence, SecretBytes key) implements KeyPeerRequest {}
 

@@ -13,8 +13,8 @@ import io.spike.store.proposal.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rotates keys on request. Each call returns once the new key is current; the remaining work continues in the
- * background. Thread-safe.
+ * Rotates the root key, a tenant's data key or its cipher key on an operator's request. An epoch is a key's generation
+ * number. Each call returns once the new key is current; the remaining work continues in the background. Thread-safe.
  */
 public final class KeyRotations {
 

@@ -116,17 +116,17 @@ public final class LeaderKeyTask implements AutoCloseable {
     if (rootRotations.reshareIfKeepersChanged(cluster)) {
       return TICK;
     }
-    ShardReconciler now = reconcilerFor(cluster);
+    ShardReconciler activeReconciler = reconcilerFor(cluster);
     if (cluster.shardsDistributed()) {
       tenantRotations.step();
     }
     if (ReconcilerKey.of(cluster).distributed()) {
-      now.start();
+      activeReconciler.start();
       rootRotations.step(cluster);
       return TICK;
     }
     // Push even correct shards: a Keeper that got its shard from Nexus rejects a forced bootstrap.
-    if (!now.distribute()) {
+    if (!activeReconciler.distribute()) {
       return DISTRIBUTION_RETRY;
     }
     recordDistributed(cluster.rootEpoch());

@@ -32,19 +32,19 @@ public final class RecoveryShards {
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
-  private final RootKeyRestorer restoration;
+  private final RootKeyRestorer restorer;
   private final int maxIndex;
 
   /**
-   * @param restoration still owned by the caller
+   * @param restorer still owned by the caller
    * @param maxIndex the largest accepted shard index, at most 65535
    */
-  public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restoration,
+  public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restorer,
       int maxIndex) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
-    this.restoration = restoration;
+    this.restorer = restorer;
     this.maxIndex = maxIndex;
   }
 
@@ -108,7 +108,7 @@ public final class RecoveryShards {
     reader.catchUp(call.deadline());
     Caller caller = call.permissions().authorize(store.state());
     try (SecretBytes shard = SecretBytes.copyOf(shardBytes)) {
-      ShardReceipt receipt = restoration.submit(0, caller, index, shard, call.deadline());
+      ShardReceipt receipt = restorer.submit(0, caller, index, shard, call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());
         case REFUSED -> throw Failure.badRequest(receipt.message());

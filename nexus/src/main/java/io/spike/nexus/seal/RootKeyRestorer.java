@@ -30,9 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the root key from recovery shards. Any node accepts a shard; the leader, sealed or not, collects them. Each
- * shard is verified against its commitment, and the key against the key-check value. The restore is then logged, the
- * key is passed to nodes that lack it, and the leader sends every Keeper its shard.
+ * Restores the root key from recovery shards, the Shamir shards that operators keep in case the Keepers (the servers
+ * that normally hold them) lose theirs. Any node accepts a shard; the leader, sealed or not, collects them. Each shard
+ * is verified against its commitment (a stored hash), and the key against the key-check value. The restore is then
+ * logged, the key is passed to nodes that lack it, and the leader sends every Keeper its shard.
  *
  * <p>Shards stay in the leader's memory only for its term; a new leader starts over and reports that. A cluster that
  * has its root key accepts no shards. Thread-safe; processes one shard at a time.

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes the root key from the node that restored it to sealed nodes, over the peer stream, where both sides
- * authenticate as Nexus nodes of this cluster. The receiver verifies the key-check value. Thread-safe.
+ * Passes the root key from the node that restored it to sealed nodes, over the connection between peers, where both
+ * sides authenticate as Nexus nodes of this cluster. The receiver verifies the key-check value. Thread-safe.
  */
 final class RootKeyTransfer {
 

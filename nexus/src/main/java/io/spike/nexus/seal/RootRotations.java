@@ -70,7 +70,7 @@ public final class RootRotations {
   }
 
   /**
-   * Starts a rotation; returns once the new root key is current in this node's view.
+   * Starts a rotation; returns once the new root key is current in this node's state.
    *
    * @param dropsOldRecovery whether to discard the old key even though no recovery shards of the new one have been
    *     retrieved

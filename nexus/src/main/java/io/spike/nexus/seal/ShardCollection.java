@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Collects verified shards of one share set to reconstruct its root key. Not thread-safe; closing wipes them. */
+/**
+ * Collects verified Shamir shards of one share set to reconstruct its key: the root key or a tenant-held key. Not
+ * thread-safe; closing wipes them.
+ */
 final class ShardCollection implements AutoCloseable {
 
   private final ShareCommitments shareSet;
@@ -59,7 +62,7 @@ final class ShardCollection implements AutoCloseable {
         .collect(Collectors.joining(", "));
   }
 
-  /** The root key, for the caller to check and close. Requires that no more shards are needed. */
+  /** The key, for the caller to check and close. Requires that no more shards are needed. */
   SecretBytes reconstructKey() {
     List<Shard> shards = new ArrayList<>();
     shardsByIndex.forEach((index, each) -> shards.add(new Shard(index, each.value)));

@@ -8,12 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * The outcome of submitting a recovery shard, as sent between nodes. Holds nothing secret.
+ * The outcome of submitting a Shamir shard of the root key or of a tenant-held key, as sent between nodes. Holds
+ * nothing secret.
  *
  * @param collected the number of valid shards that the leader holds
  * @param remaining how many more it needs
- * @param restored whether the root key is restored
- * @param message a message; empty for none
+ * @param restored whether the key is restored
+ * @param message a reason or advice for the submitter; empty for none
  */
 public record ShardReceipt(Status status, int collected, int remaining, boolean restored, String message) {
 

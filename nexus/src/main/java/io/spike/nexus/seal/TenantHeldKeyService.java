@@ -40,16 +40,16 @@ public final class TenantHeldKeyService {
   private final EventStore store;
   private final LogReader reader;
   private final LogWriter writer;
-  private final RootKeyRestorer restoration;
+  private final RootKeyRestorer restorer;
   private final TenantRotations rotations;
 
-  /** {@code restoration} is still owned by the caller. */
-  public TenantHeldKeyService(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restoration,
+  /** {@code restorer} is still owned by the caller. */
+  public TenantHeldKeyService(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restorer,
       TenantRotations rotations) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
-    this.restoration = restoration;
+    this.restorer = restorer;
     this.rotations = rotations;
   }
 
@@ -141,7 +141,7 @@ public final class TenantHeldKeyService {
   public Result<ShardReceipt> submitShard(Call call, String name, int index, byte[] sent) throws Exception {
     int number = requireInScope(call, name);
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
-      ShardReceipt receipt = restoration.submit(number, call.permissions().authorize(store.state()), index, shard,
+      ShardReceipt receipt = restorer.submit(number, call.permissions().authorize(store.state()), index, shard,
           call.deadline());
       return switch (receipt.status()) {
         case ACCEPTED -> new Result<>(receipt, store.state().position());

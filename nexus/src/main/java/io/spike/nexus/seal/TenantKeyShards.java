@@ -200,7 +200,7 @@ public final class TenantKeyShards implements AutoCloseable {
     discardStaleCollections();
   }
 
-  /** Whether the key was found, or an unresponsive member may have it. */
+  /** Fetches the key from a peer. Returns whether it was found, or an unresponsive member may have it. */
   private boolean tryFetchFromPeers(int tenant, List<PeerReport> peers) throws InterruptedException {
     boolean unresponsive = false;
     for (PeerReport peer : peers) {

@@ -28,9 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rotates tenant keys. One log entry makes the new key current (*TenantKeyRotated*); the leader then re-encrypts older
- * data in small steps (*PayloadsResealed*) and removes the old key (*TenantKeyRetired*). Cipher keys rotate on
- * request or by use (*CipherKeyRotated*), and all older ones are kept. Thread-safe except for {@link #step}.
+ * Rotates the keys that encrypt each tenant's stored data. One log entry makes the new key current
+ * (*TenantKeyRotated*); the leader then re-encrypts older data in small steps (*PayloadsReencrypted*) and removes the
+ * old key (*TenantKeyRetired*). Cipher keys, which serve the encryption API, rotate on request or by use
+ * (*CipherKeyRotated*), and all older ones are kept. Thread-safe except for {@link #step}.
  */
 public final class TenantRotations {
 
@@ -111,9 +112,9 @@ public final class TenantRotations {
   }
 
   /**
-   * Call for each encryption with a tenant's cipher key. Rotates the key with a probability of one in {@code entries},
-   * which needs no counter that nodes share or that survives restarts. With {@link #MAX_ENTRIES}, the chance that a key
-   * reaches 2^32 encryptions is e^-16. A failed rotation does not fail the encryption.
+   * Call for each encryption with a tenant's cipher key. Rotates the key with a probability of one in {@code
+   * maxEntries}, which needs no counter that nodes share or that survives restarts. With {@link #MAX_ENTRIES}, the
+   * chance that a key reaches 2^32 encryptions is e^-16. A failed rotation does not fail the encryption.
    */
   public void countEncryption(String name) {
     if (ThreadLocalRandom.current().nextLong(maxEntries) != 0) {

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * A secret version from another deployment.
  *
- * @param tenantPath its location here
+ * @param tenantPath the secret's path in this cluster
  * @param number the version number, from 1
  * @param json its values in stored form; still owned by the creator
  * @param created when the version was written there

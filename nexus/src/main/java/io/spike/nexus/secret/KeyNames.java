@@ -5,7 +5,7 @@ import io.spike.api.SecretType;
 import io.spike.nexus.call.Failure;
 import java.util.Set;
 
-/** Finds the top-level keys in the stored form of a version. */
+/** Finds the top-level keys in the stored JSON form of a secret version's values. */
 @FunctionalInterface
 public interface KeyNames {
 

@@ -73,7 +73,7 @@ public final class MetadataReader {
     return header.ordinal() > 0 && metadataAt(header.sequence()).equals(metadataAt(header.previousSequence()));
   }
 
-  /** The record in the entry at {@code sequence}; 0 stands for none. */
+  /** The metadata in the entry at {@code sequence}; 0 stands for none. */
   MetadataFields metadataAt(long sequence) {
     if (sequence == 0) {
       return MetadataFields.NONE;

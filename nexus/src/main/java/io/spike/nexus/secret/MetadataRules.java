@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Validates metadata before it is written, through any API. The limits and the messages are Vault's. */
+/**
+ * Validates a secret's custom metadata before it is written, through any API. The limits and the messages are Vault's.
+ */
 public final class MetadataRules {
 
   private static final int MAX_KEYS = 64;

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes a new version derived from the selected one. Changes nothing if that version is not readable.
+ * Writes a new version of a secret by patching the one that the {@link VersionSelection} selects. Changes nothing if
+ * that version is not readable.
  *
  * @param argumentsDigest the {@link RequestDigest} of what {@code patch} was built from
  * @param cas as for {@link PutWrite}

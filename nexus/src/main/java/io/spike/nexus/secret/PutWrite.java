@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Writes a new version.
+ * Writes a new version of a secret, replacing all its values.
  *
  * @param json the values in their stored form, which the caller wipes
  * @param cas the version that the caller expects, 0 for none; empty for any

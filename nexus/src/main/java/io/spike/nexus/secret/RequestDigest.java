@@ -8,7 +8,10 @@ import java.security.MessageDigest;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A SHA-256 hash of a request's arguments. A retry may reach a node of another version, so existing encodings must not change. */
+/**
+ * A SHA-256 hash of a write request's arguments, by which a retry is told apart from a reuse of its request ID. A retry
+ * may reach a node of another version, so existing encodings must not change.
+ */
 public final class RequestDigest {
 
   private static final long ABSENT = -1;

@@ -9,7 +9,9 @@ import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects one page of search results. Not thread-safe. */
+/**
+ * Collects one page of the secrets that match a search filter and whose metadata the caller may read. Not thread-safe.
+ */
 final class SearchResultCollector implements SecretNames.Selection {
 
   /** Bounds a page of secrets with large annotations. */

@@ -60,7 +60,7 @@ public final class SecretImport {
 
   /**
    * Imports the version as one step of {@code call}, which is already authorized and {@linkplain LogReader#catchUp
-   * confirmed}.
+   * caught up}.
    *
    * @param requestId the ID of this step
    */

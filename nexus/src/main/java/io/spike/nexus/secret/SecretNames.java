@@ -105,7 +105,7 @@ public final class SecretNames {
    */
   public record Folder(List<String> names, boolean hasOmittedPaths) {}
 
-  /** SPIKE's list: the paths of all secrets in the caller's scope, deleted ones included, in order. */
+  /** Go SPIKE's list: the paths of all secrets in the caller's scope, deleted ones included, in order. */
   public Result<List<String>> listAll(Call call) throws Exception {
     return reader.read(call, view -> view.paths(scopeRoot(call)));
   }
@@ -285,7 +285,7 @@ public final class SecretNames {
     return Failure.secretNotFound(findSimilarPaths(call, tenantPath).stream().findFirst());
   }
 
-  /** Up to a few SPIKE paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */
+  /** Up to a few full paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */
   public List<String> findSimilarPaths(Call call, TenantPath tenantPath) {
     List<String> segments = Arrays.stream(tenantPath.path().split(SLASH)).filter(segment -> !segment.isEmpty())
         .toList();

@@ -20,7 +20,7 @@ record SecretRemoval() implements SecretWrite {
     digest.addText("remove");
   }
 
-  /** Otherwise the next version would be written without the binding. */
+  /** If the secret is bound to one workload, other workloads must not remove it: its next version would be unbound. */
   @Override
   public void authorize(Call call, SecretState secret, LogState state) throws DeniedException {
     ValueAccess.requireBoundWorkload(call, secret);

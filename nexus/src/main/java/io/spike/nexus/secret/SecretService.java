@@ -33,8 +33,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes secrets and their metadata for the SPIKE, native and Vault APIs. The APIs differ only in their {@link VersionSelection}
- * and in how they present results. Paths arrive {@linkplain SecretPaths validated} and authorized. Thread-safe.
+ * Reads and changes secrets and their metadata for the main API, which extends that of Go SPIKE, and for the Vault API.
+ * The APIs differ only in their {@link VersionSelection} and in how they present results. Paths arrive {@linkplain
+ * SecretPaths validated} and authorized. Thread-safe.
  */
 @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
 public final class SecretService {

@@ -13,10 +13,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A secret at one moment, without its values: the stored versions combined with the metadata, which the log cannot read. All APIs take
- * settings and expiry from here. Immutable. Times and durations are in nanoseconds, times since 1970.
+ * A secret at one moment, without its values: the stored versions combined with the metadata, which is encrypted and so
+ * opaque to the replicated state machine. All APIs take settings and expiry from here. Immutable. Times and durations
+ * are in nanoseconds, times since 1970.
  *
- * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#secretWithoutVersions the settings} were read
+ * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#secretWithoutVersions
+ *     the settings} were read
  * @param metadataSequence the sequence of the entry that holds {@code metadata}; 0 if there is none
  * @param defaultsSequence likewise for {@code defaults}
  * @param defaults the tenant's settings for all its secrets
@@ -70,7 +72,10 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     return Clocks.instant(time);
   }
 
-  /** Includes the time of the version, because a restore from a backup can reuse numbers. */
+  /**
+   * A tag for optimistic concurrency, like an ETag. Includes the time of the version, because a restore from a backup
+   * can reuse numbers.
+   */
   public String revision() {
     return !exists(VersionSelection.CURRENT)
         ? SecretInfo.ABSENT
@@ -114,11 +119,11 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
    *
    * @param current the version that the log must have as current, 0 for none; empty for any
    */
-  public SecretCommand writeCommand(OptionalLong current, int standardMaxVersions) {
+  public SecretCommand writeCommand(OptionalLong current, int defaultMaxVersions) {
     if (metadata.maxVersions() == 0 && defaults.maxVersions() == 0) {
-      return new SecretCommand.WriteSecret(current, standardMaxVersions);
+      return new SecretCommand.WriteSecret(current, defaultMaxVersions);
     }
-    SecretCommand write = new SecretCommand.WriteWithMaxVersions(maxVersions(standardMaxVersions));
+    SecretCommand write = new SecretCommand.WriteWithMaxVersions(maxVersions(defaultMaxVersions));
     return current.isPresent() ? new SecretCommand.IfCurrent(current.getAsLong(), write) : write;
   }
 
@@ -177,7 +182,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     return version(VersionSelection.CURRENT, 0).filter(Version::isReadable);
   }
 
-  /** SPIKE's oldest version; 0 if there is none. */
+  /** The oldest version as Go SPIKE defines it; 0 if there is none. */
   public long oldestVersionNumber() {
     List<Version> versions = versions(VersionSelection.CURRENT);
     return stored != null && versions.stream().noneMatch(Version::expired)

@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that replaces a secret's attributes and may write a version with them. Both go into one proposal, so no reader sees the new
- * values under the old attributes.
+ * A request that replaces a secret's attributes (such as type, labels and validity period) and may write a version with
+ * them. Both go into one proposal, so no reader sees the new values under the old attributes.
  *
  * @param json the values in their stored form, which the caller wipes; null to keep the current version
  * @param revision the {@linkplain SecretState#revision revision} that the secret must have; empty for any

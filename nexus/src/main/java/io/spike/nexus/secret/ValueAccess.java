@@ -10,8 +10,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
 
 /**
- * Enforces a secret's own access restrictions, its workload binding and its validity period, in addition to the
- * permission for the operation.
+ * Enforces a secret's own access restrictions, its binding to one workload's SPIFFE ID and its validity period, in
+ * addition to the permission for the operation.
  */
 final class ValueAccess {
 

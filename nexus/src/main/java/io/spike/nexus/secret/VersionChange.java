@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Deletes, undeletes or destroys versions.
+ * Deletes, undeletes or destroys versions of a secret.
  *
  * @param versions their numbers; an empty list means the version that the {@link VersionSelection} selects
  * @param all whether all versions are meant instead

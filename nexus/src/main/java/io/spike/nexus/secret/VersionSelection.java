@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules for choosing secret versions, in which the SPIKE API and Vault's KV version 2 API differ. */
+/** The rules for choosing secret versions, in which the main API and Vault's KV version 2 API differ. */
 public enum VersionSelection {
 
   /**
-   * SPIKE and the native API. A request without a number means the highest version that is not deleted. Version numbers go to the log as
-   * they were sent, so a change without effect still has an entry.
+   * The main API, as in Go SPIKE. A request without a number means the highest version that is not deleted. Version
+   * numbers go to the log as they were sent, so a change without effect still has an entry.
    */
   CURRENT {
     @Override

@@ -17,11 +17,11 @@ import java.util.stream.LongStream;
  * Everything that a {@link SecretWrite} is planned from.
  *
  * @param path the secret's path inside its tenant
- * @param standardMaxVersions how many versions a new secret keeps unless its metadata says otherwise
+ * @param defaultMaxVersions how many versions a new secret keeps unless its metadata says otherwise
  * @param valueReader decrypts a version; empty if its value was removed
  * @param notFoundFailure the error for a secret that does not exist
  */
-record WriteContext(String path, VersionSelection selection, SecretState secret, int standardMaxVersions,
+record WriteContext(String path, VersionSelection selection, SecretState secret, int defaultMaxVersions,
     KeyNames keys, Function<Secret.Version, Optional<SecretValue>> valueReader, Supplier<Failure> notFoundFailure) {
 
   /** Throws unless {@code cas} is absent or matches. */
@@ -39,7 +39,7 @@ record WriteContext(String path, VersionSelection selection, SecretState secret,
   }
 
   Mutation newVersion(byte[] json) {
-    return Mutation.of(path, secret.writeCommand(OptionalLong.empty(), standardMaxVersions), json);
+    return Mutation.of(path, secret.writeCommand(OptionalLong.empty(), defaultMaxVersions), json);
   }
 
   Mutation command(SecretCommand command) {

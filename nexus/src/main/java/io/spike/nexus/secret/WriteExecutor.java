@@ -22,8 +22,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a {@link SecretWrite} on this node's state and submits it with the revisions that it was derived from. If the log has newer ones,
- * the write is planned again. A retry of a committed request gets the recorded outcome. Thread-safe.
+ * Plans a {@link SecretWrite} on this node's state and submits it with the revisions (last log sequence numbers) of the
+ * records that it was derived from, for optimistic concurrency. If the log has newer ones, the write is planned again.
+ * A retry of a committed request gets the recorded outcome. Thread-safe.
  */
 final class WriteExecutor {
 

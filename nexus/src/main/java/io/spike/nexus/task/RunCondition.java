@@ -22,8 +22,8 @@ public interface RunCondition {
   }
 
   /**
-   * The leader, sealed or not, once it has applied its predecessors' entries and the Keepers hold the cluster's root
-   * key.
+   * The leader, sealed or not, once it has applied its predecessors' entries and the root key's shards have been
+   * distributed to the servers that keep them.
    */
   static RunCondition leader(EventStore store, RaftNode raft) {
     return () -> {

@@ -123,7 +123,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         descriptor.map(DecryptedDescriptor::reason).orElse("")));
   }
 
-  /** Throws if a superuser tries to open a tenant that is closed to superusers. */
+  /** Throws unless the caller is the tenant's administrator ("pilot"), who alone may open it to operators again. */
   static void requireTenantPilot(Call call) throws Exception {
     if (call.principal().scope().isEmpty()) {
       throw Failure.badRequest(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A requested change to a tenant.
  *
  * @param settings the settings to change
- * @param tenantClass null to leave unchanged
+ * @param tenantClass a free-form category; null to leave unchanged
  * @param labels the complete set; null to leave unchanged
  */
 public record TenantChange(TenantSettings settings, @Nullable String tenantClass,

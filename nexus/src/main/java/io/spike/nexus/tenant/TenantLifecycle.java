@@ -137,17 +137,17 @@ public final class TenantLifecycle {
     return tenantRecord(store.state(), tenants.requireNumber(name)).hasTenantHeldKey();
   }
 
-  /** Sets a state, unless the tenant has it. */
-  public Result<TenantView> setFlag(Call call, String name, TenantSetting state, boolean enabled) throws Exception {
+  /** Sets or clears a flag such as {@code SUSPENDED}; writes nothing if it already has that value. */
+  public Result<TenantView> setFlag(Call call, String name, TenantSetting flag, boolean enabled) throws Exception {
     reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
     Tenant current = tenantRecord(store.state(), tenants.requireNumber(name));
     if (current.state() == Tenant.State.ERASED) {
       throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
     }
-    return current.settings().isEnabled(state) == enabled
+    return current.settings().isEnabled(flag) == enabled
         ? new Result<>(view(name, current), store.state().position())
-        : change(call, name, TenantChange.of(TenantSettings.of(state, enabled ? 1 : 0)));
+        : change(call, name, TenantChange.of(TenantSettings.of(flag, enabled ? 1 : 0)));
   }
 
   /**

@@ -17,7 +17,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Resolves tenant names to numbers, creating tenants if automatic creation is enabled. Thread-safe. */
+/**
+ * Resolves tenant names to the numbers that identify tenants in the store, creating tenants if automatic creation is
+ * enabled. Thread-safe.
+ */
 public final class Tenants {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
@@ -39,7 +42,7 @@ public final class Tenants {
     this.autoCreate = autoCreate;
   }
 
-  /** The number in this node's view; 404 if unknown. For confirmed reads. */
+  /** The number in this node's state; 404 if unknown. For reads that have already caught up. */
   public int requireNumber(String name) throws Failure {
     return store.tenants().number(name).orElseThrow(Tenants::notFound);
   }

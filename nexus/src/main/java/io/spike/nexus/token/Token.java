@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token's claims. Times are nanoseconds since 1970.
+ * The claims inside a Vault-style bearer token. Times are nanoseconds since 1970.
  *
  * @param id the identity that logged in
  * @param tenant the tenant to which it is confined; empty for no limit beyond the identity's

@@ -33,8 +33,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Issues and validates tokens on every node. A token is authenticated by a key that all nodes share, so a login writes
- * nothing, and the log holds a token's hash only once it is renewed or revoked. Thread-safe.
+ * Issues, validates, renews and revokes Vault-style bearer tokens on every node. A token is authenticated by a key that
+ * all nodes share, so a login writes nothing, and the log holds a token's hash only once it is renewed or revoked.
+ * Thread-safe.
  */
 public final class Tokens {
 
@@ -162,7 +163,7 @@ public final class Tokens {
       return Optional.empty();
     }
     catchUp();
-    Token current = until(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
+    Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
     return current.expiresAt() <= Clocks.nanos(clock)
         ? Optional.empty()
         : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
@@ -219,7 +220,7 @@ public final class Tokens {
       if (lookup == null || lookup.state != state) {
         Optional<StoredMetadata.VersionedRecord> stored = store.metadata().find(SYSTEM, name);
         lookup = new Lookup(state, stored.map(StoredMetadata.VersionedRecord::sequence).orElse(0L),
-            stored.map(Tokens::until));
+            stored.map(Tokens::storedExpiry));
         cachedLookup = lookup;
       }
       return lookup;
@@ -261,7 +262,9 @@ public final class Tokens {
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
   public String invalidReason(String text) throws TenantClosedException {
     Optional<Token> token = parse(text);
-    return token.isEmpty() ? EXPIRED_REASON : invalidReason(token.get(), until(hash(text))).orElse(EXPIRED_REASON);
+    return token.isEmpty()
+        ? EXPIRED_REASON
+        : invalidReason(token.get(), storedExpiry(hash(text))).orElse(EXPIRED_REASON);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */
@@ -269,11 +272,11 @@ public final class Tokens {
     return parse(text).map(token -> token.expiresAt() - token.issuedAt()).orElse(0L);
   }
 
-  private Optional<Long> until(String hash) {
-    return store.metadata().find(SYSTEM, TokenExpiry.recordName(hash)).map(Tokens::until);
+  private Optional<Long> storedExpiry(String hash) {
+    return store.metadata().find(SYSTEM, TokenExpiry.recordName(hash)).map(Tokens::storedExpiry);
   }
 
-  private static long until(StoredMetadata.VersionedRecord stored) {
+  private static long storedExpiry(StoredMetadata.VersionedRecord stored) {
     try {
       return TokenExpiry.decode(stored.readContent()).expiresAt();
     } catch (DecryptionException e) {
@@ -324,7 +327,7 @@ public final class Tokens {
     String name = TokenExpiry.recordName(hash(text));
     while (true) {
       StoredMetadata.@Nullable VersionedRecord old = store.metadata().find(SYSTEM, name).orElse(null);
-      if (old != null && until(old) == 0) {
+      if (old != null && storedExpiry(old) == 0) {
         return expiresAt == 0;
       }
       try {

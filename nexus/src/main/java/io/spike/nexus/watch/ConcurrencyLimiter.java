@@ -5,7 +5,7 @@ import io.spike.nexus.call.Failure;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Limits concurrent responses, in total and per caller, who may run many processes. Thread-safe. */
+/** Limits long-running responses such as watches, in total and per caller, who may run many processes. Thread-safe. */
 public final class ConcurrencyLimiter {
 
   private final String resourceName;

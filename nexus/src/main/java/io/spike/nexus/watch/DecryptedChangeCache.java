@@ -101,7 +101,7 @@ final class DecryptedChangeCache {
           return decrypted;
         }
       } catch (SealedException _) {
-        // The tenant was closed meanwhile.
+        // The tenant was sealed or erased meanwhile.
       }
     }
     return new DecryptedEntry(header.sequence(), header.logTime(), header.tenant(), true, Optional.empty(),

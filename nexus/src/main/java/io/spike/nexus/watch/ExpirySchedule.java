@@ -36,9 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The expiries that one watch has yet to report. Expiry has no log entry, so it is derived from the state at the watch's position: any node
- * derives the same, and a resumed watch replays it. Only the metadata of secrets that the caller may read is decrypted, and loading examines
- * a limited number of them, each once. For one thread. Times are nanoseconds since 1970.
+ * The expiries of secret versions that one watch has yet to report. Expiry has no log entry, so it is derived from the
+ * state at the watch's position: any node derives the same, and a resumed watch replays it. Only the metadata of
+ * secrets that the caller may read is decrypted, and loading examines a limited number of them, each once. Not
+ * thread-safe. Times are nanoseconds since 1970.
  */
 final class ExpirySchedule {
 
@@ -176,7 +177,7 @@ final class ExpirySchedule {
             + " secrets with metadata or a default lifetime; watch a narrower path");
       }
       paths.stream().filter(path -> !known.contains(path)).forEach(path -> add(snapshot, tenant, path));
-      // A closed tenant was skipped, and must be loaded when it opens.
+      // A tenant without keys was skipped, and must be loaded when they arrive.
       if (hadKeys) {
         loaded.put(tenant, new LoadedTenant(lastPermissionChange, paths));
       }

@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's cursor in the log. Each change is authorized with the permissions in effect when it is sent, so events
- * for a path stop as soon as access to it is revoked. Losing access to everything watched ends the watch. Not
- * thread-safe, except for {@link #close}.
+ * One caller's watch of secrets and policies: a cursor in the event log that yields their changes. Each change is
+ * authorized with the permissions in effect when it is sent, so events for a path stop as soon as access to it is
+ * revoked. Losing access to everything watched ends the watch. Not thread-safe, except for {@link #close}.
  */
 public final class Watch implements AutoCloseable {
 
@@ -253,11 +253,11 @@ public final class Watch implements AutoCloseable {
 
   /** Whether a tenant's secrets can be read now; throws if the watch must wait for them. */
   private boolean hasTenantKeys(int tenant) {
-    boolean open = store.keys().isTenantLoaded(tenant);
-    if (!open && isBlockedBy(tenant)) {
+    boolean hasKeys = store.keys().isTenantLoaded(tenant);
+    if (!hasKeys && isBlockedBy(tenant)) {
       throw new SealedException("the keys of a watched tenant are not available");
     }
-    return open;
+    return hasKeys;
   }
 
   /** Rejects a watch that covers too many secrets while the response can still carry the reason. */

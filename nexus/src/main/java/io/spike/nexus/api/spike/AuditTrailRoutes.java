@@ -34,7 +34,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP routes for querying audit records, and for a tenant's recording mode and retention periods. */
+/**
+ * HTTP routes for querying audit records, and for a tenant's recording mode (how its reads are audited) and retention
+ * periods.
+ */
 public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(

@@ -9,7 +9,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import java.util.List;
 
-/** Native routes for backup and restore, with binary bodies. */
+/** HTTP routes for backup and restore, with binary bodies. */
 public final class BackupRoutes {
 
   private BackupRoutes() {}

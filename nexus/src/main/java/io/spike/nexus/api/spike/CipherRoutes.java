@@ -113,7 +113,7 @@ public final class CipherRoutes {
         Arrays.copyOfRange(bytes, CipherFormat.NONCE_BYTES, bytes.length), null), encrypted.position());
   }
 
-  /** For an invalid tag, SPIKE returns 500 in JSON mode and 400 in stream mode. */
+  /** For an invalid tag, Go SPIKE returns 500 in JSON mode and 400 in stream mode. */
   private HttpResponse decrypt(Call call, DecryptRequest request) throws Exception {
     Result<Optional<byte[]>> decrypted = cipher.decrypt(call, concat(request.nonce(), request.ciphertext()), 0);
     byte[] plaintext = decrypted.value()

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CipherStreams {
 
-  /** Bodies up to this size are buffered: SPIKE's own limit plus a blob's header and tag. */
+  /** Bodies up to this size are buffered: Go SPIKE's limit plus a blob's header and tag. */
   private static final int MAX_BUFFERED_BYTES = 64 * 1024 + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
   /** The time limit for receiving a body, so that a slow client cannot hold a slot forever. */
   private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(15);

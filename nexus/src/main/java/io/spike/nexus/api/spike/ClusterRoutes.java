@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for node and cluster status. */
+/** HTTP routes for node and cluster status, membership changes and leadership transfer. */
 public final class ClusterRoutes {
 
   private static final Pattern NODE_NAME = Pattern.compile("[a-z0-9-]{1,63}");

@@ -16,7 +16,10 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed import request. The values are in their stored form and are wiped on close. */
+/**
+ * A parsed request to import one secret version from another deployment. The values are in their stored form and are
+ * wiped on close.
+ */
 final class ImportRequest implements AutoCloseable {
 
   private static final Instant MAX_TIME = Instant.parse("2262-01-01T00:00:00Z");

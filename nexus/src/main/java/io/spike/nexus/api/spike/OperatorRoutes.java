@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorRoutes {
 
-  /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
+  /** Go SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */
   private static final int MAX_CIPHERTEXT = 65_536;
   private static final byte[] NO_BYTES = {};
 

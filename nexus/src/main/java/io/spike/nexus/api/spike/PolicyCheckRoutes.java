@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for explaining and linting policies. */
+/** HTTP routes for explaining and linting policies. */
 public final class PolicyCheckRoutes {
 
   private final PolicyChecks checks;
@@ -90,7 +90,8 @@ public final class PolicyCheckRoutes {
           List.of(), null);
       case AuthorizationDecision.TenantNotServing(Tenant.State state) -> new ExplainAnswer(false,
           "the tenant is " + state.name().toLowerCase(Locale.ROOT), null, List.of(), null);
-      case AuthorizationDecision.Denied(String rule, boolean always) -> new ExplainAnswer(false, rule, null, always
+      case AuthorizationDecision.Denied(String rule, boolean isPermanent) ->
+          new ExplainAnswer(false, rule, null, isPermanent
           ? List.of()
           : explanation.nearMisses().stream()
               .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description()))

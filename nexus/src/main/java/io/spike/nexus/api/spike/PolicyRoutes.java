@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's policy routes, and native routes for policy versions and history. */
+/** HTTP routes for access policies: those of Go SPIKE, plus policy versions and history. */
 public final class PolicyRoutes {
 
   private final Policies policies;

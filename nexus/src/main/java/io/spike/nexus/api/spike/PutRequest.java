@@ -11,7 +11,7 @@ import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.crypto.Crypto;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed put request. The values are in their stored form and are wiped on close. */
+/** A parsed request to write a new version of a secret. The values are in their stored form and are wiped on close. */
 final class PutRequest implements AutoCloseable {
 
   private final String path;

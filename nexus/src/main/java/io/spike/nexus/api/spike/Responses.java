@@ -59,7 +59,7 @@ final class Responses {
 
   /** Renders failures for a route with its own response format; {@code body} maps a code to the body. */
   static Function<Failure, HttpResponse> failureRenderer(Function<ErrorCode, byte[]> body) {
-    // SPIKE sends this before routing, so it has the same format on every route.
+    // Go SPIKE sends this before routing, so it has the same format on every route.
     return failure -> failure.code() == ErrorCode.STATE_NOT_READY
         ? renderFailure(failure)
         : json(failure.code().status(), body.apply(failure.code()), null);

@@ -40,7 +40,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes that change secrets: patch, check-and-set, and responses that report what changed. */
+/** HTTP routes that change secrets: patch, check-and-set, and responses that report what changed. */
 public final class SecretEditRoutes {
 
   private final SecretService secrets;

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes that read and update a secret's own metadata. */
+/** HTTP routes that read and update a secret's settings: version limit, check-and-set, expiry and custom metadata. */
 public final class SecretMetadataRoutes {
 
   private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);

@@ -32,7 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for secret names and details, without values. */
+/** HTTP routes for secret names and details, without values. */
 public final class SecretNameRoutes {
 
   private final SecretService secrets;

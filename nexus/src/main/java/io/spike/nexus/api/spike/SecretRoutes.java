@@ -122,7 +122,7 @@ public final class SecretRoutes {
         paths.position());
   }
 
-  /** SPIKE's rule: the requested version must be live, and then all versions are shown. */
+  /** Go SPIKE's rule: the requested version must be live, and then all versions are shown. */
   private Result<SecretMetadataAnswer> metadata(Call call, GetSecretRequest request) throws Exception {
     Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
         0);
@@ -132,7 +132,7 @@ public final class SecretRoutes {
     }
     SortedMap<Long, SecretVersion> versions = new TreeMap<>();
     for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
-      // SPIKE has no destroyed versions, so its clients see them as deleted.
+      // Go SPIKE has no destroyed versions, so its clients see them as deleted.
       long deleted = version.deletedTime() != 0 ? version.deletedTime() : version.stored().destroyed();
       versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
           version.isReadable() ? null : Clocks.instant(deleted)));

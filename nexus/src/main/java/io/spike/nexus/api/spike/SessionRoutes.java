@@ -32,7 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Native routes for logging in and out. */
+/**
+ * HTTP routes for logging in with a JWT or an OIDC authorization code, logging out, and showing the caller's identity.
+ */
 public final class SessionRoutes {
 
   private final Logins logins;

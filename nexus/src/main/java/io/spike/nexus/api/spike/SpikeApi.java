@@ -58,7 +58,7 @@ public final class SpikeApi implements Api {
     this.table = new PathTable<>(byPath);
   }
 
-  /** The same routes for the token listener. */
+  /** The same routes for the token listener, the port for clients without a certificate. */
   public SpikeApi forTokenListener() {
     return new SpikeApi(allRoutes, true);
   }
@@ -107,7 +107,7 @@ public final class SpikeApi implements Api {
     if (candidates.isEmpty()) {
       return null;
     }
-    // SPIKE requires an exact match, without parameters.
+    // Go SPIKE requires an exact match, without parameters.
     boolean isOctetStream = request.header("Content-Type").filter(OCTETS::equals).isPresent();
     String action = action(request);
     RouteMatch<?> match = null;

@@ -29,7 +29,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for restoring, exporting and importing tenants. */
+/**
+ * HTTP routes for restoring a tenant's secrets to an earlier time, and for moving a tenant to another cluster by export
+ * and import. An export request's {@code taker} is the public import key of the receiving cluster.
+ */
 public final class TenantMoveRoutes {
 
   private final TenantRestore restore;

@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for tenant management. */
+/** HTTP routes for tenant management. */
 public final class TenantRoutes {
 
   private static final int MAX_LABELS = 100;

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The native watch route: streams changes in one long JSON Lines response. */
+/** The HTTP route that streams changes of secrets in one long JSON Lines response. */
 public final class WatchRoutes {
 
   private static final String FROM = "from";

@@ -1,4 +1,6 @@
-/** SPIKE's API, byte for byte, and native extensions: routes, requests, order of checks, responses and errors. */
+/**
+ * Go SPIKE's API, byte for byte, and this server's extensions: routes, requests, order of checks, responses and errors.
+ */
 @NullMarked
 package io.spike.nexus.api.spike;
 

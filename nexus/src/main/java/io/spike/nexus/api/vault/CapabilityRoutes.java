@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** Routes that tell callers about their own identity and capabilities. */
+/** Vault's {@code sys/capabilities-self}, which tells callers what they may do on given paths. */
 final class CapabilityRoutes {
 
   private final NodeState node;
@@ -82,30 +82,30 @@ final class CapabilityRoutes {
     boolean canRead = call.permissions().allows(
         parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
     boolean canPut = call.permissions().allows(Operation.SECRET_PUT, secret, state);
-    boolean canWrite = call.permissions().allows(Operation.SECRET_DELETE, secret, state);
+    boolean canDelete = call.permissions().allows(Operation.SECRET_DELETE, secret, state);
     List<String> capabilities = new ArrayList<>();
     switch (parts[0]) {
       case "data" -> {
         addIfAllowed(capabilities, canRead, canPut, "create", "patch", "read", "update");
-        addIfAllowed(capabilities, false, canWrite, "delete");
+        addIfAllowed(capabilities, false, canDelete, "delete");
       }
       case "metadata" -> {
-        addIfAllowed(capabilities, canRead, canWrite, "create", "delete", "patch", "read", "update");
+        addIfAllowed(capabilities, canRead, canDelete, "create", "delete", "patch", "read", "update");
         if (call.permissions().allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
             || call.permissions().allows(Operation.SECRET_LIST, secret, state)) {
           capabilities.add("list");
         }
       }
       case "subkeys" -> addIfAllowed(capabilities, canRead, false, "read");
-      case "delete", "undelete", "destroy" -> addIfAllowed(capabilities, false, canWrite, "update");
+      case "delete", "undelete", "destroy" -> addIfAllowed(capabilities, false, canDelete, "update");
       default -> {
       }
     }
     return capabilities.isEmpty() ? List.of("deny") : capabilities.stream().sorted().toList();
   }
 
-  private static void addIfAllowed(List<String> capabilities, boolean canRead, boolean canWrite,
+  private static void addIfAllowed(List<String> capabilities, boolean canRead, boolean canChange,
       String... capabilityNames) {
-    Stream.of(capabilityNames).filter(word -> word.equals("read") ? canRead : canWrite).forEach(capabilities::add);
+    Stream.of(capabilityNames).filter(word -> word.equals("read") ? canRead : canChange).forEach(capabilities::add);
   }
 }

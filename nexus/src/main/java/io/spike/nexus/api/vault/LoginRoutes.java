@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Login by SVID, and token lifecycle routes. */
+/** Vault's routes for login with a SPIFFE certificate or JWT-SVID, and to create, look up, renew and revoke tokens. */
 final class LoginRoutes {
 
   /** Also matches unsupported auth methods. A secret may have such a name too. */

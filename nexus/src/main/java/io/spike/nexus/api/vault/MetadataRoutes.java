@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Routes for secret metadata, the mount's configuration and listing. */
+/** Vault's KV version 2 routes for secret metadata, the mount's configuration and listing. */
 final class MetadataRoutes {
 
   private static final long EXPIRY_DISABLED = -1;

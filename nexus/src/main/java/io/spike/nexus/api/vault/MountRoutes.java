@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Mount routes. Every mount is KV version 2: {@code secret/}, and the aliases of the namespace. */
+/**
+ * Vault's {@code sys/mounts} routes. Every mount is KV version 2: {@code secret/}, and the namespace's aliases, which
+ * are further mount paths that each map to a folder in it.
+ */
 final class MountRoutes {
 
   static final String DEFAULT_MOUNT = "secret/";

@@ -31,7 +31,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Routes that read, write, patch, delete, undelete and destroy secret versions. */
+/** Vault's KV version 2 routes that read, write, patch, delete, undelete and destroy secret versions. */
 final class SecretRoutes {
 
   private static final String MERGE_PATCH = "application/merge-patch+json";

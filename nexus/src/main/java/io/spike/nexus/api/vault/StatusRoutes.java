@@ -14,7 +14,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Node status routes for load balancers, probes and commands; served in every state. */
+/** Vault's status routes for load balancers, probes and commands; served in every state. */
 final class StatusRoutes {
 
   /** Clients compare this version to decide which Vault features to use. */

@@ -34,15 +34,16 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and every mount but {@code secret/} is an alias.
- * Order of checks: node readiness, namespace, path, method, and then the caller, as in every API.
+ * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and every mount but {@code secret/} is an
+ * alias for a folder in it. Order of checks: node readiness, namespace, path, method, and then the caller, as in every
+ * API.
  */
 public final class VaultKvApi implements Api {
 
   private static final Pattern DOT_SEGMENT = Pattern.compile("(?:^|/)(?:\\.|%2[eE]){1,2}(?:/|\\z)");
   private static final Pattern OUTER_SLASHES = Pattern.compile("^/+|/+$");
   private static final String ROOT = "/v1/";
-  /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
+  /** Go SPIKE's SDK uses this path and expects Go SPIKE's unknown-route response. */
   private static final String SPIKE_SDK_PATH = "/v1/auth/initialization";
   private static final Set<String> UNAUTHENTICATED_PATHS = Set.of("sys/health", "sys/seal-status", "sys/leader",
       "sys/init");
@@ -56,6 +57,7 @@ public final class VaultKvApi implements Api {
   private final IssuerLoginRoute issuerLogin;
   private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
+  /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
