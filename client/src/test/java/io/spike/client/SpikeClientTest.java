@@ -49,6 +49,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,17 @@ class SpikeClientTest {
   private static final DevAuthority AUTHORITY = DevAuthority.create("spike.ist", Duration.ofHours(1));
 
   private final List<AutoCloseable> open = new ArrayList<>();
+
+  /** The first TLS handshake in a JVM can take longer than the attempt timeout that these tests use. */
+  @BeforeAll
+  static void warmUpTls() throws Exception {
+    try (FakeNode node = FakeNode.start(AUTHORITY, _ -> Reply.ok("{}"));
+        SvidSource source = AUTHORITY.svidSource(PILOT);
+        SpikeClient client = SpikeClient
+            .open(ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals))) {
+      client.put("warm-up", null);
+    }
+  }
 
   @AfterEach
   void closeAll() throws Exception {

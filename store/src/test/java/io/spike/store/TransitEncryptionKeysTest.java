@@ -12,6 +12,7 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
@@ -178,7 +179,7 @@ class TransitEncryptionKeysTest {
         var key = SecretBytes.copyOf(imported)) {
       long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", imported))).sequence();
       assertThat(f.store.keys().cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
-      assertThat(f.store.state().tenants().get(0)).hasFieldOrPropertyWithValue("last", sequence);
+      assertThat(f.store.state().tenants()).extractingByKey(0).returns(sequence, Tenant::lastSequence);
       assertThat(f.store.history().descriptor(sequence)).hasValueSatisfying(
           descriptor -> assertThat(descriptor.actor()).isEqualTo(StoreFixture.ALICE.spiffeId()));
     }
