@@ -36,8 +36,8 @@ final class BaselineCommand extends BenchSubcommand {
       throw CommandException.usage("--seconds must be positive.");
     Path directory = Bench.workDirectory();
     List<Series> baselines = new ArrayList<>(List.of(ScenarioCommand.measureDisk(directory, seconds)));
-    for (RatisBaselineMode kind : RatisBaselineMode.values()) {
-      SystemUnderTest subject = RatisBaseline.of(kind, directory, valueBytes);
+    for (RatisBaselineMode mode : RatisBaselineMode.values()) {
+      SystemUnderTest subject = RatisBaseline.of(mode, directory, valueBytes);
       Round warmUpRound = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.DEFAULT_MAX_PERIODS,
           this::printProgress);
       baselines

@@ -67,7 +67,7 @@ public final class Bench {
   }
 
   /** Runs the command that the arguments name; returns the exit code. */
-  static int run(List<BenchSubcommand> verbs, List<String> args, PrintWriter out, PrintWriter err) {
+  static int run(List<BenchSubcommand> subcommands, List<String> args, PrintWriter out, PrintWriter err) {
     Command bench = withHelp(Command.named("spike bench", "",
         "Benchmark a cluster over HTTP with mTLS, or its components in isolation.",
         "The commands write, read, mix, connect, list and cipher put load on a running cluster, even a production one,",
@@ -75,22 +75,22 @@ public final class Bench {
         "'during' always uses a running cluster. No other command uses the one configured in your environment.",
         "\nExample:\n  spike bench read --own --concurrency 64 --seconds 5"));
     Map<Command, BenchSubcommand> byCommand = new HashMap<>();
-    for (BenchSubcommand verb : verbs) {
-      Command command = withHelp(verb.command());
+    for (BenchSubcommand subcommand : subcommands) {
+      Command command = withHelp(subcommand.command());
       bench.with(command);
-      byCommand.put(command, verb);
+      byCommand.put(command, subcommand);
     }
     try {
       ParsedArguments parsed = Parser.parse(bench, args.toArray(String[]::new));
-      BenchSubcommand verb = byCommand.get(parsed.command());
+      BenchSubcommand subcommand = byCommand.get(parsed.command());
       if (parsed.has(VERSION)) {
         out.println(BuildVersion.CURRENT);
-      } else if (verb == null || parsed.has(HELP)) {
+      } else if (subcommand == null || parsed.has(HELP)) {
         out.print(Usage.of(parsed.command()));
       } else {
-        verb.redirectOutput(out, err);
-        verb.readFlags(parsed);
-        return verb.call();
+        subcommand.redirectOutput(out, err);
+        subcommand.readFlags(parsed);
+        return subcommand.call();
       }
       out.flush();
       return OK;

@@ -23,7 +23,8 @@ final class ComparisonTable {
   String text() {
     return String.join(System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
         section("p99 latency, ms", "%.1f", round -> round.latencyMillis(99), false),
-        section("Server CPU per request, ms", "%.2f", round -> perRequest(round, used -> used.servers().toMillis()),
+        section("Server CPU per request, ms", "%.2f",
+            round -> perRequest(round, used -> used.serverCpuTime().toMillis()),
             false),
         section("Client CPU per request, ms", "%.2f",
             round -> perRequest(round, used -> used.clientCpuTime().toMillis()),

@@ -59,12 +59,12 @@ final class DuringCommand extends BenchSubcommand {
       long before = writers.acknowledgedWrites();
       int status = runUserCommand();
       writers.awaitMoreWrites();
-      Duration maxPause = writers.maxWriteStall();
+      Duration maxStall = writers.maxWriteStall();
       writers.close();
       List<String> errors = writers.errors();
       out().printf(Locale.ROOT,
           "%d writes by %d clients acknowledged, %d failed; longest write stall: %d ms%n",
-          writers.acknowledgedWrites() - before, WRITERS, errors.size(), maxPause.toMillis());
+          writers.acknowledgedWrites() - before, WRITERS, errors.size(), maxStall.toMillis());
       errors.stream().collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
           .forEach((text, count) -> out().printf(Locale.ROOT, "error, %d times: %s%n", count, text));
       out().flush();

@@ -38,9 +38,9 @@ record LeaderLoss(int failoverCount, boolean gracefulStop, Consumer<String> prog
           try {
             ClusterHealth.await(client);
             String progressPrefix = i + " of " + failoverCount + ": ";
-            stopLeader(dev, writers, pause -> {
-              stalls.recordValue(pause.toNanos());
-              progress.accept(progressPrefix + pause.toMillis() + " ms");
+            stopLeader(dev, writers, stall -> {
+              stalls.recordValue(stall.toNanos());
+              progress.accept(progressPrefix + stall.toMillis() + " ms");
             });
             failures = 0;
           } catch (BenchException e) {
@@ -61,7 +61,7 @@ record LeaderLoss(int failoverCount, boolean gracefulStop, Consumer<String> prog
    * Stops the leader, reports the stall once writes resume, and always restarts the node. The load pauses during the
    * restart, which would otherwise take much longer.
    */
-  private void stopLeader(DevProcesses dev, BackgroundWriters writers, Consumer<Duration> pause)
+  private void stopLeader(DevProcesses dev, BackgroundWriters writers, Consumer<Duration> onStall)
       throws BenchException, InterruptedException {
     writers.resume();
     writers.awaitMoreWrites();
@@ -69,7 +69,7 @@ record LeaderLoss(int failoverCount, boolean gracefulStop, Consumer<String> prog
     String stopped = dev.run(gracefulStop ? "stop" : "kill", "leader");
     try {
       writers.awaitMoreWrites();
-      pause.accept(writers.maxWriteStall());
+      onStall.accept(writers.maxWriteStall());
     } finally {
       writers.suspend();
       dev.run("start", stopped);

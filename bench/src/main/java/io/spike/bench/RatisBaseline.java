@@ -18,13 +18,13 @@ final class RatisBaseline {
 
   private static final int NODES = 3;
 
-  private final RatisBaselineMode kind;
+  private final RatisBaselineMode mode;
   private final Path directory;
   private final int proposalBytes;
   private volatile @Nullable RunningRatis running;
 
-  private RatisBaseline(RatisBaselineMode kind, Path directory, int proposalBytes) {
-    this.kind = kind;
+  private RatisBaseline(RatisBaselineMode mode, Path directory, int proposalBytes) {
+    this.mode = mode;
     this.directory = directory;
     this.proposalBytes = proposalBytes;
   }
@@ -37,10 +37,10 @@ final class RatisBaseline {
    * @param directory on the cluster's file system; holds the Raft logs during a round
    * @param proposalBytes size of a proposal
    */
-  static SystemUnderTest of(RatisBaselineMode kind, Path directory, int proposalBytes) {
-    RatisBaseline baseline = new RatisBaseline(kind, directory, proposalBytes);
-    return new SystemUnderTest(kind.key(), kind.title(), baseline::write, Stream::empty, directory, baseline::open,
-        kind.key());
+  static SystemUnderTest of(RatisBaselineMode mode, Path directory, int proposalBytes) {
+    RatisBaseline baseline = new RatisBaseline(mode, directory, proposalBytes);
+    return new SystemUnderTest(mode.key(), mode.title(), baseline::write, Stream::empty, directory, baseline::open,
+        mode.key());
   }
 
   private SystemUnderTest.Handle open() throws BenchException {
@@ -54,7 +54,7 @@ final class RatisBaseline {
       succeeded = true;
       return () -> close(started);
     } catch (IOException e) {
-      throw new BenchException(kind.title() + " cannot be measured in " + directory + ": " + e.getMessage(), e);
+      throw new BenchException(mode.title() + " cannot be measured in " + directory + ": " + e.getMessage(), e);
     } finally {
       if (!succeeded)
         ports.close();
@@ -63,7 +63,7 @@ final class RatisBaseline {
 
   private void write() throws BenchException {
     RunningRatis current = Objects.requireNonNull(running);
-    RatisBaselineMode.Writer writer = kind == RatisBaselineMode.BATCHED ? current.batcher : current.ratis::write;
+    RatisBaselineMode.Writer writer = mode == RatisBaselineMode.BATCHED ? current.batcher : current.ratis::write;
     if (!writer.write(new byte[proposalBytes]))
       throw new BenchException("Ratis rejected the write");
   }
@@ -75,7 +75,7 @@ final class RatisBaseline {
       started.ratis.close();
       Trees.delete(started.logs);
     } catch (IOException e) {
-      throw new BenchException(kind.title() + " cannot be stopped: " + e.getMessage(), e);
+      throw new BenchException(mode.title() + " cannot be stopped: " + e.getMessage(), e);
     }
   }
 }

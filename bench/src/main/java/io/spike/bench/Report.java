@@ -69,7 +69,7 @@ record Report(String operation, String cluster, int valueBytes, double requested
         formatRate(oneSeries.lowestRate()) + " - " + formatRate(oneSeries.highestRate()), formatLatency(round, 50),
         formatLatency(round, 90), formatLatency(round, 99),
         formatLatency(round, 99.9), formatLatency(round, 100), oneSeries.failedCount(),
-        round.usage().map(used -> formatPerOperation(round, used.servers().toMillis())).orElse("-"),
+        round.usage().map(used -> formatPerOperation(round, used.serverCpuTime().toMillis())).orElse("-"),
         round.usage().map(used -> formatPerOperation(round, used.clientCpuTime().toMillis())).orElse("-"),
         round.usage().filter(used -> used.diskBytesWritten() >= 0)
             .map(used -> formatPerOperation(round, used.diskBytesWritten() / BYTES_PER_KIB))
@@ -87,7 +87,7 @@ record Report(String operation, String cluster, int valueBytes, double requested
     text.append(
         String.format(Locale.ROOT, ", p50 %s ms, p99 %s ms", formatLatency(round, 50), formatLatency(round, 99)));
     round.usage().ifPresent(used -> text.append(String.format(Locale.ROOT,
-        ", CPU per operation: server %s ms, client %s ms", formatPerOperation(round, used.servers().toMillis()),
+        ", CPU per operation: server %s ms, client %s ms", formatPerOperation(round, used.serverCpuTime().toMillis()),
         formatPerOperation(round, used.clientCpuTime().toMillis()))));
     round.usage().filter(used -> used.diskBytesWritten() >= 0).ifPresent(used -> text.append(
         String.format(Locale.ROOT, ", %s KiB to disk",

@@ -91,7 +91,7 @@ final class ReportJson {
     }
     out.writeNumberProperty("max", round.latencyMillis(100));
     round.usage().ifPresent(used -> {
-      out.writeNumberProperty("serversCpuSeconds", used.servers().toMillis() / MILLIS_PER_SECOND);
+      out.writeNumberProperty("serversCpuSeconds", used.serverCpuTime().toMillis() / MILLIS_PER_SECOND);
       out.writeNumberProperty("clientCpuSeconds", used.clientCpuTime().toMillis() / MILLIS_PER_SECOND);
       if (used.diskBytesWritten() >= 0)
         out.writeNumberProperty("writtenBytes", used.diskBytesWritten());

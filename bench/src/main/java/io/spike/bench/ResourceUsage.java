@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The CPU, disk and memory that one benchmark round used, as reported by Linux.
  *
- * @param servers CPU time of all server processes
+ * @param serverCpuTime CPU time of all server processes
  * @param clientCpuTime CPU time of this process, the load generator
  * @param diskBytesWritten bytes written to the disk by any process; -1 if unknown. The per-process counters in {@code /proc}
  *     count a small write to a preallocated file as a megabyte
  * @param residentBytes resident bytes of the largest server process at the end
  */
-record ResourceUsage(Duration servers, Duration clientCpuTime, long diskBytesWritten, long residentBytes) {
+record ResourceUsage(Duration serverCpuTime, Duration clientCpuTime, long diskBytesWritten, long residentBytes) {
 
   private static final long BYTES_PER_KIB = 1024;
   private static final long BYTES_PER_SECTOR = 512;
 
   /** The counters at one moment. */
-  private record Counters(Duration servers, Duration clientCpuTime, long diskBytesWritten) {}
+  private record Counters(Duration serverCpuTime, Duration clientCpuTime, long diskBytesWritten) {}
 
   /** Measures from its creation. */
   static final class Meter {
@@ -49,7 +49,8 @@ record ResourceUsage(Duration servers, Duration clientCpuTime, long diskBytesWri
       return first == null
           ? Optional.empty()
           : readCounters().map(
-              now -> new ResourceUsage(now.servers.minus(first.servers), now.clientCpuTime.minus(first.clientCpuTime),
+              now -> new ResourceUsage(now.serverCpuTime.minus(first.serverCpuTime),
+                  now.clientCpuTime.minus(first.clientCpuTime),
                   first.diskBytesWritten < 0 ? -1 : now.diskBytesWritten - first.diskBytesWritten,
                   processes.stream().mapToLong(ResourceUsage::residentBytes).max().orElse(0)));
     }

@@ -53,7 +53,7 @@ final class ScenarioCommand extends ReportingCommand {
   private List<String> addresses = List.of();
   private boolean useTemporaryCluster;
   private boolean requireRunningCluster;
-  private BaselineOptions baseline = BaselineOptions.DEFAULTS;
+  private BaselineOptions baselineOptions = BaselineOptions.DEFAULTS;
 
   ScenarioCommand(Scenario scenario) {
     this.scenario = scenario;
@@ -134,7 +134,7 @@ final class ScenarioCommand extends ReportingCommand {
     useTemporaryCluster = given.has("--own");
     requireRunningCluster = given.has("--running");
     readJsonFlag(given);
-    baseline = BaselineOptions.of(given);
+    baselineOptions = BaselineOptions.of(given);
   }
 
   @Override
@@ -154,7 +154,7 @@ final class ScenarioCommand extends ReportingCommand {
     out.flush();
     if (finish(measured) != Bench.OK)
       return Bench.FAILED;
-    if (baseline.isMinRatioReached(measured))
+    if (baselineOptions.isMinRatioReached(measured))
       return Bench.OK;
     printProgress("throughput is below the --at-least threshold");
     return Bench.THRESHOLD_MISSED;
@@ -192,7 +192,7 @@ final class ScenarioCommand extends ReportingCommand {
       throw CommandException.usage("--our-client cannot be used with --bare.");
     if (!(rate >= 0 && rate <= MAX_PER_SECOND))
       throw CommandException.usage("--rate must be between 0 and " + MAX_PER_SECOND + ".");
-    if (baseline.hasMinRatio() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
+    if (baselineOptions.hasMinRatio() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
       throw CommandException
           .usage("--at-least requires 'write' with --concurrency " + BaselineOptions.WRITERS
               + " and the baseline enabled.");
@@ -201,7 +201,7 @@ final class ScenarioCommand extends ReportingCommand {
   }
 
   private boolean hasBaseline() {
-    return scenario == Scenario.WRITE && baseline.isEnabled();
+    return scenario == Scenario.WRITE && baselineOptions.isEnabled();
   }
 
   private static void requirePositive(String option, int number) throws CommandException {
@@ -243,14 +243,14 @@ final class ScenarioCommand extends ReportingCommand {
         EtcdKvCluster etcdCluster = measureEtcd
             ? EtcdKvCluster.create(cluster.directory(), plan.valueBytes(), connectionsPerNode())
             : null;
-        NoOpHttpBaseline bareServer = measureNoOpServer
+        NoOpHttpBaseline noOpServer = measureNoOpServer
             ? NoOpHttpBaseline.start(cluster.directory(), plan.valueBytes(), connectionsPerNode())
             : null) {
       List<SystemUnderTest> subjects = new ArrayList<>(workload.subjects());
       if (etcdCluster != null)
         subjects.add(etcdCluster.prepare(scenario, secrets, this::printProgress));
-      if (bareServer != null)
-        subjects.add(bareServer.subject(scenario));
+      if (noOpServer != null)
+        subjects.add(noOpServer.subject(scenario));
       for (Series series : measure(subjects, ratisBaselines(cluster))) {
         (series.key().equals(scenario.command()) ? clusterResults : baselines).add(series);
       }
@@ -261,12 +261,12 @@ final class ScenarioCommand extends ReportingCommand {
   /**
    * Warms up all subjects, then measures them alternately at each concurrency level.
    *
-   * @param writers subjects measured only at {@link BaselineOptions#WRITERS} in flight
+   * @param writeBaselines subjects measured only at {@link BaselineOptions#WRITERS} in flight
    * @return each subject's series, in the order of the concurrency levels
    */
-  private List<Series> measure(List<SystemUnderTest> subjects, List<SystemUnderTest> writers)
+  private List<Series> measure(List<SystemUnderTest> subjects, List<SystemUnderTest> writeBaselines)
       throws BenchException, InterruptedException {
-    List<SystemUnderTest> all = Stream.concat(subjects.stream(), writers.stream()).toList();
+    List<SystemUnderTest> all = Stream.concat(subjects.stream(), writeBaselines.stream()).toList();
     Map<String, Round> warmUpRounds = new HashMap<>();
     boolean recompiled = false;
     for (SystemUnderTest subject : all) {
@@ -302,7 +302,7 @@ final class ScenarioCommand extends ReportingCommand {
 
   private List<SystemUnderTest> ratisBaselines(Cluster cluster) {
     return hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)
-        ? Stream.of(RatisBaselineMode.values()).map(kind -> RatisBaseline.of(kind, cluster.directory(), valueBytes()))
+        ? Stream.of(RatisBaselineMode.values()).map(mode -> RatisBaseline.of(mode, cluster.directory(), valueBytes()))
             .toList()
         : List.of();
   }

@@ -67,11 +67,11 @@ final class SharedConnections implements JsonPoster, AutoCloseable {
 
   private final class Slot {
 
-    private final int number;
+    private final int index;
     private volatile @Nullable SharedConnection connection;
 
-    Slot(int number) {
-      this.number = number;
+    Slot(int index) {
+      this.index = index;
     }
 
     SharedConnection open() throws IOException, BenchException {
@@ -96,7 +96,7 @@ final class SharedConnections implements JsonPoster, AutoCloseable {
 
     private SharedConnection connect() throws IOException {
       List<URI> knownAddresses = addresses;
-      return SharedConnection.open(context, knownAddresses.get(number % knownAddresses.size()));
+      return SharedConnection.open(context, knownAddresses.get(index % knownAddresses.size()));
     }
 
     void close() {

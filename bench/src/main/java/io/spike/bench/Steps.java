@@ -113,7 +113,7 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
 
   private Outcome run(List<String> arguments, @Nullable SharedClusterSession shared) {
     BenchSubcommand command = Bench.allCommands().stream()
-        .filter(verb -> verb.command().name().equals(arguments.getFirst()))
+        .filter(subcommand -> subcommand.command().name().equals(arguments.getFirst()))
         .findFirst().orElseThrow();
     if (shared != null && command instanceof ScenarioCommand benchmark)
       benchmark.useCluster(shared.cluster(), shared.session());

@@ -89,7 +89,7 @@ final class SyncCommand extends BenchSubcommand {
     try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         KubeApiServer kubernetes = new KubeApiServer(cluster.directory());
         SpikeClient spike = SpikeClient.open(cluster.settings());
-        ControlClient identities = ControlClient.connect(cluster.devFile().orElseThrow())) {
+        ControlClient devControl = ControlClient.connect(cluster.devFile().orElseThrow())) {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
       kubernetes.start();
@@ -100,7 +100,7 @@ final class SyncCommand extends BenchSubcommand {
       List<CompletableFuture<Long>> copies = writeAll(spike);
       long start = System.nanoTime();
       Process controller = startController(cluster,
-          identities.request("as", CONTROLLER_SPIFFE_ID).getFirst().getFirst(), kubeconfig);
+          devControl.request("as", CONTROLLER_SPIFFE_ID).getFirst().getFirst(), kubeconfig);
       try {
         var _ = controller.onExit()
             .thenRun(() -> pendingUpdates.values().forEach(copy -> copy.completeExceptionally(new IOException())));

@@ -67,7 +67,7 @@ class BenchmarkRunLoopTest {
     Optional<ResourceUsage> used = meter.read();
     assertThat(sum).isNotZero();
     assertThat(used).hasValueSatisfying(usage -> {
-      assertThat(usage.servers()).isPositive();
+      assertThat(usage.serverCpuTime()).isPositive();
       assertThat(usage.residentBytes()).isGreaterThan(1 << 20);
     });
     assertThat(new ResourceUsage.Meter(Stream.empty(), Path.of("")).read()).isEmpty();

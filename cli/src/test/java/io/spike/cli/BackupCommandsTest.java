@@ -49,7 +49,7 @@ class BackupCommandsTest {
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(store, ClusterProposals.initialize(root, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
-      store.unsealing().unseal(key.duplicate());
+      store.sealManager().unseal(key.duplicate());
       apply(store, store.controlProposals().recordShardsDistributed(NODE, 1));
       while (!store.backups().isSupported()) {
         apply(store, store.controlProposals().raiseFeatureLevel(NODE));

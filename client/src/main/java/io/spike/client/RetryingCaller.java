@@ -52,7 +52,7 @@ final class RetryingCaller implements AutoCloseable {
 
   private final ClientSettings settings;
   private final CallObserver observer;
-  private final NodeSelector endpoints;
+  private final NodeSelector nodeSelector;
   private final Transport transport;
   /** Null for mutual TLS. */
   private final @Nullable TokenSource tokens;
@@ -66,8 +66,9 @@ final class RetryingCaller implements AutoCloseable {
     this.settings = settings;
     this.tokens = settings.credentials() instanceof Credentials.Token token ? token.source() : null;
     // Leader and member hints name mutual TLS ports, and a token must go only to the configured addresses.
-    this.endpoints = new NodeSelector(settings.addresses(), settings.leaderFirst() && tokens == null, settings.zone());
-    this.transport = new Transport(settings, HttpClient.Builder::build, endpoints::recordFailure);
+    this.nodeSelector = new NodeSelector(settings.addresses(), settings.leaderFirst() && tokens == null,
+        settings.zone());
+    this.transport = new Transport(settings, HttpClient.Builder::build, nodeSelector::recordFailure);
     byte[] random = new byte[12];
     new SecureRandom().nextBytes(random);
     this.idPrefix = HexFormat.of().formatHex(random) + "-";
@@ -182,7 +183,7 @@ final class RetryingCaller implements AutoCloseable {
       AttemptFailure lastFailure = null;
       while (true) {
         checkOpen();
-        URI address = endpoints.next(triedAddresses, operation.endpoint().prefersNearestNode());
+        URI address = nodeSelector.next(triedAddresses, operation.endpoint().prefersNearestNode());
         if (address == null) {
           if (lastFailure == null || isRetryFutile())
             throw toException(lastFailure);
@@ -257,7 +258,7 @@ final class RetryingCaller implements AutoCloseable {
       try {
         HttpResponse<byte[]> response = transport.send(address, () -> request(address), operation.streamed(),
             attemptTimeoutNanos());
-        endpoints.recordResponse(address);
+        nodeSelector.recordResponse(address);
         return response;
       } catch (IOException | UnresolvedAddressException e) {
         checkOpen();
@@ -333,9 +334,9 @@ final class RetryingCaller implements AutoCloseable {
       } catch (InterruptedException e) {
         throw interruptedError(address, e);
       }
-      endpoints.recordResponse(address);
-      response.headers().firstValue(Headers.LEADER).ifPresent(endpoints::learnLeader);
-      response.headers().firstValue(Headers.MEMBERS).ifPresent(endpoints::learnMembers);
+      nodeSelector.recordResponse(address);
+      response.headers().firstValue(Headers.LEADER).ifPresent(nodeSelector::learnLeader);
+      response.headers().firstValue(Headers.MEMBERS).ifPresent(nodeSelector::learnMembers);
       response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
       return response.statusCode() == OK
           ? new Result(response.body(), null)

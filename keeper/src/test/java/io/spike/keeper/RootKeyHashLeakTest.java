@@ -71,7 +71,7 @@ class RootKeyHashLeakTest {
       byte[] initialize = shareSet.coefficients()
           .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, CALLER));
       all.writeBytes(apply(store, 0, initialize));
-      assertThat(store.unsealing().unseal(key.duplicate())).isTrue();
+      assertThat(store.sealManager().unseal(key.duplicate())).isTrue();
       all.writeBytes(apply(store, 1, store.controlProposals().recordShardsDistributed(CALLER, 1)));
     }
     try (Stream<Path> files = Files.walk(directory)) {

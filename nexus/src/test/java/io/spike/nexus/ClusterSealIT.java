@@ -115,7 +115,7 @@ class ClusterSealIT {
     TestCluster.await("all nodes are sealed", () -> {
       for (int i = 0; i < 3; i++) {
         if (cluster.node(i).state().sealState() != SealState.SEALED_BY_OPERATOR
-            || cluster.node(i).store().unsealing().isUnsealed()) {
+            || cluster.node(i).store().sealManager().isUnsealed()) {
           return false;
         }
       }

@@ -44,7 +44,7 @@ class Invariant02SealedReplicaIT {
 
       EventStore sealed = cluster.node(SEALED).store();
       TestCluster.await("all nodes have the same state root", () -> sameRoots(cluster));
-      assertThat(sealed.unsealing().isUnsealed()).isFalse();
+      assertThat(sealed.sealManager().isUnsealed()).isFalse();
       RawHttps.Response refused = cluster.client(SEALED, TestCluster.SUPERUSER).post(SECRETS + "?action=get",
           "{\"path\":\"after/transfer\"}");
       assertThat(refused.status()).isEqualTo(503);
@@ -64,7 +64,7 @@ class Invariant02SealedReplicaIT {
       assertThat(cluster.client(SEALED, TestCluster.OUTSIDER).post("/v1/audit/log", "{}").status()).isEqualTo(401);
 
       EventStore open = cluster.node(cluster.leader()).store();
-      assertThat(sealed.unsealing().unseal(open.keys().rootKey().duplicate())).isTrue();
+      assertThat(sealed.sealManager().unseal(open.keys().rootKey().duplicate())).isTrue();
       assertThat(sealed.secrets().paths("", sealed.state())).hasSize(21)
           .isEqualTo(open.secrets().paths("", open.state()));
     }
@@ -84,7 +84,7 @@ class Invariant02SealedReplicaIT {
       TestCluster.await("the node has caught up", () -> sameRoots(cluster));
       put(cluster, "after/replacement", 1);
       TestCluster.await("the node replicates new entries", () -> sameRoots(cluster));
-      assertThat(cluster.node(SEALED).store().unsealing().isUnsealed()).isFalse();
+      assertThat(cluster.node(SEALED).store().sealManager().isUnsealed()).isFalse();
       File[] groups = Objects.requireNonNull(directory.resolve("nexus-3/raft").toFile().listFiles());
       assertThat(Stream.of(groups).flatMap(group -> Stream.ofNullable(new File(group, "current").list()))
           .flatMap(Stream::of).filter(name -> name.startsWith("log_")))

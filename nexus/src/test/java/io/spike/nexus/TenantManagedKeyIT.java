@@ -122,7 +122,7 @@ class TenantManagedKeyIT {
     TestCluster.await("all nodes have the holders' key", () -> {
       for (int i = 0; i < 3; i++) {
         EventStore store = cluster.node(i).store();
-        if (!store.unsealing().isUnsealed()
+        if (!store.sealManager().isUnsealed()
             || store.state().tenants().values().stream().noneMatch(Tenant::hasTenantHeldKey)
             || !store.tenantHeldKeys().tenantsMissingKeys().isEmpty()) {
           return false;
@@ -202,7 +202,7 @@ class TenantManagedKeyIT {
       awaitKeyEverywhere(cluster);
 
       RawHttps workload = cluster.client(2, TestCluster.OUTSIDER);
-      cluster.node(2).store().unsealing().seal();
+      cluster.node(2).store().sealManager().seal();
       Set<String> responses = new TreeSet<>();
       TestCluster.await("the node has all keys again", () -> {
         try {

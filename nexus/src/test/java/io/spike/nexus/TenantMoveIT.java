@@ -219,7 +219,7 @@ class TenantMoveIT {
     int tenant = store.tenants().number("newer").orElseThrow();
     TestCluster.await("the metadata is applied",
         () -> store.metadata().sequence(tenant, MetadataFields.recordName("db")) != 0);
-    byte[] moved = store.metadata().find(tenant, MetadataFields.recordName("db")).orElseThrow().readContent();
+    byte[] moved = store.metadata().find(tenant, MetadataFields.recordName("db")).orElseThrow().content();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
   }

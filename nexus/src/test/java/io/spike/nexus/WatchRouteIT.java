@@ -203,7 +203,7 @@ class WatchRouteIT {
       String allowed = allow(cluster, "revoked", id, "behind");
       write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"revoked\"}");
 
-      cluster.node(2).store().unsealing().seal();
+      cluster.node(2).store().sealManager().seal();
       cluster.awaitServing();
       try (Lines all = cluster.client(2, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin)) {
         assertThat(nextChange(all)).as("another node has the keys").contains("\"path\":\"tenants/held/db\"");

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Damages one Ratis file while its node is down: the vote, the member list or a closed log segment. Either the damage
  * is detected and the file is named, so that the node can be replaced with the leader's approval, or it is harmless:
- * term, vote, members and all entries are unchanged. {@link RaftLogIntegrityTest} covers a torn tail of the open segment.
+ * term, vote, members and all entries are unchanged. {@code RaftLogIntegrityTest} covers a torn tail of the open segment.
  *
  * <p>A failure message includes the seed; rerun it with {@code -Dspike.damage.seed}.
  */

@@ -71,11 +71,11 @@ public final class AccessRecordCrypto {
     byte[] content = record.encode();
     try {
       UnsealedState unsealedState = unsealed.get();
-      int number = unsealedState.tenants().number(tenant)
+      int tenantNumber = unsealedState.tenants().number(tenant)
           .filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
           .orElse(SYSTEM);
-      return new EncryptedRecord(number,
-          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, number).encryptPending(content)));
+      return new EncryptedRecord(tenantNumber,
+          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, tenantNumber).encryptPending(content)));
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;
@@ -84,8 +84,8 @@ public final class AccessRecordCrypto {
     }
   }
 
-  private boolean isWithoutKeys(int number) {
-    Tenant tenant = log.state().tenants().get(number);
+  private boolean isWithoutKeys(int tenantNumber) {
+    Tenant tenant = log.state().tenants().get(tenantNumber);
     return tenant != null && tenant.isSealedOrErased();
   }
 

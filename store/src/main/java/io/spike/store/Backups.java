@@ -110,8 +110,8 @@ public final class Backups {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
       boolean unsealable = state.requireCluster().sealed()
-          || scratchStore.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
-      if (!unsealable || scratchStore.unsealing().skippedEntries() > unsealed.get().skippedEntries().count()) {
+          || scratchStore.sealManager().unseal(unsealed.get().keys().root().key().duplicate());
+      if (!unsealable || scratchStore.sealManager().skippedEntries() > unsealed.get().skippedEntries().count()) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;

@@ -39,11 +39,11 @@ public final class ControlProposals {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  ControlProposals(LogStore log, SealManager unsealing) {
+  ControlProposals(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /** Records that every Keeper holds its shard of the share set of {@code rootEpoch}. */
@@ -66,7 +66,7 @@ public final class ControlProposals {
 
   /** Records that recovery shards of the current share set were issued. */
   public byte[] recordRecoveryShardsIssued(Caller caller) {
-    return encrypt(caller, new ClusterEvent.RecoveryShardsGiven(unsealing.requireUnsealed().keys().root().epoch()));
+    return encrypt(caller, new ClusterEvent.RecoveryShardsGiven(sealManager.requireUnsealed().keys().root().epoch()));
   }
 
   /** Records that an operator adds or removes a voting member. */
@@ -83,7 +83,7 @@ public final class ControlProposals {
    */
   public byte[] unseal(SecretBytes rootKey, Caller caller, KeySource source, String reason) {
     LogState state = log.state();
-    RootKeys opened = unsealing.rootKeys(state.requireCluster(), rootKey)
+    RootKeys opened = sealManager.rootKeys(state.requireCluster(), rootKey)
         .orElseThrow(() -> new IllegalStateException("the key is not this cluster's root key"));
     int epoch = Objects.requireNonNull(state.tenants().get(SYSTEM), "there is no system tenant").keyEpoch();
     try (TenantHeldKeys noTenantHeldKeys = new TenantHeldKeys();
@@ -105,7 +105,7 @@ public final class ControlProposals {
    * @throws IllegalStateException if the cluster is not initialized or the log key cannot be decrypted
    */
   public byte[] checkpoint(Caller caller) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     Cluster cluster = cluster();
     long size = log.state().sequence();
     Checkpoint checkpoint = new Checkpoint(Checkpoint.origin(cluster), size, log.tree().root(size));
@@ -133,7 +133,7 @@ public final class ControlProposals {
   }
 
   private byte[] encrypt(Caller caller, Command command) {
-    KeyRing keys = unsealing.requireUnsealed().keys();
+    KeyRing keys = sealManager.requireUnsealed().keys();
     return new ControlProposalBuilder(keys.root(), SealManager.requireKeys(keys, SYSTEM), caller, command).encrypt();
   }
 

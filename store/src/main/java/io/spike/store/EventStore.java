@@ -20,7 +20,7 @@ import java.nio.file.Path;
 public final class EventStore implements AutoCloseable {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
   private final Projections projections;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
@@ -45,29 +45,29 @@ public final class EventStore implements AutoCloseable {
 
   private EventStore(LogStore log) {
     this.log = log;
-    this.unsealing = new SealManager(log);
+    this.sealManager = new SealManager(log);
     this.projections = new Projections(log);
-    this.secrets = new StoredSecrets(log, unsealing);
-    this.policies = new StoredPolicies(log, unsealing);
-    this.keys = new StoredKeys(log, unsealing);
-    this.tenants = new StoredTenants(log, unsealing);
-    this.history = new LogHistory(log, unsealing, tenants, secrets, policies);
-    this.requestProposals = new RequestProposals(log, unsealing);
-    this.metadata = new StoredMetadata(log, unsealing);
-    this.issuers = new StoredIssuers(log, unsealing, metadata);
-    this.scopes = new StoredScopes(log, unsealing::requireUnsealed);
-    this.metadataLimits = new MetadataLimits(log, unsealing::requireUnsealed);
-    this.controlProposals = new ControlProposals(log, unsealing);
-    this.rootRotation = new RootRotation(log, unsealing::requireUnsealed);
-    this.tenantRotation = new TenantRotation(log, unsealing::requireUnsealed);
-    this.tenantErasure = new TenantErasure(log, unsealing::requireUnsealed);
-    this.tenantHeldKeys = new TenantHeldKeyManager(log, unsealing);
-    this.prunableValues = new PrunableValues(log, unsealing::requireUnsealed);
-    this.expiredRecords = new ExpiredRecords(log, unsealing::requireUnsealed);
-    this.accessRecords = new AccessRecordCrypto(log, unsealing::requireUnsealed);
-    this.backups = new Backups(log, unsealing::requireUnsealed);
-    this.tenantChunks = new TenantChunks(log, unsealing::requireUnsealed);
-    log.addApplyListener(unsealing);
+    this.secrets = new StoredSecrets(log, sealManager);
+    this.policies = new StoredPolicies(log, sealManager);
+    this.keys = new StoredKeys(log, sealManager);
+    this.tenants = new StoredTenants(log, sealManager);
+    this.history = new LogHistory(log, sealManager, tenants, secrets, policies);
+    this.requestProposals = new RequestProposals(log, sealManager);
+    this.metadata = new StoredMetadata(log, sealManager);
+    this.issuers = new StoredIssuers(log, sealManager, metadata);
+    this.scopes = new StoredScopes(log, sealManager::requireUnsealed);
+    this.metadataLimits = new MetadataLimits(log, sealManager::requireUnsealed);
+    this.controlProposals = new ControlProposals(log, sealManager);
+    this.rootRotation = new RootRotation(log, sealManager::requireUnsealed);
+    this.tenantRotation = new TenantRotation(log, sealManager::requireUnsealed);
+    this.tenantErasure = new TenantErasure(log, sealManager::requireUnsealed);
+    this.tenantHeldKeys = new TenantHeldKeyManager(log, sealManager);
+    this.prunableValues = new PrunableValues(log, sealManager::requireUnsealed);
+    this.expiredRecords = new ExpiredRecords(log, sealManager::requireUnsealed);
+    this.accessRecords = new AccessRecordCrypto(log, sealManager::requireUnsealed);
+    this.backups = new Backups(log, sealManager::requireUnsealed);
+    this.tenantChunks = new TenantChunks(log, sealManager::requireUnsealed);
+    log.addApplyListener(sealManager);
     log.addApplyListener(projections);
   }
 
@@ -98,8 +98,8 @@ public final class EventStore implements AutoCloseable {
     return projections;
   }
 
-  public SealManager unsealing() {
-    return unsealing;
+  public SealManager sealManager() {
+    return sealManager;
   }
 
   public StoredKeys keys() {
@@ -192,7 +192,7 @@ public final class EventStore implements AutoCloseable {
    * The caller owns it and closes it after this store.
    */
   public AuditIndex auditIndex(Path directory, AuditIndex.PolicyOwners owners) throws IOException {
-    return AuditIndex.open(directory, log, unsealing::requireUnsealed, owners);
+    return AuditIndex.open(directory, log, sealManager::requireUnsealed, owners);
   }
 
   /** The same with {@link AuditIndex.PolicyOwners#RECORDS_TENANT}. */
@@ -209,7 +209,7 @@ public final class EventStore implements AutoCloseable {
   @Override
   public void close() {
     projections.close();
-    unsealing.seal();
+    sealManager.seal();
     log.close();
   }
 }

@@ -19,15 +19,15 @@ import java.util.Optional;
 public final class LogHistory {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
   private final StoredTenants tenants;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
 
-  LogHistory(LogStore log, SealManager unsealing, StoredTenants tenants, StoredSecrets secrets,
+  LogHistory(LogStore log, SealManager sealManager, StoredTenants tenants, StoredSecrets secrets,
       StoredPolicies policies) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
     this.tenants = tenants;
     this.secrets = secrets;
     this.policies = policies;
@@ -87,7 +87,7 @@ public final class LogHistory {
   }
 
   private <T> Optional<T> decryptPayload(long sequence, PayloadType type, PayloadDecryption<T> decryption) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     return log.payload(sequence, type).map(stored -> {
       try {
         return decryption.decrypt(unsealedState.decryptor(), log.requireEntry(sequence).header(), stored);

@@ -119,7 +119,7 @@ public final class PrunableValues {
     TreeSet<Long> entries = new TreeSet<>();
     TreeSet<Long> droppingEntries = new TreeSet<>();
     head.versions(unreadable.softDeleted).stream()
-        .filter(version -> version.isSoftDeleted() && version.withSoftDeleted() <= cutoff)
+        .filter(version -> version.isSoftDeleted() && version.softDeletedAt() <= cutoff)
         .map(Version::sequence).forEach(entries::add);
     long newestDrop = unreadable.dropped.values().stream().mapToLong(Long::longValue).max().orElse(0);
     Map<Long, Long> written = VersionEntries.ofDroppedVersions(newestDrop, unreadable.dropped.keySet(),

@@ -26,11 +26,11 @@ import java.util.Optional;
 public final class RequestProposals {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  RequestProposals(LogStore log, SealManager unsealing) {
+  RequestProposals(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /**
@@ -54,7 +54,7 @@ public final class RequestProposals {
    */
   public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedState,
       int nextTenant, List<Mutation> mutations) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     TenantKeys keys = SealManager.requireKeys(unsealedState, tenant);
     ProposalEncrypter.ValidityBounds bounds = new ProposalEncrypter.ValidityBounds(validUntil,
         authorizedState.authorizationSequence(tenant),
@@ -67,7 +67,7 @@ public final class RequestProposals {
 
   /** A caller's earlier request with this ID; empty if it wrote nothing, or the log no longer remembers it. */
   public Optional<RecordedRequest> find(int tenant, String caller, String requestId) {
-    TenantKeys keys = SealManager.requireKeys(unsealing.requireUnsealed(), tenant);
+    TenantKeys keys = SealManager.requireKeys(sealManager.requireUnsealed(), tenant);
     BlindedName id = keys.blindRequestId(requestId);
     return log.outcomeOf(tenant, keys.blindActor(caller), id).flatMap(outcome -> log
         .payload(outcome.sequence(), PayloadType.REQUEST)
@@ -86,6 +86,6 @@ public final class RequestProposals {
   /** The secret or metadata record with this path or name, as the entry at {@code sequence} left it. */
   public Revision revision(int tenant, Subject subject, String name, long sequence) {
     return new Revision(tenant, subject,
-        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(subject, name), sequence);
+        SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindPath(subject, name), sequence);
   }
 }

@@ -13,18 +13,18 @@ import java.util.List;
 public final class StoredIssuers {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
   private final StoredMetadata metadata;
 
-  StoredIssuers(LogStore log, SealManager unsealing, StoredMetadata metadata) {
+  StoredIssuers(LogStore log, SealManager sealManager, StoredMetadata metadata) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
     this.metadata = metadata;
   }
 
   public IssuerHead head(int tenant, String name) {
     return log.issuer(tenant,
-        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
+        SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindPath(Subject.ISSUER, name));
   }
 
   /** The entries that hold the definitions of a tenant's current issuers. Needs no keys. */

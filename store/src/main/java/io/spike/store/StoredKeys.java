@@ -14,11 +14,11 @@ import io.spike.store.log.LogStore;
 public final class StoredKeys {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  StoredKeys(LogStore log, SealManager unsealing) {
+  StoredKeys(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /** Whether {@code candidate} is a valid root key for the applied state; constant-time. */
@@ -30,12 +30,12 @@ public final class StoredKeys {
 
   /** The root key while unsealed; still owned by the store. */
   public SecretBytes rootKey() {
-    return unsealing.requireUnsealed().keys().root().key();
+    return sealManager.requireUnsealed().keys().root().key();
   }
 
   /** The cipher keys of an existing tenant; still owned by the store. */
   public CipherKeys cipherKeys(int tenant) {
-    return unsealing.requireUnsealed().keys().cipherKeysOf(tenant)
+    return sealManager.requireUnsealed().keys().cipherKeysOf(tenant)
         .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
   }
 
@@ -44,6 +44,6 @@ public final class StoredKeys {
    * tenant-held key is not here yet.
    */
   public boolean isTenantLoaded(int tenant) {
-    return !unsealing.requireUnsealed().isUnavailable(tenant);
+    return !sealManager.requireUnsealed().isUnavailable(tenant);
   }
 }

@@ -19,22 +19,22 @@ public final class StoredMetadata {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
   /** A metadata record as it was written, with the sequence of the entry that holds it. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record VersionedRecord(long sequence, byte[] readContent) {}
+  public record VersionedRecord(long sequence, byte[] content) {}
 
-  StoredMetadata(LogStore log, SealManager unsealing) {
+  StoredMetadata(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /** Sequence of the entry that holds the named record; 0 if it was never written. */
   public long sequence(int tenant, String name) {
     return log
         .metadataHead(tenant,
-            SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.NOTE, name))
+            SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindPath(Subject.NOTE, name))
         .map(MetadataHead::decode)
         .orElse(0L);
   }
@@ -50,15 +50,15 @@ public final class StoredMetadata {
 
   /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
   public List<String> paths(int tenant, String prefix) {
-    List<String> paths = unsealing.requireUnsealed().metadata().paths(tenant, prefix);
+    List<String> paths = sealManager.requireUnsealed().metadata().paths(tenant, prefix);
     // Throws if the tenant was sealed meanwhile, in which case the list may be incomplete.
-    SealManager.requireKeys(unsealing.requireUnsealed(), tenant);
+    SealManager.requireKeys(sealManager.requireUnsealed(), tenant);
     return paths;
   }
 
   /** The text of the metadata record in the entry at {@code sequence}. */
   public byte[] readContent(long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     try {
       return unsealedState.decryptor().value(log.requireEntry(sequence).header(),
           log.payload(sequence, PayloadType.VALUE)
@@ -76,6 +76,6 @@ public final class StoredMetadata {
 
   /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */
   public byte[] tokenMac(byte[] claims) {
-    return SealManager.requireKeys(unsealing.requireUnsealed(), SYSTEM).tokenMac(claims);
+    return SealManager.requireKeys(sealManager.requireUnsealed(), SYSTEM).tokenMac(claims);
   }
 }

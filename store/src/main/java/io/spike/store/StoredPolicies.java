@@ -41,11 +41,11 @@ public final class StoredPolicies {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  StoredPolicies(LogStore log, SealManager unsealing) {
+  StoredPolicies(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /**
@@ -55,7 +55,7 @@ public final class StoredPolicies {
    * @param path full path as the caller sent it, valid or not
    */
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
         ? unsealedState.policies().of(tenant).findAllowingPolicy(caller, path, permission)
@@ -81,7 +81,7 @@ public final class StoredPolicies {
     if (log.hasSamePermissionsAs(view)) {
       return true;
     }
-    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    UnsealedState unsealedState = sealManager.unsealedOrNull();
     return unsealedState != null && log.hasSamePermissionsAs(view, SYSTEM)
         && log.hasSamePermissionsAs(view, tenantOf(unsealedState, path));
   }
@@ -96,7 +96,7 @@ public final class StoredPolicies {
 
   /** A tenant's active policies. */
   public PolicySet activePolicies(int tenant) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     return unsealedState.readTenant(tenant, () -> unsealedState.policies().of(tenant));
   }
 
@@ -104,14 +104,14 @@ public final class StoredPolicies {
    * Explains why the active policies allow or deny a request, with the decision that {@link #findAllowingPolicy} makes.
    */
   public Explanation explain(String caller, String path, Permission permission) {
-    int tenant = tenantOf(unsealing.requireUnsealed(), path);
+    int tenant = tenantOf(sealManager.requireUnsealed(), path);
     return Explanation.of(applicableSets(tenant, isClosedToOperators(tenant), this::activePolicies), caller, path,
         permission);
   }
 
   /** Explains a request using the policies that were active at {@code sequence}. */
   Explanation explain(String caller, String path, Permission permission, long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return Explanation.of(applicableSets(tenant, closureSequence(tenant, sequence) != 0,
         each -> PolicySet.of(unsealedState.tenants().name(each).orElseThrow(), activeAt(each, sequence))), caller, path,
@@ -138,7 +138,7 @@ public final class StoredPolicies {
    * @param location as sent, valid or not; empty for everywhere
    */
   public boolean allowsAnyPathUnder(String caller, String location, Permission permission) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     // The location may be a whole tenant, which is not a valid secret path.
     String inner = location + "/any";
     int tenant = tenantOf(unsealedState, inner);
@@ -170,14 +170,14 @@ public final class StoredPolicies {
       case PolicyEvent _ -> versionBefore(entry.header());
       // Closing a tenant to operators ends what the system tenant's policies grant in it.
       case TenantEvent.TenantChanged e when e.changes().isEnabled(TenantSetting.CLOSED_TO_OPERATOR) ->
-        unsealing.requireUnsealed().tenants().name(e.tenant())
+        sealManager.requireUnsealed().tenants().name(e.tenant())
             .map(name -> PolicySet.of(name, activePolicies(SYSTEM).all()));
       default -> Optional.empty();
     };
   }
 
   private Optional<PolicySet> versionBefore(Header header) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     if (header.previousSequence() == 0) {
       return Optional.empty();
     }
@@ -194,7 +194,7 @@ public final class StoredPolicies {
    * granted it. Another policy may still grant it.
    */
   public Optional<RevokedPermission> lastRevocation(String caller, String path, Permission permission, long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
     return unsealedState.readTenant(tenant, () -> {
       List<RevokedPermission> found = new ArrayList<>();
@@ -238,7 +238,7 @@ public final class StoredPolicies {
 
   /** A tenant's policies that were active at {@code sequence}, sorted by name. */
   List<ActivePolicy> activeAt(int tenant, long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     return unsealedState.readTenant(tenant, () -> {
       List<ActivePolicy> found = new ArrayList<>();
       log.forEachPolicy(tenant, head -> activeVersionAt(unsealedState, head, sequence).ifPresent(found::add));
@@ -249,7 +249,7 @@ public final class StoredPolicies {
 
   /** The named policy, if it was active at {@code sequence}. */
   Optional<ActivePolicy> activeAt(int tenant, String name, long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     return unsealedState.readTenant(tenant,
         () -> head(unsealedState, tenant, name).flatMap(head -> activeVersionAt(unsealedState, head, sequence)));
   }
@@ -264,7 +264,7 @@ public final class StoredPolicies {
    * only, never for authorization.
    */
   public Optional<ActivePolicy> version(int tenant, String name, long version, long sequence) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     return unsealedState.readTenant(tenant, () -> head(unsealedState, tenant, name)
         .flatMap(head -> PastPolicy.version(head, version, sequence, log::requireEntry))
         .flatMap(past -> unsealedState.policies().read(past.textSequence(), past.created())));
@@ -276,7 +276,7 @@ public final class StoredPolicies {
    * @return empty if no policy of that name was ever written, or {@code from} is not one of its entries
    */
   public Optional<PolicyHistory> history(int tenant, String name, long from, int limit) {
-    return head(unsealing.requireUnsealed(), tenant, name)
+    return head(sealManager.requireUnsealed(), tenant, name)
         .flatMap(head -> PolicyHistory.of(head, from, limit, log::requireEntry));
   }
 

@@ -24,17 +24,17 @@ import java.util.function.Predicate;
 public final class StoredSecrets {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  StoredSecrets(LogStore log, SealManager unsealing) {
+  StoredSecrets(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /** A secret's state; empty when nothing was ever written there. */
   public Optional<Secret> find(int tenant, String path) {
     return log.secret(tenant,
-        SealManager.requireKeys(unsealing.requireUnsealed(), tenant).blindPath(Subject.SECRET, path));
+        SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindPath(Subject.SECRET, path));
   }
 
   /** Whether a version came from another deployment instead of being written here. */
@@ -44,7 +44,7 @@ public final class StoredSecrets {
 
   /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
   public Optional<byte[]> value(Secret.Version version) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     Header header = log.requireEntry(version.sequence()).header();
     return log.payload(version.sequence(), PayloadType.VALUE).map(stored -> {
       try {
@@ -97,11 +97,11 @@ public final class StoredSecrets {
    * wrongly empty.
    */
   private <T> T readPaths(String prefix, Function<SecretPathProjection, T> read) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
     // The extra character turns a prefix that ends at the tenant name into a path in that tenant.
     T found = unsealedState.readTenant(StoredPolicies.tenantOf(unsealedState, prefix + "-"),
         () -> read.apply(unsealedState.secrets()));
-    if (unsealing.unsealedOrNull() != unsealedState) {
+    if (sealManager.unsealedOrNull() != unsealedState) {
       throw new SealedException("the store was sealed or replaced while listing secrets");
     }
     return found;

@@ -12,21 +12,21 @@ import java.util.Optional;
 public final class StoredTenants {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  StoredTenants(LogStore log, SealManager unsealing) {
+  StoredTenants(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /** The number of a tenant by name, "" for the system tenant. */
   public Optional<Integer> number(String name) {
-    return unsealing.requireUnsealed().tenants().number(name);
+    return sealManager.requireUnsealed().tenants().number(name);
   }
 
   /** The name of a tenant by number, "" for the system tenant; empty for an unknown one. */
   public Optional<String> name(int number) {
-    return unsealing.requireUnsealed().tenants().name(number);
+    return sealManager.requireUnsealed().tenants().name(number);
   }
 
   /** A tenant's description; empty if it was removed. */
@@ -37,7 +37,7 @@ public final class StoredTenants {
       return stored.isEmpty()
           ? TenantDescription.NONE
           : TenantDescription
-              .decode(unsealing.requireUnsealed().decryptor().value(log.requireEntry(entry).header(), stored.get()));
+              .decode(sealManager.requireUnsealed().decryptor().value(log.requireEntry(entry).header(), stored.get()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
     }

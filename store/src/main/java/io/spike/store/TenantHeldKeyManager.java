@@ -29,11 +29,11 @@ import java.util.Optional;
 public final class TenantHeldKeyManager {
 
   private final LogStore log;
-  private final SealManager unsealing;
+  private final SealManager sealManager;
 
-  TenantHeldKeyManager(LogStore log, SealManager unsealing) {
+  TenantHeldKeyManager(LogStore log, SealManager sealManager) {
     this.log = log;
-    this.unsealing = unsealing;
+    this.sealManager = sealManager;
   }
 
   /**
@@ -45,11 +45,11 @@ public final class TenantHeldKeyManager {
    * @param shareSet share set of {@code key}, with root epoch {@link TenantHeldKey#EPOCH}
    * @param key 32 bytes; the caller keeps ownership
    */
-  public Mutation switchToTenantHeldKey(int number, String name, ShareCommitments shareSet, SecretBytes key) {
+  public Mutation switchToTenantHeldKey(int tenantNumber, String name, ShareCommitments shareSet, SecretBytes key) {
     byte[] clusterId = cluster().clusterId();
     try (TenantHeldKey heldKey = new TenantHeldKey(key.duplicate(), clusterId)) {
-      UnsealedState unsealedState = unsealing.requireUnsealed();
-      return buildRewrapMutation(number, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId),
+      UnsealedState unsealedState = sealManager.requireUnsealed();
+      return buildRewrapMutation(tenantNumber, name, shareSet.threshold(), TenantHeldKey.keyCheck(key, clusterId),
           shareSet.stored(),
           (type, tenant, epoch, plainKey) -> heldKey.wrap(unsealedState.keys().root(), type, tenant, epoch, plainKey));
     }
@@ -59,28 +59,29 @@ public final class TenantHeldKeyManager {
    * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of
    * {@link #switchToTenantHeldKey}.
    */
-  public Mutation switchToRootKey(int number, String name) {
-    return buildRewrapMutation(number, name, 0, new byte[0], List.of(),
-        unsealing.requireUnsealed().keys().root()::wrap);
+  public Mutation switchToRootKey(int tenantNumber, String name) {
+    return buildRewrapMutation(tenantNumber, name, 0, new byte[0], List.of(),
+        sealManager.requireUnsealed().keys().root()::wrap);
   }
 
-  private Mutation buildRewrapMutation(int number, String name, int threshold, byte[] keyCheck,
+  private Mutation buildRewrapMutation(int tenantNumber, String name, int threshold, byte[] keyCheck,
       List<byte[]> commitments,
       KeyWrapping wrapping) {
-    UnsealedState unsealedState = unsealing.requireUnsealed();
-    long last = tenant(number).lastSequence();
+    UnsealedState unsealedState = sealManager.requireUnsealed();
+    long last = tenant(tenantNumber).lastSequence();
     List<Long> rows = new ArrayList<>();
     List<WrappedKey> keys = new ArrayList<>();
     log.scanWrappedKeys((sequence, stored) -> {
       List<WrappedKey> row = WrappedKeyRows.read(log, sequence, stored);
-      if (row.stream().anyMatch(key -> key.tenant() == number)) {
+      if (row.stream().anyMatch(key -> key.tenant() == tenantNumber)) {
         rows.add(sequence);
-        row.forEach(key -> keys.add(key.tenant() == number ? rewrap(unsealedState, key, wrapping) : key));
+        row.forEach(key -> keys.add(key.tenant() == tenantNumber ? rewrap(unsealedState, key, wrapping) : key));
       }
       return true;
     });
     return new TenantMutation.MoveKeys(name,
-        new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(number, threshold, keyCheck, commitments, rows),
+        new TenantCommand.MoveKeys(
+            new TenantEvent.TenantKeysMoved(tenantNumber, threshold, keyCheck, commitments, rows),
             last),
         keys);
   }
@@ -114,16 +115,16 @@ public final class TenantHeldKeyManager {
    * @param key the caller keeps ownership
    * @return false if the key is wrong
    */
-  public boolean supplyKey(int number, SecretBytes key) {
+  public boolean supplyKey(int tenantNumber, SecretBytes key) {
     // Checking the log and storing the key must be atomic.
     return log.withApplyPaused(() -> {
-      Tenant tenant = tenant(number);
+      Tenant tenant = tenant(tenantNumber);
       byte[] clusterId = cluster().clusterId();
-      UnsealedState unsealedState = unsealing.requireUnsealed();
+      UnsealedState unsealedState = sealManager.requireUnsealed();
       boolean matches = findKeySwitchEvent(tenant)
           .filter(keySwitch -> TenantHeldKey.matches(key, clusterId, keySwitch.keyCheck())).isPresent();
       if (matches) {
-        unsealing.tenantHeldKeys().put(number, tenant.lifecycle().heldKeyShares().switchSequence(),
+        sealManager.tenantHeldKeys().put(tenantNumber, tenant.lifecycle().heldKeyShares().switchSequence(),
             new TenantHeldKey(key.duplicate(), clusterId));
         loadUnlessSealed(unsealedState, tenant);
       }
@@ -143,38 +144,38 @@ public final class TenantHeldKeyManager {
    *
    * @param key the caller keeps ownership
    */
-  public void stageKey(int number, SecretBytes key) {
-    unsealing.tenantHeldKeys().stage(number, new TenantHeldKey(key.duplicate(), cluster().clusterId()));
+  public void stageKey(int tenantNumber, SecretBytes key) {
+    sealManager.tenantHeldKeys().stage(tenantNumber, new TenantHeldKey(key.duplicate(), cluster().clusterId()));
   }
 
   /** Wipes the key staged by {@link #stageKey}; a key that the log already uses is kept. */
-  public void unstageKey(int number) {
-    unsealing.tenantHeldKeys().unstage(number);
+  public void unstageKey(int tenantNumber) {
+    sealManager.tenantHeldKeys().unstage(tenantNumber);
   }
 
   /** Wipes the tenant-held key of a tenant that the log has sealed. */
-  public void wipeKeyIfSealed(int number) {
+  public void wipeKeyIfSealed(int tenantNumber) {
     log.withApplyPaused(() -> {
-      if (tenant(number).isSealedOrErased()) {
-        unsealing.tenantHeldKeys().wipe(number);
+      if (tenant(tenantNumber).isSealedOrErased()) {
+        sealManager.tenantHeldKeys().wipe(tenantNumber);
       }
-      return number;
+      return tenantNumber;
     });
   }
 
   /** A tenant-held key to send to another node; the caller closes it. Empty if this node does not have it. */
-  public Optional<SecretBytes> copyKey(int number) {
-    UnsealedState unsealedState = unsealing.unsealedOrNull();
+  public Optional<SecretBytes> copyKey(int tenantNumber) {
+    UnsealedState unsealedState = sealManager.unsealedOrNull();
     // The requesting node may have applied an entry that this node has not.
     return unsealedState == null
         ? Optional.empty()
-        : unsealing.tenantHeldKeys().copyStaged(number)
-            .or(() -> unsealedState.keys().tenantHeldKey(number).map(held -> held.key().duplicate()));
+        : sealManager.tenantHeldKeys().copyStaged(tenantNumber)
+            .or(() -> unsealedState.keys().tenantHeldKey(tenantNumber).map(held -> held.key().duplicate()));
   }
 
-  public boolean hasKey(int number) {
-    UnsealedState unsealedState = unsealing.unsealedOrNull();
-    return unsealedState != null && unsealedState.keys().tenantHeldKey(number).isPresent();
+  public boolean hasKey(int tenantNumber) {
+    UnsealedState unsealedState = sealManager.unsealedOrNull();
+    return unsealedState != null && unsealedState.keys().tenantHeldKey(tenantNumber).isPresent();
   }
 
   /**
@@ -182,7 +183,7 @@ public final class TenantHeldKeyManager {
    * that it can.
    */
   public List<Tenant> tenantsMissingKeys() {
-    UnsealedState unsealedState = unsealing.unsealedOrNull();
+    UnsealedState unsealedState = sealManager.unsealedOrNull();
     if (unsealedState == null) {
       return List.of();
     }
@@ -195,7 +196,7 @@ public final class TenantHeldKeyManager {
         } else if (unsealedState.isUnavailable(tenant.number())) {
           // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
           log.withApplyPaused(() -> {
-            loadUnlessSealed(unsealing.requireUnsealed(), tenant(tenant.number()));
+            loadUnlessSealed(sealManager.requireUnsealed(), tenant(tenant.number()));
             return tenant;
           });
         }
@@ -204,8 +205,8 @@ public final class TenantHeldKeyManager {
     return lacking;
   }
 
-  private Tenant tenant(int number) {
-    return Objects.requireNonNull(log.state().tenants().get(number), "there is no such tenant");
+  private Tenant tenant(int tenantNumber) {
+    return Objects.requireNonNull(log.state().tenants().get(tenantNumber), "there is no such tenant");
   }
 
   private Cluster cluster() {

@@ -51,9 +51,9 @@ public final class TenantRotation {
    * @throws SealedException while the store is sealed
    * @throws IllegalStateException if a payload cannot be decrypted
    */
-  public Optional<byte[]> proposeReencrypt(int number, Caller caller, int maxBytes) {
+  public Optional<byte[]> proposeReencrypt(int tenantNumber, Caller caller, int maxBytes) {
     UnsealedState unsealedState = unsealed.get();
-    Tenant tenant = log.state().tenants().get(number);
+    Tenant tenant = log.state().tenants().get(tenantNumber);
     if (tenant == null || !tenant.isReencrypting()) {
       return Optional.empty();
     }
@@ -63,7 +63,7 @@ public final class TenantRotation {
     for (int size = 0; upTo < last && size < maxBytes;) {
       upTo++;
       Header header = header(upTo);
-      if (header.tenant() == number) {
+      if (header.tenant() == tenantNumber) {
         for (PayloadInfo info : header.payloads()) {
           Optional<TenantCommand.Reencrypt.Replacement> next = reencrypt(unsealedState, tenant, header, info);
           next.ifPresent(replacements::add);
@@ -72,15 +72,15 @@ public final class TenantRotation {
       }
     }
     return Optional.of(new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
-        new TenantCommand.Reencrypt(number, tenant.keyEpoch(), upTo, replacements))
-        .target(unsealedState.tenants().name(number).orElseThrow()).encrypt());
+        new TenantCommand.Reencrypt(tenantNumber, tenant.keyEpoch(), upTo, replacements))
+        .target(unsealedState.tenants().name(tenantNumber).orElseThrow()).encrypt());
   }
 
   /** The tenant with the next number, wrapping around after the last. */
-  public Tenant nextTenant(int number) {
+  public Tenant nextTenant(int tenantNumber) {
     Map<Integer, Tenant> tenants = log.state().tenants();
     Comparator<Tenant> byNumber = Comparator.comparing(Tenant::number, Integer::compareUnsigned);
-    return tenants.values().stream().filter(tenant -> Integer.compareUnsigned(tenant.number(), number) > 0)
+    return tenants.values().stream().filter(tenant -> Integer.compareUnsigned(tenant.number(), tenantNumber) > 0)
         .min(byNumber).or(() -> tenants.values().stream().min(byNumber)).orElseThrow();
   }
 
@@ -107,25 +107,26 @@ public final class TenantRotation {
    * @return empty if there is none
    * @throws SealedException while the store is sealed
    */
-  public Optional<byte[]> proposeRetirement(int number, Caller caller) {
+  public Optional<byte[]> proposeRetirement(int tenantNumber, Caller caller) {
     UnsealedState unsealedState = unsealed.get();
-    OptionalInt epoch = unsealedState.keys().oldestUnusedEpoch(number);
+    OptionalInt epoch = unsealedState.keys().oldestUnusedEpoch(tenantNumber);
     return epoch.isEmpty()
         ? Optional.empty()
-        : findKeyRow(number, epoch.getAsInt())
+        : findKeyRow(tenantNumber, epoch.getAsInt())
             .map(row -> new ControlProposalBuilder(unsealedState.keys().root(), systemKeys(unsealedState), caller,
-                new TenantEvent.TenantKeyRetired(number, epoch.getAsInt(), row.entry))
-                .target(unsealedState.tenants().name(number).orElseThrow()).keys(row.otherKeys).encrypt());
+                new TenantEvent.TenantKeyRetired(tenantNumber, epoch.getAsInt(), row.entry))
+                .target(unsealedState.tenants().name(tenantNumber).orElseThrow()).keys(row.otherKeys).encrypt());
   }
 
   /** The entry whose row holds a tenant key, and the other keys in that row. */
   private record KeyRow(long entry, List<WrappedKey> otherKeys) {}
 
-  private Optional<KeyRow> findKeyRow(int number, int epoch) {
+  private Optional<KeyRow> findKeyRow(int tenantNumber, int epoch) {
     KeyRow[] found = new KeyRow[1];
     log.scanWrappedKeys((sequence, stored) -> {
       List<WrappedKey> keys = WrappedKeyRows.read(log, sequence, stored);
-      List<WrappedKey> otherKeys = keys.stream().filter(key -> !TenantKeyDecider.isKey(key, number, epoch)).toList();
+      List<WrappedKey> otherKeys = keys.stream().filter(key -> !TenantKeyDecider.isKey(key, tenantNumber, epoch))
+          .toList();
       if (otherKeys.size() < keys.size()) {
         found[0] = new KeyRow(sequence, otherKeys);
       }

@@ -92,7 +92,7 @@ class AccessAuditRecordsTest {
       f.accept(next.get());
     }
     f.accept(f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow());
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     f.unseal(f.store);
     assertThat(Payload.epoch(f.store.log().payload(recorded, PayloadType.VALUE).orElseThrow())).isEqualTo(2);
     assertThat(requests(recorded)).containsExactly("a");
@@ -117,7 +117,7 @@ class AccessAuditRecordsTest {
 
   @Test
   void recordWrittenWhileSealedIsReadableAfterUnseal() throws Exception {
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     AccessRecordCrypto.EncryptedRecord pending = f.store.accessRecords().encrypt("", record("sealed"));
     assertThat(pending.tenant()).isZero();
     assertThatThrownBy(() -> f.store.accessRecords().encrypt("pepsi", record("sealed")))

@@ -73,15 +73,15 @@ class DataAtRestTest {
       if (cluster == null) {
         throw new AssertionError("the fixture is not initialized");
       }
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       // Every candidate on the disk: commitments, the check value, public keys, the cluster ID and the state root.
       List<byte[]> candidates = new ArrayList<>(cluster.shardCommitments());
       candidates.addAll(List.of(cluster.keyCheck(), cluster.logPublicKey(), cluster.sealPublicKey(),
           f.store.state().root(), Arrays.copyOf(cluster.clusterId(), 32)));
       for (byte[] candidate : candidates) {
-        assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(candidate))).isFalse();
+        assertThat(f.store.sealManager().unseal(SecretBytes.copyOf(candidate))).isFalse();
       }
-      assertThat(f.store.unsealing().isUnsealed()).isFalse();
+      assertThat(f.store.sealManager().isUnsealed()).isFalse();
       try (SecretBytes key = SecretBytes.copyOf(f.rootKey())) {
         assertThat(RootKey.matches(key, cluster.clusterId(), cluster.rootEpoch(), cluster.keyCheck())).isTrue();
         assertThat(cluster.keyCheck()).isNotEqualTo(Crypto.sha256(f.rootKey()));

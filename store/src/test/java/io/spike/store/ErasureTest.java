@@ -94,7 +94,7 @@ class ErasureTest {
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       long removed = Objects.requireNonNull(f.store.state().cluster()).lastRemovalSequence();
       assertThat(removed).isEqualTo(f.store.state().sequence());
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.accept(f.store.controlProposals().recordNodeErasure("node-1", removed));
       assertThat(f.store.log().purgedSequenceByNode()).isEqualTo(Map.of("node-1", removed));
       f.refuse(f.store.controlProposals().recordNodeErasure("node-1", removed), new Refusal.NothingNew());

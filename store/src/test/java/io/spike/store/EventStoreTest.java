@@ -99,7 +99,7 @@ class EventStoreTest {
   void failedUnsealWipesRootKey() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       SecretBytes key = SecretBytes.copyOf(Crypto.random(32));
-      assertThatThrownBy(() -> f.store.unsealing().unseal(key)).isInstanceOf(IllegalStateException.class);
+      assertThatThrownBy(() -> f.store.sealManager().unseal(key)).isInstanceOf(IllegalStateException.class);
       assertThatThrownBy(key::copy).isInstanceOf(IllegalStateException.class);
     }
   }
@@ -107,11 +107,11 @@ class EventStoreTest {
   @Test
   void wrongRootKeyDoesNotUnseal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      f.store.unsealing().seal();
-      assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(Crypto.random(32)))).isFalse();
-      assertThat(f.store.unsealing().isUnsealed()).isFalse();
+      f.store.sealManager().seal();
+      assertThat(f.store.sealManager().unseal(SecretBytes.copyOf(Crypto.random(32)))).isFalse();
+      assertThat(f.store.sealManager().isUnsealed()).isFalse();
       f.unseal(f.store);
-      assertThat(f.store.unsealing().isUnsealed()).isTrue();
+      assertThat(f.store.sealManager().isUnsealed()).isTrue();
     }
   }
 
@@ -139,7 +139,7 @@ class EventStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       assertThatThrownBy(() -> f.store.secrets().hasMatchingPath("", _ -> {
-        f.store.unsealing().seal();
+        f.store.sealManager().seal();
         return false;
       })).isInstanceOf(SealedException.class);
     }
@@ -153,20 +153,20 @@ class EventStoreTest {
       f.put(0, "a", "{\"v\":1}");
       byte[] tooLate = f.encrypt(0, StoreFixture.write("a", "{}"));
       f.accept(f.store.controlProposals().seal(StoreFixture.ALICE));
-      assertThat(f.store.unsealing().isUnsealed()).isFalse();
-      assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey()))).isFalse();
+      assertThat(f.store.sealManager().isUnsealed()).isFalse();
+      assertThat(f.store.sealManager().unseal(SecretBytes.copyOf(f.rootKey()))).isFalse();
       assertThat(refusal(f.apply(tooLate).getFirst())).isEqualTo(new Refusal.ClusterSealed());
       root = f.rootKey();
     }
     try (EventStore again = EventStore.open(at)) {
-      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isFalse();
+      assertThat(again.sealManager().unseal(SecretBytes.copyOf(root))).isFalse();
       byte[] proposal;
       try (SecretBytes key = SecretBytes.copyOf(root)) {
         proposal = again.controlProposals().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, "");
       }
       again.replica().apply(new RaftPosition(2, 100), BatchFrame.encode(StoreFixture.START, List.of(proposal)));
-      assertThat(again.unsealing().isUnsealed()).isFalse();
-      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+      assertThat(again.sealManager().isUnsealed()).isFalse();
+      assertThat(again.sealManager().unseal(SecretBytes.copyOf(root))).isTrue();
       assertThat(again.history().descriptor(again.state().sequence()).orElseThrow().actor())
           .isEqualTo(StoreFixture.ALICE.spiffeId());
       assertThat(again.secrets().paths("", again.state())).containsExactly("a");
@@ -177,11 +177,11 @@ class EventStoreTest {
   void sealWinsOverConcurrentUnseal() throws Exception {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] seal = f.store.controlProposals().seal(StoreFixture.ALICE);
-      f.store.unsealing().seal();
-      Thread unsealing = Thread.ofPlatform().start(() -> f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey())));
+      f.store.sealManager().seal();
+      Thread unsealing = Thread.ofPlatform().start(() -> f.store.sealManager().unseal(SecretBytes.copyOf(f.rootKey())));
       f.accept(seal);
       unsealing.join();
-      assertThat(f.store.unsealing().isUnsealed()).isFalse();
+      assertThat(f.store.sealManager().isUnsealed()).isFalse();
     }
   }
 
@@ -192,7 +192,7 @@ class EventStoreTest {
       f.put(0, "db", "{}");
       long before = ForkJoinPool.commonPool().getStealCount();
       for (int i = 0; i < 100; i++) {
-        f.store.unsealing().seal();
+        f.store.sealManager().seal();
         f.unseal(f.store);
       }
       assertThat(ForkJoinPool.commonPool().getStealCount()).isEqualTo(before);
@@ -203,7 +203,7 @@ class EventStoreTest {
   void sealedStoreThrowsInsteadOfReturningEmpty() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       assertThatThrownBy(() -> f.store.secrets().find(0, "a")).isInstanceOf(SealedException.class);
       assertThatThrownBy(() -> f.store.secrets().paths("", f.store.state())).isInstanceOf(SealedException.class);
     }
@@ -246,7 +246,7 @@ class EventStoreTest {
     }
     try (EventStore again = EventStore.open(live)) {
       assertThat(again.state().root()).isEqualTo(stateRoot);
-      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+      assertThat(again.sealManager().unseal(SecretBytes.copyOf(root))).isTrue();
       assertThat(again.secrets().paths("", again.state())).containsExactly("tenants/pepsi/db");
       assertThat(again.secrets().find(again.tenants().number("pepsi").orElseThrow(), "db")).isPresent();
     }
@@ -279,7 +279,7 @@ class EventStoreTest {
       for (long instant : instants) {
         other.store.history().sequenceAt(instant, other.store.state());
       }
-      other.store.unsealing().seal();
+      other.store.sealManager().seal();
       f.store.replica().copyTo(directory.resolve("copy"));
       other.store.replica().replaceWith(directory.resolve("copy"));
       for (long instant : instants) {
@@ -313,7 +313,7 @@ class EventStoreTest {
       forged[forged.length / 4] ^= 1;
       f.apply(forged);
       f.put(0, "good", "{}");
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.unseal(f.store);
       assertThat(f.store.secrets().paths("", f.store.state())).contains("good");
     }
@@ -327,7 +327,7 @@ class EventStoreTest {
         f.put(i % 3 == 0 ? 0 : tenant, "db/" + i % 50, "{}");
       }
       List<String> learned = f.store.secrets().paths("", f.store.state());
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.unseal(f.store);
       assertThat(f.store.secrets().paths("", f.store.state())).isEqualTo(learned).hasSizeGreaterThan(50);
     }

@@ -288,7 +288,7 @@ class FolderQuotaTest {
   void quotasAreEnforcedAgainAfterUnseal() {
     store.put(acme, "team-a/x", "{}");
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
-    store.store.unsealing().seal();
+    store.store.sealManager().seal();
     store.unseal(store.store);
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
     for (long sealed : List.of(1L, 0L)) {
@@ -342,11 +342,11 @@ class FolderQuotaTest {
     for (Optional<byte[]> step = erasure(); step.isPresent(); step = erasure()) {
       store.accept(step.get());
     }
-    store.store.unsealing().seal();
+    store.store.sealManager().seal();
     store.unseal(store.store);
     assertThatThrownBy(() -> store.store.scopes().list(acme)).isInstanceOf(SealedException.class);
     assertThat(store.store.scopes().folder(acme, 1)).isEmpty();
-    assertThat(store.store.unsealing().skippedEntries()).isZero();
+    assertThat(store.store.sealManager().skippedEntries()).isZero();
   }
 
   private Optional<byte[]> erasure() {

@@ -87,7 +87,7 @@ class PolicyStoreTest {
             : write(name, "^x" + i + "$")));
         if (random.nextInt(20) == 0) {
           f.put(tenant, "secret", "{}");
-          f.store.unsealing().seal();
+          f.store.sealManager().seal();
           f.unseal(f.store);
         }
         history.add(new Snapshot(f.store.state().sequence(),
@@ -209,7 +209,7 @@ class PolicyStoreTest {
       assertThat(f.store.policies().findAllowingPolicy(ALICE, "db", Permission.READ))
           .as("the previous permissions are not kept")
           .isEmpty();
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.unseal(f.store);
       assertThat(f.store.policies().activePolicies(0).all()).isEmpty();
     }

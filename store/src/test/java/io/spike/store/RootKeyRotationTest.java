@@ -239,7 +239,7 @@ class RootKeyRotationTest {
   private void unsealCluster(byte[] rootKey) {
     try (SecretBytes key = SecretBytes.copyOf(rootKey)) {
       f.accept(f.store.controlProposals().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
-      assertThat(f.store.unsealing().unseal(key.duplicate())).isTrue();
+      assertThat(f.store.sealManager().unseal(key.duplicate())).isTrue();
     }
   }
 
@@ -258,7 +258,7 @@ class RootKeyRotationTest {
 
   /** Unseals a store after {@link #rotateRoot}. */
   static void unsealWithNextKey(EventStore store) {
-    assertThat(store.unsealing().unseal(SecretBytes.copyOf(NEXT))).isTrue();
+    assertThat(store.sealManager().unseal(SecretBytes.copyOf(NEXT))).isTrue();
   }
 
   private static void rotate(StoreFixture f, byte[] next, int rows) {
@@ -313,8 +313,8 @@ class RootKeyRotationTest {
   /** Checks whether the key unseals an up-to-date, sealed replica. The live store must keep serving either way. */
   private void assertUnseals(byte[] key, boolean expected) throws IOException {
     catchUp();
-    replica.unsealing().seal();
-    assertThat(replica.unsealing().unseal(SecretBytes.copyOf(key))).isEqualTo(expected);
+    replica.sealManager().seal();
+    assertThat(replica.sealManager().unseal(SecretBytes.copyOf(key))).isEqualTo(expected);
     for (EventStore store : expected ? List.of(f.store, replica) : List.of(f.store)) {
       int tenant = store.tenants().number("pepsi").orElseThrow();
       assertThat(store.secrets().find(tenant, "b").flatMap(s -> s.live(0)).flatMap(store.secrets()::value))

@@ -88,7 +88,7 @@ class TenantHeldKeyTest {
   }
 
   private void restart() {
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     f.unseal(f.store);
   }
 
@@ -111,7 +111,7 @@ class TenantHeldKeyTest {
     assertThatThrownBy(() -> f.store.secrets().find(held, "db")).isInstanceOf(SealedException.class);
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
-    assertThat(f.store.unsealing().skippedEntries()).isZero();
+    assertThat(f.store.sealManager().skippedEntries()).isZero();
     assertThat(f.store.tenantHeldKeys().tenantsMissingKeys()).extracting(Tenant::number).containsExactly(held);
     assertThat(provideKey(Crypto.random(32))).isFalse();
     assertThat(provideKey(f.rootKey())).isFalse();
@@ -162,7 +162,7 @@ class TenantHeldKeyTest {
         .as("the log records that the tenant is sealed").isEmpty();
     assertThat(f.store.history().asOf(written).policies(held)).isEmpty();
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).isEmpty();
-    assertThat(f.store.unsealing().skippedEntries()).isZero();
+    assertThat(f.store.sealManager().skippedEntries()).isZero();
 
     assertThat(provideKey(key)).isTrue();
     f.accept(f.encrypt(SYSTEM, sealed(0)));
@@ -223,7 +223,7 @@ class TenantHeldKeyTest {
     }
     RootKeyRotationTest.rotateRoot(f, 9);
     assertThat(tenantKeys()).hasSize(6).allMatch(WrappedKey::needsTenantHeldKey);
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     RootKeyRotationTest.unsealWithNextKey(f.store);
     assertThat(provideKey(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":3}");

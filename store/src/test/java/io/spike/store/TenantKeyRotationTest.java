@@ -80,7 +80,7 @@ class TenantKeyRotationTest {
       assertThat(allValues()).containsAllEntriesOf(before);
       f.accept(next.get());
       if (steps == 2) {
-        f.store.unsealing().seal();
+        f.store.sealManager().seal();
         f.unseal(f.store);
       }
     }
@@ -92,7 +92,7 @@ class TenantKeyRotationTest {
     assertThat(f.store.state().requireCluster().lastRemovalSequence())
         .as("the old ciphertext is marked for erasure")
         .isEqualTo(tenant(pepsi).lastSequence());
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     f.unseal(f.store);
     assertThat(allValues()).containsAllEntriesOf(before);
     assertThat(f.store.secrets().paths("tenants/pepsi/", f.store.state())).contains("tenants/pepsi/later");
@@ -154,7 +154,7 @@ class TenantKeyRotationTest {
     RootKeyRotationTest.rotateRoot(f, 1);
     for (int i = 0; i < 2; i++) {
       assertThat(allValues()).containsKey("pepsi/secret0");
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       RootKeyRotationTest.unsealWithNextKey(f.store);
     }
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 1000)).isPresent();) {
@@ -184,11 +184,11 @@ class TenantKeyRotationTest {
       assertThat(f.store.policies().activePolicies(SYSTEM).all()).isEmpty();
       f.accept(f.store.controlProposals().recordRecoveryShardsIssued(StoreFixture.ALICE));
       f.put(pepsi, "later", "{\"v\":\"new\"}");
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.unseal(f.store);
     }
     RootKeyRotationTest.rotateRoot(f, 1);
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     RootKeyRotationTest.unsealWithNextKey(f.store);
     assertThat(allValues()).containsAllEntriesOf(before);
   }

@@ -39,7 +39,7 @@ class TransitEncryptionKeysTest {
       assertThat(encrypted).hasSize(12 + TEXT.length + 16);
       assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce")
           .isNotEqualTo(encrypted);
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       assertThatThrownBy(() -> f.store.keys().cipherKeys(pepsi)).isInstanceOf(SealedException.class);
       f.unseal(f.store);
       assertThat(f.store.keys().cipherKeys(pepsi).decrypt(encrypted, 0)).hasValue(TEXT);
@@ -79,7 +79,7 @@ class TransitEncryptionKeysTest {
         byte[] ours = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
         assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under the tenant's own key")
             .hasMessage("ciphertext cannot be decrypted with this key");
-        f.store.unsealing().seal();
+        f.store.sealManager().seal();
         f.unseal(f.store);
       }
     }
@@ -106,7 +106,7 @@ class TransitEncryptionKeysTest {
         assertThat(cipherEpochOf(f, pepsi, f.store.keys().cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
         assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT)))
             .as("another tenant's epoch is unchanged").isEqualTo(1);
-        f.store.unsealing().seal();
+        f.store.sealManager().seal();
         f.unseal(f.store);
       }
     }
@@ -125,11 +125,11 @@ class TransitEncryptionKeysTest {
       }
       f.accept(f.store.tenantRotation().proposeRetirement(0, StoreFixture.ALICE).orElseThrow());
       RootKeyRotationTest.rotateRoot(f, 1);
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       RootKeyRotationTest.unsealWithNextKey(f.store);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 3)));
       byte[] third = f.store.keys().cipherKeys(0).encrypt(TEXT);
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       RootKeyRotationTest.unsealWithNextKey(f.store);
       assertThat(List.of(first, second, third)).allSatisfy(
           blob -> assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).hasValue(TEXT));

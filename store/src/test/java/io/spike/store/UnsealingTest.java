@@ -81,7 +81,7 @@ class UnsealingTest {
     }
     try (EventStore store = EventStore.open(directory)) {
       SecretBytes key = SecretBytes.copyOf(root);
-      assertThatThrownBy(() -> store.unsealing().unseal(key))
+      assertThatThrownBy(() -> store.sealManager().unseal(key))
           .hasMessageStartingWith("keys of entry " + started + " cannot be read");
       assertThatThrownBy(key::copy).hasMessageEndingWith("was closed");
     }

@@ -29,7 +29,7 @@ final class BoundedLines implements AutoCloseable {
   /** This and the following fields are guarded by the lock. */
   private ByteArrayOutputStream buffer = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
   /** The number of lines in {@code buffer}, and of lines dropped after them. */
-  private long lines;
+  private long lineCount;
   private long droppedAfterBuffer;
   /** Running totals of lines added, finished (written or abandoned), and dropped. */
   private long addedCount;
@@ -42,7 +42,7 @@ final class BoundedLines implements AutoCloseable {
    *
    * @param upTo the value of {@code addedCount} when the batch was taken
    */
-  private record Batch(ByteArrayOutputStream text, long lines, long droppedAfterBuffer, long upTo) {}
+  private record Batch(ByteArrayOutputStream text, long lineCount, long droppedAfterBuffer, long upTo) {}
 
   /**
    * Starts the writer thread.
@@ -69,7 +69,7 @@ final class BoundedLines implements AutoCloseable {
         dropped++;
       } else {
         buffer.writeBytes(line);
-        lines++;
+        lineCount++;
       }
       added.signal();
     } finally {
@@ -120,7 +120,7 @@ final class BoundedLines implements AutoCloseable {
         text.writeBytes(gapLine.apply(batch.droppedAfterBuffer));
       }
       boolean succeeded = write(text.toByteArray());
-      unreportedDrops = succeeded ? 0 : unreportedDrops + batch.lines + batch.droppedAfterBuffer;
+      unreportedDrops = succeeded ? 0 : unreportedDrops + batch.lineCount + batch.droppedAfterBuffer;
       recordFinished(batch, succeeded);
       // Under a flood, pausing could overflow the buffer.
       if (text.size() < maxBytes / 16) {
@@ -143,15 +143,15 @@ final class BoundedLines implements AutoCloseable {
   private @Nullable Batch nextBatch() {
     lock.lock();
     try {
-      while (lines == 0 && droppedAfterBuffer == 0) {
+      while (lineCount == 0 && droppedAfterBuffer == 0) {
         if (closed) {
           return null;
         }
         added.awaitUninterruptibly();
       }
-      Batch batch = new Batch(buffer, lines, droppedAfterBuffer, addedCount);
+      Batch batch = new Batch(buffer, lineCount, droppedAfterBuffer, addedCount);
       buffer = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
-      lines = 0;
+      lineCount = 0;
       droppedAfterBuffer = 0;
       return batch;
     } finally {
@@ -163,7 +163,7 @@ final class BoundedLines implements AutoCloseable {
     lock.lock();
     try {
       finishedCount = batch.upTo;
-      dropped += succeeded ? 0 : batch.lines;
+      dropped += succeeded ? 0 : batch.lineCount;
       written.signalAll();
     } finally {
       lock.unlock();

@@ -215,18 +215,18 @@ public final class RawJson implements AutoCloseable {
       return patch.bytes();
     }
     SequencedMap<String, RawJson> members = isObject() ? members() : new LinkedHashMap<>();
-    List<RawJson> elements = new ArrayList<>();
+    List<RawJson> patchedMembers = new ArrayList<>();
     patch.members().forEach((name, value) -> {
       if (value.isNull()) {
         members.remove(name);
       } else {
         RawJson changed = of(members.getOrDefault(name, NULL).patched(value));
-        elements.add(changed);
+        patchedMembers.add(changed);
         members.put(name, changed);
       }
     });
     byte[] whole = object(members);
-    elements.forEach(RawJson::close);
+    patchedMembers.forEach(RawJson::close);
     return whole;
   }
 

@@ -43,7 +43,7 @@ public final class InProcessStore implements AutoCloseable {
    *
    * @param tenants number of tenants, including the system tenant; numbered from 0
    */
-  public static InProcessStore begin(Path directory, int tenants) throws IOException {
+  public static InProcessStore create(Path directory, int tenants) throws IOException {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     try (RootKey root = new RootKey(rootKey(), Crypto.random(16), 1)) {
       inProcess
@@ -61,11 +61,11 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   /** Recreates a cluster's store from its initial entries. */
-  public static InProcessStore begin(Path directory, List<byte[]> initialEntries) throws IOException {
+  public static InProcessStore create(Path directory, List<byte[]> initialEntries) throws IOException {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     for (byte[] entry : initialEntries) {
       inProcess.applyInitialEntry(entry);
-      if (!inProcess.store.unsealing().isUnsealed()) {
+      if (!inProcess.store.sealManager().isUnsealed()) {
         inProcess.unseal();
       }
     }
@@ -80,7 +80,7 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   private void unseal() {
-    if (!store.unsealing().unseal(rootKey())) {
+    if (!store.sealManager().unseal(rootKey())) {
       throw new IllegalStateException("cannot unseal the store with its own root key");
     }
   }

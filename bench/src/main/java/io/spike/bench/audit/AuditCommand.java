@@ -103,7 +103,7 @@ public final class AuditCommand extends BenchSubcommand {
 
   private void measureRecording(RecordingMode mode) throws Exception {
     Path directory = workDirectory.create();
-    try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
+    try (InProcessStore inProcess = InProcessStore.create(directory.resolve("store"), 1);
         AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"));
         Journal journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0)) {
       long start = cpuNanos();
@@ -151,7 +151,7 @@ public final class AuditCommand extends BenchSubcommand {
       for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
         for (int i = 0; i < modes.size(); i++) {
           int at = round % 2 == 0 ? i : modes.size() - 1 - i;
-          AuditedReadBenchmark.Cost cost = reads.read(accesses / 2, modes.get(at), AuditCommand::cpuNanos);
+          AuditedReadBenchmark.Cost cost = reads.measure(accesses / 2, modes.get(at), AuditCommand::cpuNanos);
           if (round >= 0) {
             costs.computeIfAbsent(at, _ -> new ArrayList<>()).add(cost);
           }
@@ -199,7 +199,7 @@ public final class AuditCommand extends BenchSubcommand {
 
   private void measureQueries() throws Exception {
     Path directory = workDirectory.create();
-    try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
+    try (InProcessStore inProcess = InProcessStore.create(directory.resolve("store"), 1);
         AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"))) {
       long begin = System.nanoTime();
       inProcess.store().projections().add(index);

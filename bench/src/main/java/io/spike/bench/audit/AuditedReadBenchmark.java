@@ -97,7 +97,7 @@ final class AuditedReadBenchmark implements AutoCloseable {
     DevAuthority authority = DevAuthority.create(NEXUS.trustDomain(), Duration.ofHours(1));
     serverIdentity = authority.svidSource(NEXUS);
     clientIdentity = authority.svidSource(SpiffeId.parse(InProcessStore.CALLER.spiffeId()));
-    inProcess = InProcessStore.begin(directory.resolve("store"), 2);
+    inProcess = InProcessStore.create(directory.resolve("store"), 2);
     index = inProcess.store().auditIndex(directory.resolve("audit"));
     inProcess.store().projections().add(index);
     journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0);
@@ -157,7 +157,7 @@ final class AuditedReadBenchmark implements AutoCloseable {
    * @param recordingMode the recording mode; null for no recording
    * @param cpu CPU time of this process, in nanoseconds
    */
-  Cost read(int reads, @Nullable RecordingMode recordingMode, LongSupplier cpu)
+  Cost measure(int reads, @Nullable RecordingMode recordingMode, LongSupplier cpu)
       throws IOException, InterruptedException {
     mode = recordingMode;
     AtomicInteger next = new AtomicInteger();

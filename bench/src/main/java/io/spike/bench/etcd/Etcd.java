@@ -30,7 +30,7 @@ public final class Etcd implements AutoCloseable {
   private final int connections;
   /** The client ports of all nodes, then their peer ports. */
   private final List<Integer> portNumbers;
-  private final HeldPorts ports = new HeldPorts();
+  private final HeldPorts reservedPorts = new HeldPorts();
   private final List<Process> processes = new CopyOnWriteArrayList<>();
   private final List<EtcdClient> clients = new ArrayList<>();
   private final Thread shutdownHook = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-etcd");
@@ -38,7 +38,7 @@ public final class Etcd implements AutoCloseable {
   private Etcd(Path program, Path directory, int connections) throws IOException {
     this.program = program;
     this.connections = connections;
-    this.portNumbers = ports.next(2 * NODES);
+    this.portNumbers = reservedPorts.next(2 * NODES);
     this.directory = directory;
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
@@ -136,7 +136,7 @@ public final class Etcd implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    ports.close();
+    reservedPorts.close();
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 }

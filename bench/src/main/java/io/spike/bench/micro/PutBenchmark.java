@@ -48,7 +48,7 @@ public class PutBenchmark {
   @Setup(Level.Trial)
   public void begin() throws IOException {
     directory = Files.createTempDirectory("spike-puts-");
-    inProcess = InProcessStore.begin(directory, TENANT + 1);
+    inProcess = InProcessStore.create(directory, TENANT + 1);
     initialEntries = inProcess.initialEntries();
     for (int i = 0; i < BATCHES; i++) {
       long clock = InProcessStore.START_NANOS + i * BATCH_INTERVAL_NANOS;
@@ -64,7 +64,7 @@ public class PutBenchmark {
   public void resetStoreIfExhausted() throws IOException {
     if (nextBatch == BATCHES) {
       end();
-      inProcess = InProcessStore.begin(directory, initialEntries);
+      inProcess = InProcessStore.create(directory, initialEntries);
       fillDeduplicationWindow();
     }
   }

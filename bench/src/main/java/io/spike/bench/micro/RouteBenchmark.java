@@ -86,7 +86,7 @@ public class RouteBenchmark {
       gets.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, 0)));
     }
     directory = Files.createTempDirectory("spike-routes-");
-    inProcess = InProcessStore.begin(directory, 2);
+    inProcess = InProcessStore.create(directory, 2);
     clock = InProcessStore.START_NANOS;
     EventStore store = inProcess.store();
     InstantSource time = () -> Instant.ofEpochSecond(0, clock);

@@ -19,7 +19,7 @@ record WrittenPut(byte[] proposal, byte[] entry) {
 
   static WrittenPut write() throws IOException {
     Path directory = Files.createTempDirectory("spike-put-");
-    try (InProcessStore inProcess = InProcessStore.begin(directory, 2)) {
+    try (InProcessStore inProcess = InProcessStore.create(directory, 2)) {
       byte[] proposal = inProcess.encrypt(1, "request", InProcessStore.START_NANOS, Samples.put(0));
       inProcess.applyOrThrow(BatchFrame.encode(InProcessStore.START_NANOS, List.of(proposal)));
       return new WrittenPut(proposal,

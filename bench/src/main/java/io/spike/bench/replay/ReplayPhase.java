@@ -109,7 +109,7 @@ public final class ReplayPhase {
       print("open-nanos", System.nanoTime() - startNanos);
       long heap = usedHeapBytes();
       startNanos = System.nanoTime();
-      if (!store.unsealing().unseal(InProcessStore.rootKey())) {
+      if (!store.sealManager().unseal(InProcessStore.rootKey())) {
         throw new IllegalStateException("cannot unseal the store with its own root key");
       }
       print("unseal-nanos", System.nanoTime() - startNanos);

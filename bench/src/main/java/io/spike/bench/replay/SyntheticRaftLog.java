@@ -41,7 +41,7 @@ final class SyntheticRaftLog {
   /** Writes the log; {@code scratch} is left for the caller to delete. */
   static void write(Path file, Path scratch, int secrets, int valueBytes) throws IOException {
     try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
-        InProcessStore store = InProcessStore.begin(scratch, TENANTS)) {
+        InProcessStore store = InProcessStore.create(scratch, TENANTS)) {
       Writer writer = new Writer(store, out);
       for (byte[] entry : store.initialEntries()) {
         writer.write(entry);
@@ -52,7 +52,7 @@ final class SyntheticRaftLog {
   }
 
   /** Reads the log from the start. */
-  static void read(Path file, BatchConsumer entries) throws IOException {
+  static void read(Path file, BatchConsumer consumer) throws IOException {
     try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 20))) {
       while (true) {
         byte[] batch;
@@ -62,7 +62,7 @@ final class SyntheticRaftLog {
           return;
         }
         in.readFully(batch);
-        entries.accept(batch);
+        consumer.accept(batch);
       }
     }
   }
@@ -78,8 +78,8 @@ final class SyntheticRaftLog {
   }
 
   /** The log time taken to write this many secrets, in nanoseconds. */
-  static long logDurationNanos(int entries) {
-    return entries / BATCH_SIZE * BATCH_INTERVAL_NANOS;
+  static long logDurationNanos(int secrets) {
+    return secrets / BATCH_SIZE * BATCH_INTERVAL_NANOS;
   }
 
   private static final class Writer {

@@ -31,10 +31,10 @@ public final class ProgressChecker implements Checker {
   @Override
   public List<String> check(History history) {
     List<String> violations = new ArrayList<>();
-    writeStalls(history).stream().filter(pause -> pause.length() > MAX_WRITE_STALL.toNanos())
-        .forEach(pause -> violations
-            .add("no write was acknowledged from " + Seconds.format(pause.start()) + " to "
-                + Seconds.format(pause.end())));
+    writeStalls(history).stream().filter(stall -> stall.length() > MAX_WRITE_STALL.toNanos())
+        .forEach(stall -> violations
+            .add("no write was acknowledged from " + Seconds.format(stall.start()) + " to "
+                + Seconds.format(stall.end())));
     history.eventsOfType(Recovery.class).filter(recovery -> !recovery.problem().isEmpty())
         .forEach(recovery -> violations
             .add("the cluster had not recovered at " + Seconds.format(recovery.end()) + ": " + recovery.problem()));
@@ -50,19 +50,19 @@ public final class ProgressChecker implements Checker {
     writes.stream().filter(write -> write.is(Outcome.OK)).map(Operation::end).sorted().forEach(ends::add);
     long lastCall = writes.stream().mapToLong(Operation::call).max().orElse(0);
     ends.add(lastCall);
-    List<WriteStall> pauses = new ArrayList<>();
+    List<WriteStall> stalls = new ArrayList<>();
     long previous = writes.stream().mapToLong(Operation::call).min().orElse(0);
     for (long end : ends) {
       long start = previous;
       for (FaultWindow outage : outages) {
         if (outage.start() < end && outage.end() > start) {
-          pauses.add(new WriteStall(start, Math.max(start, outage.start())));
+          stalls.add(new WriteStall(start, Math.max(start, outage.start())));
           start = Math.min(end, outage.end());
         }
       }
-      pauses.add(new WriteStall(start, Math.max(start, end)));
+      stalls.add(new WriteStall(start, Math.max(start, end)));
       previous = end;
     }
-    return pauses;
+    return stalls;
   }
 }

@@ -13,12 +13,12 @@ final class ClockFaults {
 
   private ClockFaults() {}
 
-  static void jump(FaultInjection step, Server node, int direction) throws IOException, InterruptedException {
-    Duration offset = Duration.ofSeconds(direction * (1L << step.random().nextInt(1, MAX_EXPONENT + 1)));
-    step.addDetail("%+d s".formatted(offset.toSeconds()));
+  static void jump(FaultInjection injection, Server node, int direction) throws IOException, InterruptedException {
+    Duration offset = Duration.ofSeconds(direction * (1L << injection.random().nextInt(1, MAX_EXPONENT + 1)));
+    injection.addDetail("%+d s".formatted(offset.toSeconds()));
     node.setClockOffset(offset);
-    step.holdFault();
-    Duration observed = Duration.between(Instant.now(), step.environment().monitor().clock(node));
+    injection.holdFault();
+    Duration observed = Duration.between(Instant.now(), injection.environment().monitor().clock(node));
     node.setClockOffset(Duration.ZERO);
     FaultInjection.requireEffect(observed.multipliedBy(direction).compareTo(offset.abs().dividedBy(4)) > 0,
         "the clock of " + node + " is off by " + observed);

@@ -26,30 +26,30 @@ final class DiskFaults {
 
   private DiskFaults() {}
 
-  static void fill(FaultInjection step) throws IOException, InterruptedException {
-    Server node = step.leaderOrFollower();
+  static void fill(FaultInjection injection) throws IOException, InterruptedException {
+    Server node = injection.leaderOrFollower();
     node.setMayExit(true);
     node.disk().fill();
     long free = Files.getFileStore(node.disk().data()).getUsableSpace();
     FaultInjection.requireEffect(free < NEARLY_FULL_FREE_BYTES, free + " bytes are still free");
-    step.holdFault();
+    injection.holdFault();
     node.disk().releaseFilledSpace();
   }
 
   /** Damages a stopped node. The node may notice much later, when it reads the file, and then exits to repair it. */
-  static void flipBit(FaultInjection step) throws IOException, InterruptedException {
-    Server node = step.leaderOrFollower();
+  static void flipBit(FaultInjection injection) throws IOException, InterruptedException {
+    Server node = injection.leaderOrFollower();
     node.kill();
     node.markDamaged();
     Path data = node.disk().data();
-    int first = step.random().nextInt(CORRUPTIBLE_FILE_PATTERNS.size());
+    int first = injection.random().nextInt(CORRUPTIBLE_FILE_PATTERNS.size());
     List<Path> files = List.of();
     for (int i = 0; i < CORRUPTIBLE_FILE_PATTERNS.size() && files.isEmpty(); i++) {
       files = files(data, CORRUPTIBLE_FILE_PATTERNS.get((first + i) % CORRUPTIBLE_FILE_PATTERNS.size()));
     }
-    Path file = files.get(step.random().nextInt(files.size()));
-    step.addDetail(data.relativize(file) + " at byte " + flipBit(file, step.random().nextDouble()));
-    step.cluster().start(node);
+    Path file = files.get(injection.random().nextInt(files.size()));
+    injection.addDetail(data.relativize(file) + " at byte " + flipBit(file, injection.random().nextDouble()));
+    injection.cluster().start(node);
   }
 
   private static List<Path> files(Path data, String pattern) throws IOException {
@@ -75,32 +75,32 @@ final class DiskFaults {
     return offset;
   }
 
-  static void replaceWithEmptyDisk(FaultInjection step) throws IOException, InterruptedException {
-    Server node = step.leaderOrFollower();
+  static void replaceWithEmptyDisk(FaultInjection injection) throws IOException, InterruptedException {
+    Server node = injection.leaderOrFollower();
     node.kill();
-    step.allowAuditRecordLoss(node, MAX_AUDIT_REPLICATION_DELAY);
+    injection.allowAuditRecordLoss(node, MAX_AUDIT_REPLICATION_DELAY);
     Shell.run("rm", "-r", node.disk().data());
-    step.cluster().start(node);
+    injection.cluster().start(node);
   }
 
-  static void cutLeadersPower(FaultInjection step) throws IOException, InterruptedException {
-    List<Server> leader = List.of(step.leader());
-    cutPower(step, leader);
-    step.holdFault();
-    step.cluster().start(leader);
+  static void cutLeadersPower(FaultInjection injection) throws IOException, InterruptedException {
+    List<Server> leader = List.of(injection.leader());
+    cutPower(injection, leader);
+    injection.holdFault();
+    injection.cluster().start(leader);
   }
 
   /** The Keepers keep running, as they would at another site. */
-  static void cutAllPower(FaultInjection step) throws IOException, InterruptedException {
-    step.markAsOutage();
-    cutPower(step, step.cluster().nodes());
-    step.cluster().start(step.cluster().nodes());
+  static void cutAllPower(FaultInjection injection) throws IOException, InterruptedException {
+    injection.markAsOutage();
+    cutPower(injection, injection.cluster().nodes());
+    injection.cluster().start(injection.cluster().nodes());
   }
 
-  static void cutPower(FaultInjection step, List<Server> nodes) throws IOException, InterruptedException {
+  static void cutPower(FaultInjection injection, List<Server> nodes) throws IOException, InterruptedException {
     Parallel.forEach(nodes, node -> {
       node.signal("STOP");
-      step.allowAuditRecordLoss(node, MAX_AUDIT_FLUSH_DELAY);
+      injection.allowAuditRecordLoss(node, MAX_AUDIT_FLUSH_DELAY);
       node.disk().cutPower();
       node.unplug();
       node.kill();

@@ -7,28 +7,28 @@ import java.util.Locale;
 public enum Fault {
 
   // @formatter:off
-  KILL_LEADER(step -> ProcessFaults.kill(step, step.leader())),
-  KILL_FOLLOWER(step -> ProcessFaults.kill(step, step.follower())),
+  KILL_LEADER(injection -> ProcessFaults.kill(injection, injection.leader())),
+  KILL_FOLLOWER(injection -> ProcessFaults.kill(injection, injection.follower())),
   KILL_ALL(ProcessFaults::killAll),
   STOP_LEADER(ProcessFaults::stopLeader),
-  PAUSE_LEADER(step -> ProcessFaults.pause(step, step.leader())),
-  PAUSE_FOLLOWER(step -> ProcessFaults.pause(step, step.follower())),
+  PAUSE_LEADER(injection -> ProcessFaults.pause(injection, injection.leader())),
+  PAUSE_FOLLOWER(injection -> ProcessFaults.pause(injection, injection.follower())),
 
-  ISOLATE_LEADER(step -> NetworkFaults.isolate(step, step.leader())),
-  ISOLATE_FOLLOWER(step -> NetworkFaults.isolate(step, step.follower())),
+  ISOLATE_LEADER(injection -> NetworkFaults.isolate(injection, injection.leader())),
+  ISOLATE_FOLLOWER(injection -> NetworkFaults.isolate(injection, injection.follower())),
   BRIDGE(NetworkFaults::partitionLeaderFromOneFollower),
   ONE_WAY_FROM_LEADER(NetworkFaults::oneWayFromLeader),
   ONE_WAY_TO_LEADER(NetworkFaults::oneWayToLeader),
   FLAPPING(NetworkFaults::flap),
   PACKET_LOSS(NetworkFaults::losePackets),
   PACKET_DELAY(NetworkFaults::delayPackets),
-  MOVE_LEADER(step -> NetworkFaults.restartAtNewAddress(step, step.leader())),
-  MOVE_FOLLOWER(step -> NetworkFaults.restartAtNewAddress(step, step.follower())),
+  MOVE_LEADER(injection -> NetworkFaults.restartAtNewAddress(injection, injection.leader())),
+  MOVE_FOLLOWER(injection -> NetworkFaults.restartAtNewAddress(injection, injection.follower())),
 
-  LEADER_CLOCK_AHEAD(step -> ClockFaults.jump(step, step.leader(), 1)),
-  LEADER_CLOCK_BEHIND(step -> ClockFaults.jump(step, step.leader(), -1)),
-  FOLLOWER_CLOCK(step ->
-      ClockFaults.jump(step, step.follower(), step.random().nextBoolean() ? 1 : -1)),
+  LEADER_CLOCK_AHEAD(injection -> ClockFaults.jump(injection, injection.leader(), 1)),
+  LEADER_CLOCK_BEHIND(injection -> ClockFaults.jump(injection, injection.leader(), -1)),
+  FOLLOWER_CLOCK(injection ->
+      ClockFaults.jump(injection, injection.follower(), injection.random().nextBoolean() ? 1 : -1)),
 
   DISK_FULL(DiskFaults::fill),
   BIT_FLIP(DiskFaults::flipBit),
@@ -41,8 +41,8 @@ public enum Fault {
   KEEPERS_LOST(KeeperFaults::killAllKeepers),
   TOTAL_OUTAGE(KeeperFaults::totalOutage),
 
-  LEADER_SVID_EXPIRES(step -> IdentityFaults.expireCertificate(step, step.leader())),
-  FOLLOWER_SVID_EXPIRES(step -> IdentityFaults.expireCertificate(step, step.follower())),
+  LEADER_SVID_EXPIRES(injection -> IdentityFaults.expireCertificate(injection, injection.leader())),
+  FOLLOWER_SVID_EXPIRES(injection -> IdentityFaults.expireCertificate(injection, injection.follower())),
   CA_ROTATION(IdentityFaults::rotateAuthority),
 
   ROOT_KEY_ROTATION(Maintenance::rotateRootKey),
@@ -58,19 +58,19 @@ public enum Fault {
   // @formatter:on
 
   @FunctionalInterface
-  interface Injection {
-    void run(FaultInjection step) throws IOException, InterruptedException;
+  interface FaultProcedure {
+    void run(FaultInjection injection) throws IOException, InterruptedException;
   }
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
-  private final Injection injection;
+  private final FaultProcedure procedure;
 
-  Fault(Injection injection) {
-    this.injection = injection;
+  Fault(FaultProcedure procedure) {
+    this.procedure = procedure;
   }
 
-  void inject(FaultInjection step) throws IOException, InterruptedException {
-    injection.run(step);
+  void inject(FaultInjection injection) throws IOException, InterruptedException {
+    procedure.run(injection);
   }
 
   @Override

@@ -12,23 +12,23 @@ final class IdentityFaults {
   private IdentityFaults() {}
 
   /** The node's SPIRE agent is down until its SVID, which must be short-lived, has expired. */
-  static void expireCertificate(FaultInjection step, Server node) throws IOException, InterruptedException {
+  static void expireCertificate(FaultInjection injection, Server node) throws IOException, InterruptedException {
     node.stopWorkloadApi();
     Await.until("the SVID of " + node + " has expired", () -> {
-      double expiry = step.environment().monitor().metric(node, "spike_svid_expiry_seconds");
+      double expiry = injection.environment().monitor().metric(node, "spike_svid_expiry_seconds");
       return expiry > 0 && expiry < Instant.now().getEpochSecond();
     });
-    step.holdFault();
+    injection.holdFault();
     node.startWorkloadApi();
   }
 
   /** In the order that SPIRE uses: publish the new CA, sign with it, remove the old one. */
-  static void rotateAuthority(FaultInjection step) throws InterruptedException {
-    DevAuthority authority = step.cluster().identities().authority();
+  static void rotateAuthority(FaultInjection injection) throws InterruptedException {
+    DevAuthority authority = injection.cluster().identities().authority();
     authority.prepareAuthority();
-    Thread.sleep(step.duration().dividedBy(2));
+    Thread.sleep(injection.duration().dividedBy(2));
     authority.rotateAuthority();
-    Thread.sleep(step.duration().dividedBy(2));
+    Thread.sleep(injection.duration().dividedBy(2));
     authority.retireOldAuthorities();
   }
 }

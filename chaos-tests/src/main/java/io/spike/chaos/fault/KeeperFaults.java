@@ -11,34 +11,34 @@ final class KeeperFaults {
   private KeeperFaults() {}
 
   /** The node must unseal from the remaining two. */
-  static void restartNodeWithoutOneKeeper(FaultInjection step) throws IOException, InterruptedException {
-    Server keeper = step.pickTarget(step.cluster().keepers());
+  static void restartNodeWithoutOneKeeper(FaultInjection injection) throws IOException, InterruptedException {
+    Server keeper = injection.pickTarget(injection.cluster().keepers());
     keeper.kill();
-    Server node = step.leaderOrFollower();
+    Server node = injection.leaderOrFollower();
     node.kill();
-    step.cluster().start(node);
-    step.awaitServing(node);
-    step.cluster().start(keeper);
+    injection.cluster().start(node);
+    injection.awaitServing(node);
+    injection.cluster().start(keeper);
   }
 
   /** The leader restarts meanwhile, and stays sealed until the next leader has refilled the Keepers. */
-  static void killAllKeepers(FaultInjection step) throws IOException, InterruptedException {
-    List<Server> keepers = step.cluster().keepers();
+  static void killAllKeepers(FaultInjection injection) throws IOException, InterruptedException {
+    List<Server> keepers = injection.cluster().keepers();
     Parallel.forEach(keepers, Server::kill);
-    Server leader = step.leader();
+    Server leader = injection.leader();
     leader.kill();
-    step.cluster().start(leader);
-    step.holdFault();
-    step.cluster().start(keepers);
+    injection.cluster().start(leader);
+    injection.holdFault();
+    injection.cluster().start(keepers);
   }
 
   /** Every machine loses power, so only the recovery shards can unseal the cluster. */
-  static void totalOutage(FaultInjection step) throws IOException, InterruptedException {
-    step.markAsOutage();
-    DiskFaults.cutPower(step, step.cluster().nodes());
-    Parallel.forEach(step.cluster().keepers(), Server::kill);
-    step.cluster().start(step.cluster().keepers());
-    step.cluster().start(step.cluster().nodes());
-    step.operator().unsealWithRecoveryShards();
+  static void totalOutage(FaultInjection injection) throws IOException, InterruptedException {
+    injection.markAsOutage();
+    DiskFaults.cutPower(injection, injection.cluster().nodes());
+    Parallel.forEach(injection.cluster().keepers(), Server::kill);
+    injection.cluster().start(injection.cluster().keepers());
+    injection.cluster().start(injection.cluster().nodes());
+    injection.operator().unsealWithRecoveryShards();
   }
 }

@@ -34,26 +34,26 @@ final class LostDisks {
   private static final int MIN_WRITES = 10;
   private static final Duration QUORUM_LOSS_REPORT_TIMEOUT = Duration.ofMinutes(1);
 
-  private final FaultInjection step;
+  private final FaultInjection injection;
   private final Cluster cluster;
   private final List<Server> wipedNodes;
   private final List<Server> survivors;
 
-  private LostDisks(FaultInjection step) {
-    this.step = step;
-    cluster = step.cluster();
+  private LostDisks(FaultInjection injection) {
+    this.injection = injection;
+    cluster = injection.cluster();
     List<Server> nodes = shuffled(cluster.nodes());
-    int count = 1 + step.random().nextInt(nodes.size());
+    int count = 1 + injection.random().nextInt(nodes.size());
     wipedNodes = nodes.subList(0, count);
     survivors = nodes.subList(count, nodes.size());
   }
 
-  static void inject(FaultInjection step) throws IOException, InterruptedException {
+  static void inject(FaultInjection injection) throws IOException, InterruptedException {
     Await.until("the clients have written something that could be lost",
-        () -> DurabilityChecker.acknowledgedWrites(step.environment().recorder().history()) >= MIN_WRITES);
-    step.markAsOutage();
-    LostDisks fault = new LostDisks(step);
-    step.addDetail("lost " + fault.wipedNodes);
+        () -> DurabilityChecker.acknowledgedWrites(injection.environment().recorder().history()) >= MIN_WRITES);
+    injection.markAsOutage();
+    LostDisks fault = new LostDisks(injection);
+    injection.addDetail("lost " + fault.wipedNodes);
     if (fault.survivors.isEmpty()) {
       fault.loseAll();
     } else if (fault.survivors.size() < fault.wipedNodes.size()) {
@@ -71,7 +71,7 @@ final class LostDisks {
 
   private void loseMajority() throws IOException, InterruptedException {
     Map<Server, Long> lastSequenceBySurvivor = new HashMap<>();
-    try (var _ = Restores.quiesce(step)) {
+    try (var _ = Restores.quiesce(injection)) {
       for (Server node : survivors) {
         Await.until(node + " has applied everything", () -> {
           Response read = send(node, Operator.LINEARIZABLE_READ);
@@ -86,14 +86,14 @@ final class LostDisks {
     startInRandomOrder();
     Server survivor = survivors.getFirst();
     if (!Await.within(QUORUM_LOSS_REPORT_TIMEOUT, () -> status(survivor).contains("no quorum can form"))) {
-      record(new Event.WrongStatus(step.now(), survivor.name(), "does not report the lost quorum"));
+      record(new Event.WrongStatus(injection.now(), survivor.name(), "does not report the lost quorum"));
     }
     Parallel.forEach(cluster.nodes(), Server::kill);
 
     Path latestExport = null;
     long latestSequence = 0;
     for (Map.Entry<Server, Long> copy : lastSequenceBySurvivor.entrySet()) {
-      Path file = Cluster.DIRECTORY.resolve(copy.getKey() + "-" + step.now() + ".backup");
+      Path file = Cluster.DIRECTORY.resolve(copy.getKey() + "-" + injection.now() + ".backup");
       long exportedSequence = export(copy.getKey(), file);
       record(new Event.Copy(copy.getKey().name(), copy.getValue(), exportedSequence));
       if (exportedSequence > latestSequence) {
@@ -104,18 +104,18 @@ final class LostDisks {
     if (latestExport == null) {
       throw new IOException("no survivor could be exported");
     }
-    Restores.restore(step, latestExport, "--unsigned");
+    Restores.restore(injection, latestExport, "--unsigned");
   }
 
   private void loseAll() throws IOException, InterruptedException {
     Path backup;
-    try (var _ = Restores.quiesce(step)) {
-      backup = Restores.backUp(step);
+    try (var _ = Restores.quiesce(injection)) {
+      backup = Restores.backUp(injection);
       killAndErase();
     }
     startInRandomOrder();
     Parallel.forEach(cluster.nodes(), Server::kill);
-    Restores.restore(step, backup);
+    Restores.restore(injection, backup);
   }
 
   private void killAndErase() throws IOException, InterruptedException {
@@ -123,7 +123,7 @@ final class LostDisks {
       node.kill();
       if (wipedNodes.contains(node)) {
         // The fault comes right after the start, when a cluster can lack a leader for longer than records usually wait.
-        step.allowAuditRecordLoss(node, Duration.ofNanos(step.now()));
+        injection.allowAuditRecordLoss(node, Duration.ofNanos(injection.now()));
         Shell.run("rm", "-r", node.disk().data());
       }
     });
@@ -132,12 +132,12 @@ final class LostDisks {
   /** Favors the worst case: the empty nodes start first, and raise their term by restarting. */
   private void startInRandomOrder() throws IOException, InterruptedException {
     List<Server> order = shuffled(cluster.nodes());
-    if (step.random().nextBoolean()) {
+    if (injection.random().nextBoolean()) {
       order.sort(Comparator.comparing(survivors::contains));
     }
     for (int started = 1; started <= order.size(); started++) {
       start(List.of(order.get(started - 1)));
-      if (started > 1 && started < order.size() && step.random().nextBoolean()) {
+      if (started > 1 && started < order.size() && injection.random().nextBoolean()) {
         List<Server> running = order.subList(0, started);
         Parallel.forEach(running, Server::kill);
         start(running);
@@ -146,16 +146,17 @@ final class LostDisks {
   }
 
   private void start(List<Server> nodes) throws IOException, InterruptedException {
-    step.addDetail("start " + nodes);
+    injection.addDetail("start " + nodes);
     cluster.start(nodes);
     Parallel.forEach(nodes, node -> {
-      Await.until(node + " is listening", () -> step.environment().monitor().isResponding(node) || !node.isRunning());
+      Await.until(node + " is listening",
+          () -> injection.environment().monitor().isResponding(node) || !node.isRunning());
       Await.within(STARTUP_WAIT, () -> !status(node).isEmpty());
     });
-    Thread.sleep(step.random().nextInt(MAX_GAP_MILLIS));
+    Thread.sleep(injection.random().nextInt(MAX_GAP_MILLIS));
     Parallel.forEach(cluster.nodes().stream().filter(Server::isRunning).toList(), node -> {
       if (status(node).contains("run 'spike bootstrap'")) {
-        record(new Event.WrongStatus(step.now(), node.name(), "advises bootstrap"));
+        record(new Event.WrongStatus(injection.now(), node.name(), "advises bootstrap"));
       }
     });
   }
@@ -163,12 +164,13 @@ final class LostDisks {
   /** The last sequence number that the node's files hold; 0 if they hold no cluster. */
   private long export(Server node, Path file) throws IOException, InterruptedException {
     try {
-      Shell.run(step.environment().launcher(), "operator", "raft", "recover", "--data-dir", node.disk().data(), file);
+      Shell.run(injection.environment().launcher(), "operator", "raft", "recover", "--data-dir", node.disk().data(),
+          file);
     } catch (IOException e) {
-      step.addDetail(String.valueOf(e.getMessage()));
+      injection.addDetail(String.valueOf(e.getMessage()));
       return 0;
     }
-    return Restores.backupPosition(step, file).sequence();
+    return Restores.backupPosition(injection, file).sequence();
   }
 
   /** Empty if the node does not report one. */
@@ -182,12 +184,12 @@ final class LostDisks {
   }
 
   private void record(Event event) {
-    step.environment().recorder().add(event);
+    injection.environment().recorder().add(event);
   }
 
   private List<Server> shuffled(List<Server> nodes) {
     List<Server> copy = new ArrayList<>(nodes);
-    Collections.shuffle(copy, step.random());
+    Collections.shuffle(copy, injection.random());
     return copy;
   }
 }

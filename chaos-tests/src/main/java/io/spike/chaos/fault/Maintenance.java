@@ -18,8 +18,8 @@ final class Maintenance {
 
   private Maintenance() {}
 
-  static void rotateRootKey(FaultInjection step) throws IOException, InterruptedException {
-    Operator operator = step.operator();
+  static void rotateRootKey(FaultInjection injection) throws IOException, InterruptedException {
+    Operator operator = injection.operator();
     long before = operator.status().path("rootKey").path("epoch").asLong();
     operator.sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "root")));
     Await.until("the root key rotation has completed", () -> {
@@ -32,36 +32,36 @@ final class Maintenance {
   }
 
   /** Re-encryption continues in the background, and so overlaps the next fault. */
-  static void rotateTenantKeys(FaultInjection step) throws IOException, InterruptedException {
-    for (AuditModeTenant recording : AuditModeTenant.values()) {
-      step.operator()
-          .sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", recording.tenant())));
+  static void rotateTenantKeys(FaultInjection injection) throws IOException, InterruptedException {
+    for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
+      injection.operator()
+          .sendOrThrow(Call.post("/v1/operator/rotate", Map.of("key", "tenant", "tenant", modeTenant.tenant())));
     }
   }
 
-  static void replaceMember(FaultInjection step) throws IOException, InterruptedException {
-    Server old = step.leaderOrFollower();
-    Server added = step.cluster().addNode();
-    step.addDetail(added.name());
-    step.cluster().start(added);
-    changeMembership(step, "add", added, "voter");
+  static void replaceMember(FaultInjection injection) throws IOException, InterruptedException {
+    Server old = injection.leaderOrFollower();
+    Server added = injection.cluster().addNode();
+    injection.addDetail(added.name());
+    injection.cluster().start(added);
+    changeMembership(injection, "add", added, "voter");
     old.setMayExit(true);
-    changeMembership(step, "remove", old, "");
+    changeMembership(injection, "remove", old, "");
     Await.until("the removed " + old + " has exited", () -> !old.isRunning());
-    step.cluster().retire(old);
+    injection.cluster().retire(old);
   }
 
   /** Repeats the change while the leader is not ready for it, until the node has {@code state}; empty for none. */
-  private static void changeMembership(FaultInjection step, String action, Server node, String state)
+  private static void changeMembership(FaultInjection injection, String action, Server node, String state)
       throws IOException, InterruptedException {
     Await.until("'members " + action + " " + node + "' has completed", () -> {
-      Response members = step.operator().sendOrThrow(Call.get("/v1/cluster/members"));
+      Response members = injection.operator().sendOrThrow(Call.get("/v1/cluster/members"));
       if (state.equals(members.json().path("members").valueStream()
           .filter(member -> member.path("name").asString().equals(node.name()))
           .map(member -> member.path("state").asString()).findFirst().orElse(""))) {
         return true;
       }
-      Response response = step.operator()
+      Response response = injection.operator()
           .send(Call.post("/v1/cluster/members?action=" + action, Map.of("node", node.name())));
       if (!response.isOk() && response.status() != CONFLICT) {
         throw new IOException("cannot " + action + " " + node + ": " + response.error());
@@ -71,16 +71,16 @@ final class Maintenance {
   }
 
   /** A follower stays down until the leader has purged the entries that it needs. */
-  static void installSnapshot(FaultInjection step) throws IOException, InterruptedException {
-    Monitor monitor = step.environment().monitor();
-    Server node = step.follower();
+  static void installSnapshot(FaultInjection injection) throws IOException, InterruptedException {
+    Monitor monitor = injection.environment().monitor();
+    Server node = injection.follower();
     node.kill();
-    Server peer = step.cluster().nodesOtherThan(node).getFirst();
+    Server peer = injection.cluster().nodesOtherThan(node).getFirst();
     double purgeThresholdIndex = monitor.metric(peer, "spike_raft_applied_index")
-        + 4 * step.cluster().spec().compaction().snapshotEntries();
+        + 4 * injection.cluster().spec().compaction().snapshotEntries();
     Await.until("the Raft log has been purged",
         () -> monitor.metric(peer, "spike_raft_applied_index") > purgeThresholdIndex);
-    step.cluster().start(node);
+    injection.cluster().start(node);
     Await.until(node + " has installed a snapshot",
         () -> monitor.metric(node, "spike_raft_snapshots_installed_total") > 0);
   }

@@ -14,70 +14,71 @@ final class NetworkFaults {
 
   private NetworkFaults() {}
 
-  static void isolate(FaultInjection step, Server node) throws IOException, InterruptedException {
-    step.cluster().network().partition(node, step.cluster().nodesOtherThan(node));
-    holdAndHeal(step);
+  static void isolate(FaultInjection injection, Server node) throws IOException, InterruptedException {
+    injection.cluster().network().partition(node, injection.cluster().nodesOtherThan(node));
+    holdAndHeal(injection);
   }
 
   /** The leader and one follower cannot reach each other; the third node reaches both. */
-  static void partitionLeaderFromOneFollower(FaultInjection step) throws IOException, InterruptedException {
-    Server leader = step.leader();
-    step.cluster().network().partition(leader, List.of(step.pickTarget(step.cluster().nodesOtherThan(leader))));
-    holdAndHeal(step);
+  static void partitionLeaderFromOneFollower(FaultInjection injection) throws IOException, InterruptedException {
+    Server leader = injection.leader();
+    injection.cluster().network().partition(leader,
+        List.of(injection.pickTarget(injection.cluster().nodesOtherThan(leader))));
+    holdAndHeal(injection);
   }
 
-  static void oneWayFromLeader(FaultInjection step) throws IOException, InterruptedException {
-    Server leader = step.leader();
-    step.cluster().network().blockOneWay(List.of(leader), step.cluster().nodesOtherThan(leader));
-    holdAndHeal(step);
+  static void oneWayFromLeader(FaultInjection injection) throws IOException, InterruptedException {
+    Server leader = injection.leader();
+    injection.cluster().network().blockOneWay(List.of(leader), injection.cluster().nodesOtherThan(leader));
+    holdAndHeal(injection);
   }
 
-  static void oneWayToLeader(FaultInjection step) throws IOException, InterruptedException {
-    Server leader = step.leader();
-    step.cluster().network().blockOneWay(step.cluster().nodesOtherThan(leader), List.of(leader));
-    holdAndHeal(step);
+  static void oneWayToLeader(FaultInjection injection) throws IOException, InterruptedException {
+    Server leader = injection.leader();
+    injection.cluster().network().blockOneWay(injection.cluster().nodesOtherThan(leader), List.of(leader));
+    holdAndHeal(injection);
   }
 
   /** Isolates the first leader repeatedly, for periods on both sides of the election timeout. */
-  static void flap(FaultInjection step) throws IOException, InterruptedException {
-    Server node = step.leader();
-    Network network = step.cluster().network();
+  static void flap(FaultInjection injection) throws IOException, InterruptedException {
+    Server node = injection.leader();
+    Network network = injection.cluster().network();
     long dropped = 0;
     for (int flap = 0; flap < FLAPS; flap++) {
-      network.partition(node, step.cluster().nodesOtherThan(node));
-      Thread.sleep(step.random().nextInt(500, 3500));
+      network.partition(node, injection.cluster().nodesOtherThan(node));
+      Thread.sleep(injection.random().nextInt(500, 3500));
       dropped += network.heal();
-      Thread.sleep(step.random().nextInt(200, 1000));
+      Thread.sleep(injection.random().nextInt(200, 1000));
     }
     FaultInjection.requireEffect(dropped > 0, "no packet was dropped");
   }
 
-  static void losePackets(FaultInjection step) throws IOException, InterruptedException {
-    int percent = step.random().nextInt(5, 26);
-    step.addDetail(percent + "%");
-    step.cluster().network().dropRandomPackets(step.cluster().nodes(), percent);
-    holdAndHeal(step);
+  static void losePackets(FaultInjection injection) throws IOException, InterruptedException {
+    int percent = injection.random().nextInt(5, 26);
+    injection.addDetail(percent + "%");
+    injection.cluster().network().dropRandomPackets(injection.cluster().nodes(), percent);
+    holdAndHeal(injection);
   }
 
-  static void delayPackets(FaultInjection step) throws IOException, InterruptedException {
-    Duration mean = Duration.ofMillis(step.random().nextInt(20, 200));
-    step.addDetail(mean.toMillis() + " ms");
-    PacketDelay delay = new PacketDelay(step.cluster().nodes(), mean, step.random().nextLong());
-    step.holdFault();
+  static void delayPackets(FaultInjection injection) throws IOException, InterruptedException {
+    Duration mean = Duration.ofMillis(injection.random().nextInt(20, 200));
+    injection.addDetail(mean.toMillis() + " ms");
+    PacketDelay delay = new PacketDelay(injection.cluster().nodes(), mean, injection.random().nextLong());
+    injection.holdFault();
     FaultInjection.requireEffect(delay.stop() > 0, "no packet was delayed");
   }
 
   /** The host disappears without closing its connections, and returns with its disk at another address. */
-  static void restartAtNewAddress(FaultInjection step, Server node) throws IOException, InterruptedException {
+  static void restartAtNewAddress(FaultInjection injection, Server node) throws IOException, InterruptedException {
     node.unplug();
     node.kill();
-    step.holdFault();
-    step.cluster().assignNewAddress(node);
-    step.cluster().start(node);
+    injection.holdFault();
+    injection.cluster().assignNewAddress(node);
+    injection.cluster().start(node);
   }
 
-  private static void holdAndHeal(FaultInjection step) throws IOException, InterruptedException {
-    step.holdFault();
-    FaultInjection.requireEffect(step.cluster().network().heal() > 0, "no packet was dropped");
+  private static void holdAndHeal(FaultInjection injection) throws IOException, InterruptedException {
+    injection.holdFault();
+    FaultInjection.requireEffect(injection.cluster().network().heal() > 0, "no packet was dropped");
   }
 }

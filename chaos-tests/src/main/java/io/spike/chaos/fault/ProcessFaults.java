@@ -10,29 +10,29 @@ final class ProcessFaults {
 
   private ProcessFaults() {}
 
-  static void kill(FaultInjection step, Server node) throws IOException, InterruptedException {
+  static void kill(FaultInjection injection, Server node) throws IOException, InterruptedException {
     node.kill();
-    step.holdFault();
-    step.cluster().start(node);
+    injection.holdFault();
+    injection.cluster().start(node);
   }
 
-  static void killAll(FaultInjection step) throws IOException, InterruptedException {
-    step.markAsOutage();
-    List<Server> nodes = step.cluster().nodes();
+  static void killAll(FaultInjection injection) throws IOException, InterruptedException {
+    injection.markAsOutage();
+    List<Server> nodes = injection.cluster().nodes();
     Parallel.forEach(nodes, Server::kill);
-    step.cluster().start(nodes);
+    injection.cluster().start(nodes);
   }
 
-  static void stopLeader(FaultInjection step) throws IOException, InterruptedException {
-    Server leader = step.leader();
+  static void stopLeader(FaultInjection injection) throws IOException, InterruptedException {
+    Server leader = injection.leader();
     leader.stop();
-    step.cluster().start(leader);
+    injection.cluster().start(leader);
   }
 
-  static void pause(FaultInjection step, Server node) throws IOException, InterruptedException {
+  static void pause(FaultInjection injection, Server node) throws IOException, InterruptedException {
     node.signal("STOP");
-    step.holdFault();
-    FaultInjection.requireEffect(!step.environment().monitor().isServing(node),
+    injection.holdFault();
+    FaultInjection.requireEffect(!injection.environment().monitor().isServing(node),
         node + " responded while it was paused");
     node.signal("CONT");
   }

@@ -25,39 +25,39 @@ final class Restores {
   private Restores() {}
 
   /** The file stays with the cluster's files, so that it is searched for plaintext too. */
-  static Path backUp(FaultInjection step) throws IOException, InterruptedException {
-    Position before = Position.parse(step.operator().sendOrThrow(Operator.LINEARIZABLE_READ).position());
+  static Path backUp(FaultInjection injection) throws IOException, InterruptedException {
+    Position before = Position.parse(injection.operator().sendOrThrow(Operator.LINEARIZABLE_READ).position());
     Path file = Files.write(Cluster.DIRECTORY.resolve(before + ".backup"),
-        step.operator().sendOrThrow(Call.post("/v1/operator/backup/save", Map.of())
+        injection.operator().sendOrThrow(Call.post("/v1/operator/backup/save", Map.of())
             .withHeader("Content-Type", "application/octet-stream")).body());
-    Position saved = backupPosition(step, file);
+    Position saved = backupPosition(injection, file);
     if (saved.sequence() < before.sequence()) {
       throw new IOException("the backup ends at " + saved + ", but " + before + " was acknowledged before it started");
     }
     return file;
   }
 
-  static Position backupPosition(FaultInjection step, Path backup) throws IOException, InterruptedException {
+  static Position backupPosition(FaultInjection injection, Path backup) throws IOException, InterruptedException {
     JsonNode report = JsonMapper.shared()
-        .readTree(Shell.run(step.environment().launcher(), "operator", "backup", "inspect", "-f", "json", backup));
+        .readTree(Shell.run(injection.environment().launcher(), "operator", "backup", "inspect", "-f", "json", backup));
     return Position.parse(report.path("position").asString());
   }
 
   /** Holds back the clients until their access records are in the log. A copy that is made then lacks nothing that is checked. */
-  static TrafficGate.Pause quiesce(FaultInjection step) throws InterruptedException {
-    TrafficGate.Pause pause = step.cluster().traffic().pause();
+  static TrafficGate.Pause quiesce(FaultInjection injection) throws InterruptedException {
+    TrafficGate.Pause pause = injection.cluster().traffic().pause();
     Thread.sleep(DiskFaults.MAX_AUDIT_REPLICATION_DELAY);
     return pause;
   }
 
-  static void restoreBackup(FaultInjection step) throws IOException, InterruptedException {
-    step.markAsOutage();
+  static void restoreBackup(FaultInjection injection) throws IOException, InterruptedException {
+    injection.markAsOutage();
     Path backup;
-    try (var _ = quiesce(step)) {
-      backup = backUp(step);
-      Parallel.forEach(step.cluster().nodes(), Server::kill);
+    try (var _ = quiesce(injection)) {
+      backup = backUp(injection);
+      Parallel.forEach(injection.cluster().nodes(), Server::kill);
     }
-    restore(step, backup);
+    restore(injection, backup);
   }
 
   /**
@@ -65,17 +65,17 @@ final class Restores {
    *
    * @param flags for {@code spike operator backup restore}
    */
-  static void restore(FaultInjection step, Path backup, String... flags) throws IOException, InterruptedException {
-    Cluster cluster = step.cluster();
+  static void restore(FaultInjection injection, Path backup, String... flags) throws IOException, InterruptedException {
+    Cluster cluster = injection.cluster();
     Parallel.forEach(cluster.keepers(), Server::kill);
     for (Server node : cluster.nodes()) {
       Shell.run("rm", "-rf", node.disk().data());
     }
     cluster.start(cluster.keepers());
     cluster.start(cluster.nodes());
-    Await.until("the empty nodes have a leader", () -> step.operator().status().hasNonNull("leader"));
+    Await.until("the empty nodes have a leader", () -> injection.operator().status().hasNonNull("leader"));
     cluster.runCli("/spike/pilot/role/restore", Stream.concat(
         Stream.of("operator", "backup", "restore", backup.toString()), Stream.of(flags)).toList());
-    step.operator().unsealWithRecoveryShards();
+    injection.operator().unsealWithRecoveryShards();
   }
 }

@@ -15,36 +15,36 @@ final class Upgrades {
 
   private Upgrades() {}
 
-  static void upgradeNode(FaultInjection step) throws IOException, InterruptedException {
-    List<Server> oldVersionNodes = nodes(step, false);
-    long start = step.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, 1).path("newest").asLong();
-    restart(step, step.pickTarget(oldVersionNodes), step.environment().launcher());
+  static void upgradeNode(FaultInjection injection) throws IOException, InterruptedException {
+    List<Server> oldVersionNodes = nodes(injection, false);
+    long start = injection.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, 1).path("newest").asLong();
+    restart(injection, injection.pickTarget(oldVersionNodes), injection.environment().launcher());
     if (oldVersionNodes.size() == 1) {
       Await.until("the feature level has been raised",
-          () -> !step.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, start).path("entries").isEmpty());
+          () -> !injection.operator().readLog(FEATURE_LEVEL_RAISED_EVENT, start).path("entries").isEmpty());
     }
   }
 
-  static void rollBackNode(FaultInjection step) throws IOException, InterruptedException {
-    restart(step, step.pickTarget(nodes(step, true)), nodes(step, false).getFirst().launcher());
+  static void rollBackNode(FaultInjection injection) throws IOException, InterruptedException {
+    restart(injection, injection.pickTarget(nodes(injection, true)), nodes(injection, false).getFirst().launcher());
   }
 
-  static void upgradeKeepers(FaultInjection step) throws IOException, InterruptedException {
-    for (Server keeper : step.cluster().keepers()) {
-      restart(step, keeper, step.environment().launcher());
-      Await.until(keeper + " holds its shard", () -> step.environment().monitor().isReady(keeper));
+  static void upgradeKeepers(FaultInjection injection) throws IOException, InterruptedException {
+    for (Server keeper : injection.cluster().keepers()) {
+      restart(injection, keeper, injection.environment().launcher());
+      Await.until(keeper + " holds its shard", () -> injection.environment().monitor().isReady(keeper));
     }
   }
 
-  private static List<Server> nodes(FaultInjection step, boolean upgraded) {
-    return step.cluster().nodes().stream()
-        .filter(node -> node.launcher().equals(step.environment().launcher()) == upgraded).toList();
+  private static List<Server> nodes(FaultInjection injection, boolean upgraded) {
+    return injection.cluster().nodes().stream()
+        .filter(node -> node.launcher().equals(injection.environment().launcher()) == upgraded).toList();
   }
 
-  private static void restart(FaultInjection step, Server server, Path launcher)
+  private static void restart(FaultInjection injection, Server server, Path launcher)
       throws IOException, InterruptedException {
     server.stop();
     server.setLauncher(launcher);
-    step.cluster().start(server);
+    injection.cluster().start(server);
   }
 }

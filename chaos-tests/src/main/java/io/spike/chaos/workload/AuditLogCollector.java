@@ -34,8 +34,8 @@ record AuditLogCollector(Cluster cluster, Operator operator, Recorder recorder) 
   private void awaitBufferedRecords(Server node) throws IOException, InterruptedException {
     Await.until("the access records of " + node + " are in the log", () -> {
       boolean all = true;
-      for (AuditModeTenant recording : AuditModeTenant.values()) {
-        String marker = recording.pathPrefix() + "markers/" + node;
+      for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
+        String marker = modeTenant.pathPrefix() + "markers/" + node;
         cluster.identities().client(Operator.SUPERUSER).send(node.apiUri(), SecretCalls.read(marker, 0));
         all &= !query(Map.of("path", marker, "operation", "secret get")).path("records").isEmpty();
       }

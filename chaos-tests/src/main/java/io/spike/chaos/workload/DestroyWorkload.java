@@ -45,7 +45,7 @@ final class DestroyWorkload implements Activity {
         sendToEveryNode(Action.READ, key, RegisterWorkload.randomApi(random));
       }
     }
-    requests.pace().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
+    requests.pacer().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
   }
 
   private boolean trySend(Action action, String key, Random random) throws InterruptedException {

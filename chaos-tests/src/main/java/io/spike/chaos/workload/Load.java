@@ -46,11 +46,12 @@ public final class Load implements AutoCloseable {
 
   /** Starts all workloads except {@linkplain #startDestroying destroys}. */
   public void start(Random random) throws IOException, InterruptedException {
-    for (AuditModeTenant recording : AuditModeTenant.values()) {
-      operator.sendOrThrow(Call.post("/v1/tenants", Map.of("name", recording.tenant())));
-      Call setMode = Call.post("/v1/audit/recording", Map.of("tenant", recording.tenant(), "mode", recording.tenant()));
+    for (AuditModeTenant modeTenant : AuditModeTenant.values()) {
+      operator.sendOrThrow(Call.post("/v1/tenants", Map.of("name", modeTenant.tenant())));
+      Call setMode = Call.post("/v1/audit/recording",
+          Map.of("tenant", modeTenant.tenant(), "mode", modeTenant.tenant()));
       // In a build with stale reads, the next node may not know the tenant yet.
-      Await.until("tenant " + recording.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
+      Await.until("tenant " + modeTenant.tenant() + " has its recording mode", () -> operator.send(setMode).isOk());
     }
     Position start = Position.parse(operator.sendOrThrow(Call.post("/v1/acl/policy",
         Map.of("name", "application", "spiffeidPattern",

@@ -47,7 +47,7 @@ final class RegisterWorkload {
     return random -> {
       send(node,
           requests.newRequest(Workload.REGISTER, Action.READ, randomApi(random), key(tenant, writes.get(tenant))));
-      requests.pace().pause(random, 1, READER_SHARE);
+      requests.pacer().pause(random, 1, READER_SHARE);
     };
   }
 
@@ -60,7 +60,7 @@ final class RegisterWorkload {
       Map<String, String> data = Map.of(Request.REQUEST_ID_FIELD, id, FIELDS.get(random.nextInt(FIELDS.size())), id);
       send(node, new Request(Workload.REGISTER, action, randomApi(random), key, id,
           lastSeenVersions.getOrDefault(key, 0L), data));
-      requests.pace().pause(random, 1, WRITER_SHARE);
+      requests.pacer().pause(random, 1, WRITER_SHARE);
     };
   }
 

@@ -34,12 +34,12 @@ final class RequestSender {
   private final Cluster cluster;
   private final Recorder recorder;
   private final SecretCalls secrets;
-  private final RequestPacer pace;
+  private final RequestPacer pacer;
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong retryableWriteCount = new AtomicLong();
 
-  RequestSender(Cluster cluster, Recorder recorder, SecretCalls secrets, RequestPacer pace) {
-    this.pace = pace;
+  RequestSender(Cluster cluster, Recorder recorder, SecretCalls secrets, RequestPacer pacer) {
+    this.pacer = pacer;
     this.cluster = cluster;
     this.recorder = recorder;
     this.secrets = secrets;
@@ -53,8 +53,8 @@ final class RequestSender {
     return secrets;
   }
 
-  RequestPacer pace() {
-    return pace;
+  RequestPacer pacer() {
+    return pacer;
   }
 
   String newId() {

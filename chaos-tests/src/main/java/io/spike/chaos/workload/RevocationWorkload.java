@@ -61,7 +61,7 @@ final class RevocationWorkload {
         accessAfterRevocation(Workload.POLICY, path, path, guest, random);
       }
     }
-    requests.pace().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
+    requests.pacer().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
   }
 
   void runTokenCycle(Random random) throws IOException, InterruptedException {
@@ -80,7 +80,7 @@ final class RevocationWorkload {
         accessAfterRevocation(Workload.TOKEN, name, path, holder, random);
       }
     }
-    requests.pace().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
+    requests.pacer().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
   }
 
   /** The first write creates the tenant. One whose state has become uncertain is abandoned. */
@@ -96,7 +96,7 @@ final class RevocationWorkload {
           Call.post("/v1/tenants?action=resume", Map.of("name", tenant)), random);
     }
     tenantNumber += isStateKnown ? 0 : 1;
-    requests.pace().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
+    requests.pacer().pause(random, REQUESTS_PER_CYCLE, RATE_SHARE);
   }
 
   private boolean tryAsAdmin(Workload workload, Action action, String key, Call call, Random random)

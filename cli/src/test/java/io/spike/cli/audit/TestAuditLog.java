@@ -83,7 +83,7 @@ public final class TestAuditLog implements AutoCloseable {
             ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
                 Crypto.random(32), SUPERUSER));
       }
-      log.store.unsealing().unseal(key.duplicate());
+      log.store.sealManager().unseal(key.duplicate());
     }
     log.propose(log.store.controlProposals().recordShardsDistributed(SUPERUSER, 1));
     log.append(0, new TenantMutation.CreateTenant("pepsi"));
@@ -107,7 +107,7 @@ public final class TestAuditLog implements AutoCloseable {
     for (byte[] batch : batches.subList(0, batches.size() - 2)) {
       fork.apply(batch);
     }
-    fork.store.unsealing().unseal(store.keys().rootKey().duplicate());
+    fork.store.sealManager().unseal(store.keys().rootKey().duplicate());
     fork.clock = clock;
     fork.count = count;
     for (String path : List.of("db/other", "db/another")) {

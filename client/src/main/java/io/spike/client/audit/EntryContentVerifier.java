@@ -33,7 +33,7 @@ final class EntryContentVerifier {
 
   private final boolean requiresPolicyTexts;
   /** The latest range of access record numbers for each tenant and node. */
-  private final Map<String, AccessRange> known = new HashMap<>();
+  private final Map<String, AccessRange> latestRanges = new HashMap<>();
   private List<Numbered> records = new ArrayList<>();
   private final RemovalTracker removals = new RemovalTracker();
   private long removedCount;
@@ -78,7 +78,7 @@ final class EntryContentVerifier {
         descriptor == null ? "" : descriptor.login()));
     if (hasAccessRecords) {
       AccessRange found = AccessRange.of(entry.entry());
-      found.gapAfter(known.put(record.tenant() + " " + found.node, found), stored.previousSequence() == 0)
+      found.gapAfter(latestRanges.put(record.tenant() + " " + found.node, found), stored.previousSequence() == 0)
           .ifPresent(gap -> records.add(new Numbered(stored.sequence(), entry.answers().size(),
               new AuditRecord(record.time(), record.tenant(), record.kind(), 0, null, gap, null, "missing in the log",
                   null, "record answers"),
@@ -106,17 +106,17 @@ final class EntryContentVerifier {
    * The numbers of the access records in an entry. A node numbers its records from 1 in each run of its process, which
    * {@code runId} identifies.
    */
-  private record AccessRange(String node, long start, long first, long last) {
+  private record AccessRange(String node, long runId, long first, long last) {
 
     static AccessRange of(byte[] entry) {
       ByteBuffer eventData = ByteBuffer.wrap(entry);
       eventData.position(Short.toUnsignedInt(eventData.getShort(2)) + 4);
-      long start = eventData.getLong();
+      long runId = eventData.getLong();
       long first = eventData.getLong();
       long last = eventData.getLong();
       byte[] node = new byte[eventData.position(eventData.position() + HASH_BYTES).getShort()];
       eventData.get(node);
-      return new AccessRange(new String(node, US_ASCII), start, first, last);
+      return new AccessRange(new String(node, US_ASCII), runId, first, last);
     }
 
     /**
@@ -126,7 +126,7 @@ final class EntryContentVerifier {
      * @param isFirst whether the log has no earlier range
      */
     Optional<String> gapAfter(@Nullable AccessRange before, boolean isFirst) {
-      long lastKnownNumber = before != null && before.start == start ? before.last : 0;
+      long lastKnownNumber = before != null && before.runId == runId ? before.last : 0;
       return (isFirst || before != null) && first > lastKnownNumber + 1
           ? Optional.of("answers " + (lastKnownNumber + 1) + " to " + (first - 1) + " of " + node)
           : Optional.empty();

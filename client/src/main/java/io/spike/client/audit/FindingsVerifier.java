@@ -50,27 +50,27 @@ public final class FindingsVerifier {
    * @throws UnprovenException if verification fails
    */
   public static Proven verify(byte[] findings, VerifierKey key) throws UnprovenException {
-    AuditFindings read;
+    AuditFindings decoded;
     try {
-      read = AuditCodecs.FINDINGS.decode(findings);
+      decoded = AuditCodecs.FINDINGS.decode(findings);
     } catch (BadMessageException e) {
       throw new UnprovenException("cannot parse the query proof: " + e.getMessage());
     }
-    boolean isLegacyFormat = read.format().equals(AuditFindings.FORMAT);
-    if (!isLegacyFormat && !read.format().equals(AuditFindings.FORMAT_2)) {
+    boolean isLegacyFormat = decoded.format().equals(AuditFindings.FORMAT);
+    if (!isLegacyFormat && !decoded.format().equals(AuditFindings.FORMAT_2)) {
       throw new UnprovenException("this version does not support the format of the query proof");
     }
-    SpanVerifier.Proven span = SpanVerifier.verify(read.span(), key);
-    ProvenQuery query = ProvenQuery.parse(read.query(), isLegacyFormat);
-    List<AuditSpan.Entry> entries = read.span().entries();
+    SpanVerifier.Proven span = SpanVerifier.verify(decoded.span(), key);
+    ProvenQuery query = ProvenQuery.parse(decoded.query(), isLegacyFormat);
+    List<AuditSpan.Entry> entries = decoded.span().entries();
     query.requireCoveredBy(StoredEntry.read(entries.getFirst().entry()), StoredEntry.read(entries.getLast().entry()));
     Set<Found> listed = new HashSet<>();
-    for (Found found : read.found()) {
+    for (Found found : decoded.found()) {
       if (!listed.add(found)) {
         throw new UnprovenException(describe(found) + " is listed twice in the results");
       }
     }
-    return new Proven(read.query(), Set.copyOf(listed), span, checkListedRecords(query, read.span(), listed));
+    return new Proven(decoded.query(), Set.copyOf(listed), span, checkListedRecords(query, decoded.span(), listed));
   }
 
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */

@@ -66,7 +66,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         ProtobufFields fields = ProtobufFields.read(entry.answers().get(i));
         long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
         records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
-            target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false,
+            targetTenantOf(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3),
+            false,
             fields.text(4),
             fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
             lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12),
@@ -80,7 +81,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     ByteBuffer eventData = stored.eventData().position(4 + 8);
     long lastRequestTime = eventData.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        target(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
+        targetTenantOf(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
         "denied", stored.kind() == DENIED ? "" : readNodeName(eventData),
         descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime,
@@ -102,7 +103,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         descriptor.presenter(), descriptor.login());
   }
 
-  private static String target(StoredEntry stored, String operation, String path) {
+  private static String targetTenantOf(StoredEntry stored, String operation, String path) {
     return stored.tenant() == 0 && operation.startsWith("secret ") ? tenantOf(path) : "";
   }
 

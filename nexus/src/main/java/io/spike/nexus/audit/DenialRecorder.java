@@ -108,7 +108,7 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
     try {
       commit(denial, destination, deadline);
     } catch (SealedException e) {
-      if (destination.tenant == SYSTEM_TENANT || !store.unsealing().isUnsealed()) {
+      if (destination.tenant == SYSTEM_TENANT || !store.sealManager().isUnsealed()) {
         throw e;
       }
       commit(denial, new Destination(SYSTEM_TENANT, denial.resource()), deadline);
@@ -137,7 +137,7 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
   }
 
   private void tick() {
-    if (store.unsealing().isUnsealed()) {
+    if (store.sealManager().isUnsealed()) {
       flush();
     } else {
       savePending();
@@ -211,7 +211,7 @@ public final class DenialRecorder implements Audit.DenialLog, AutoCloseable {
     if (!flusher.stop()) {
       return;
     }
-    if (store.unsealing().isUnsealed()) {
+    if (store.sealManager().isUnsealed()) {
       Instant end = clock.instant().plus(CLOSE_TIMEOUT);
       aggregator.flush(Clocks.nanos(clock),
           aggregate -> clock.instant().isBefore(end) && tryWrite(aggregate, CLOSE_TIMEOUT));

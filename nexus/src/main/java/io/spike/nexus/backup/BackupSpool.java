@@ -67,7 +67,7 @@ public final class BackupSpool {
    * @throws Failure not ready, if that would leave too little disk space
    */
   SpooledBackup create(int copies) throws Failure, IOException, InterruptedException {
-    requireFreeSpace(copies * store.log().load().map(LogStore.DatabaseLoad::bytes).orElse(0L));
+    requireFreeSpace(copies * store.log().databaseLoad().map(LogStore.DatabaseLoad::bytes).orElse(0L));
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     boolean created = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW),

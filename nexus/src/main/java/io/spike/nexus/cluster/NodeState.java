@@ -126,7 +126,7 @@ public final class NodeState {
   }
 
   public int skippedEntries() {
-    return store.unsealing().skippedEntries();
+    return store.sealManager().skippedEntries();
   }
 
   /** The Raft status; empty before Raft runs. */
@@ -181,7 +181,7 @@ public final class NodeState {
     }
     return cluster.sealed()
         ? SealState.SEALED_BY_OPERATOR
-        : store.unsealing().isUnsealed() ? SealState.UNSEALED : SealState.SEALED;
+        : store.sealManager().isUnsealed() ? SealState.UNSEALED : SealState.SEALED;
   }
 
   /** Why it cannot serve data now; empty when it can. */
@@ -251,7 +251,7 @@ public final class NodeState {
   public NodeStatus status() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
-        store.unsealing().isUnsealed(),
+        store.sealManager().isUnsealed(),
         FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong());
   }
 

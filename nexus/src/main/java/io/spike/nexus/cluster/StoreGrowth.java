@@ -34,7 +34,7 @@ record StoreGrowth(long bytes, long bytesPerDay) {
       long sequenceBeforeWindow = log.sequenceAt(begin, state.sequence());
       long windowStartNanos = sequenceBeforeWindow == 0 ? log.requireEntry(1).header().logTime() : begin;
       // A new store keeps all its data in memory and in its write-ahead log.
-      return log.load().filter(load -> load.bytes() > 0)
+      return log.databaseLoad().filter(load -> load.bytes() > 0)
           .map(load -> of(load.bytes(), state.sequence(), state.sequence() - sequenceBeforeWindow,
               end - windowStartNanos));
     } catch (IllegalStateException _) {

@@ -204,7 +204,7 @@ public final class ChangeReport {
           ? past.version(tenant, path, 0).map(version -> "version " + version.number()).orElse("")
           : past.policy(tenant, path).map(ChangeReport::describe).orElse("");
     } catch (SealedException e) {
-      if (!store.unsealing().isUnsealed()) {
+      if (!store.sealManager().isUnsealed()) {
         throw e;
       }
       return STATE_UNAVAILABLE;

@@ -80,7 +80,7 @@ final class EntryDescriber {
     Header header = entry.header();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
         Clocks.instant(header.leaderTime()), Integer.toUnsignedLong(header.tenant()),
-        store.unsealing().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null,
+        store.sealManager().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null,
         header.kind().label(),
         header.version(), header.generation(),
         header.previousSequence(), header.ordinal(), header.commandCount(), stored.length,
@@ -99,7 +99,7 @@ final class EntryDescriber {
   }
 
   private LogEntry.@Nullable Descriptor descriptor(long sequence) {
-    if (!store.unsealing().isUnsealed()) {
+    if (!store.sealManager().isUnsealed()) {
       return null;
     }
     try {

@@ -127,7 +127,7 @@ public final class IssuerRegistry {
     Set<KeyLocation> locations = new HashSet<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        for (long entry : store.unsealing().isUnsealed() && store.keys().isTenantLoaded(tenant)
+        for (long entry : store.sealManager().isUnsealed() && store.keys().isTenantLoaded(tenant)
             ? store.issuers().definitionSequences(tenant)
             : List.<Long>of()) {
           KeyLocation.of(loadFromEntry(entry).definition()).ifPresent(locations::add);

@@ -51,7 +51,7 @@ public final class AccessJournal implements Audit.AccessLog {
             event.caller().address(), event.requestId(), time, event.errorCode(), event.secretVersion(), 1, time,
             event.caller().presenter(), event.caller().login()));
     PendingRecord pendingRecord = journal.append(record.tenant(), record.encrypted());
-    if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.unsealing().isUnsealed()) {
+    if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.sealManager().isUnsealed()) {
       task.awaitCommit(pendingRecord, event.deadline().plus(GRACE));
     }
   }

@@ -174,7 +174,7 @@ public final class JournalTask implements AutoCloseable {
       keylessSince.remove(tenant);
       return true;
     } catch (SealedException e) {
-      if (!store.unsealing().isUnsealed()) {
+      if (!store.sealManager().isUnsealed()) {
         throw e;
       }
       Instant since = keylessSince.computeIfAbsent(tenant, _ -> {
@@ -307,7 +307,7 @@ public final class JournalTask implements AutoCloseable {
   /** Submits the remaining records if that is quick; otherwise the next start does. */
   @Override
   public void close() throws InterruptedException {
-    if (!running.stop() || !store.unsealing().isUnsealed()) {
+    if (!running.stop() || !store.sealManager().isUnsealed()) {
       return;
     }
     Instant deadline = clock.instant().plus(CLOSE_TIMEOUT);

@@ -42,7 +42,7 @@ final class ResourceMetrics implements MultiCollector {
     all.add(StateMetrics.gauge("spike_svid_lifetime_seconds", "Total validity period of this node's SVID.",
         (double) Duration.between(svid.getNotBefore().toInstant(), svid.getNotAfter().toInstant()).toSeconds()));
     addDiskMetrics(all);
-    store.load().ifPresent(load -> {
+    store.databaseLoad().ifPresent(load -> {
       all.add(
           StateMetrics.gauge("spike_store_bytes", "Size of the store on disk, excluding the Raft log and snapshots.",
               load.bytes()));

@@ -15,7 +15,7 @@ record StoredMounts(long sequence, MountTable table) {
   /** Needs the tenant's keys. */
   static StoredMounts of(EventStore store, int tenant) {
     return store.metadata().find(tenant, MountTable.RECORD_NAME)
-        .map(stored -> new StoredMounts(stored.sequence(), MountTable.decode(stored.readContent())))
+        .map(stored -> new StoredMounts(stored.sequence(), MountTable.decode(stored.content())))
         .orElse(new StoredMounts(0, MountTable.EMPTY));
   }
 

@@ -124,7 +124,7 @@ public final class TenantExport {
   }
 
   private byte[] metadata(int tenant, String name) {
-    return store.metadata().find(tenant, name).map(StoredMetadata.VersionedRecord::readContent).orElse(new byte[0]);
+    return store.metadata().find(tenant, name).map(StoredMetadata.VersionedRecord::content).orElse(new byte[0]);
   }
 
   private MovedControls controls(Tenant tenant) {
@@ -275,7 +275,7 @@ public final class TenantExport {
 
     private MovedSecret.Version exportVersion(Secret.Version version) {
       Optional<byte[]> value = version.hasValue() ? store.secrets().value(version) : Optional.empty();
-      State state = value.isEmpty() ? State.GONE : version.withSoftDeleted() == 0 ? State.LIVE : State.HIDDEN;
+      State state = value.isEmpty() ? State.GONE : version.softDeletedAt() == 0 ? State.LIVE : State.HIDDEN;
       return new MovedSecret.Version(version.number(), version.created(), state, value, version.sequence(),
           store.history().descriptor(version.sequence()).map(DecryptedDescriptor::actor).orElse(""));
     }

@@ -222,7 +222,7 @@ public final class Prover {
         .ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
     if (withPolicyText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
       store.history().policyText(at)
-          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.verifiedContent())));
+          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
     }
     Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE)
         ? store.accessRecords().decryptFrame(entry)

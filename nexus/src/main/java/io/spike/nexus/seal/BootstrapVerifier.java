@@ -71,7 +71,7 @@ public final class BootstrapVerifier {
       initializer.initialize(candidate -> tryDecrypt(candidate, encrypted).isPresent(), caller, call.deadline());
     }
     awaitDistributed(Instant.now().plus(DISTRIBUTION_TIMEOUT));
-    if (!store.unsealing().isUnsealed()) {
+    if (!store.sealManager().isUnsealed()) {
       unsealing.retryNow();
       throw Failure.notReady(Reason.SEALED, "this node is not unsealed yet");
     }

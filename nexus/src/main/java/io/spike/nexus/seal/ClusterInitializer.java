@@ -83,7 +83,7 @@ final class ClusterInitializer {
       };
       Await.on(store.log().await(sequence), deadline);
       // Another key may have won; this one then decrypts nothing and is wiped.
-      if (store.unsealing().unseal(key.duplicate())) {
+      if (store.sealManager().unseal(key.duplicate())) {
         LOG.info("initialized the cluster with a root key threshold of {} of {} shards; this node is unsealed",
             threshold,
             shares);

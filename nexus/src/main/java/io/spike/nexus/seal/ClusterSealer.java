@@ -69,7 +69,7 @@ public final class ClusterSealer {
             () -> store.controlProposals().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
         call.audit().setRecordedByEntry();
         LOG.warn("the cluster was unsealed by {}", caller.spiffeId());
-        store.unsealing().unseal(key.duplicate());
+        store.sealManager().unseal(key.duplicate());
       }
     }
     return store.state().position();

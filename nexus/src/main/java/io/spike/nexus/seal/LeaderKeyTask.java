@@ -105,7 +105,7 @@ public final class LeaderKeyTask implements AutoCloseable {
       stopReconciler();
       return TICK;
     }
-    if (!store.unsealing().isUnsealed()) {
+    if (!store.sealManager().isUnsealed()) {
       stopReconciler();
       // After an operator's seal no node is better off, and a restore would start over with each new leader.
       if (!cluster.sealed()) {

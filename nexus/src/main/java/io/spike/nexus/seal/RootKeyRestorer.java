@@ -179,7 +179,7 @@ public final class RootKeyRestorer implements AutoCloseable {
       LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), error);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
-    if (store.unsealing().isUnsealed() && !cluster.sealed()) {
+    if (store.sealManager().isUnsealed() && !cluster.sealed()) {
       return restored
           ? new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "")
           : ShardReceipt.of(ShardReceipt.Status.REFUSED,
@@ -230,7 +230,7 @@ public final class RootKeyRestorer implements AutoCloseable {
       if (outcome instanceof Outcome.Refused refused) {
         throw new IllegalStateException("the restore was rejected: " + refused.refusal());
       }
-      if (!store.unsealing().unseal(key.duplicate())) {
+      if (!store.sealManager().unseal(key.duplicate())) {
         throw Failure.notReady(Reason.SEALED, "an operator sealed the cluster again during the restore");
       }
     }
@@ -263,7 +263,7 @@ public final class RootKeyRestorer implements AutoCloseable {
   }
 
   private synchronized void discardStaleShards() {
-    if (store.unsealing().isUnsealed()) {
+    if (store.sealManager().isUnsealed()) {
       shardCount.reset();
       discardShards();
     }

@@ -85,7 +85,7 @@ final class RootKeyTransfer {
   byte[] receive(KeyPeerRequest.InstallKey task) {
     try (SecretBytes key = task.key()) {
       Await.on(store.log().await(task.sequence()), Instant.now().plus(CATCH_UP_TIMEOUT));
-      boolean accepted = store.state().cluster() != null && store.unsealing().unseal(key.duplicate());
+      boolean accepted = store.state().cluster() != null && store.sealManager().unseal(key.duplicate());
       return new byte[]{(byte) (accepted ? 1 : 0)};
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -95,7 +95,7 @@ public final class TenantKeyShards implements AutoCloseable {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
     reader.catchUpNow(deadline);
-    if (!store.unsealing().isUnsealed()) {
+    if (!store.sealManager().isUnsealed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
           "the leader is sealed; unseal the cluster before the tenant");
     }

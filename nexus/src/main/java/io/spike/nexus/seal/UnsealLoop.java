@@ -54,7 +54,7 @@ public final class UnsealLoop implements AutoCloseable {
 
   /** Why the node is still sealed, one clause; empty when it is not, or nothing was tried yet. */
   public Optional<String> sealedReason() {
-    return sealedReason.isEmpty() || store.unsealing().isUnsealed() ? Optional.empty() : Optional.of(sealedReason);
+    return sealedReason.isEmpty() || store.sealManager().isUnsealed() ? Optional.empty() : Optional.of(sealedReason);
   }
 
   /** The Keepers' states while this loop keeps querying them; otherwise empty, since its last view may be long outdated. */
@@ -84,7 +84,7 @@ public final class UnsealLoop implements AutoCloseable {
   /** An operator's seal holds until an unseal is in the log. */
   private boolean shouldUnseal() {
     Cluster cluster = store.state().cluster();
-    return cluster != null && !cluster.sealed() && !store.unsealing().isUnsealed();
+    return cluster != null && !cluster.sealed() && !store.sealManager().isUnsealed();
   }
 
   private boolean tryUnseal() throws InterruptedException {
@@ -100,7 +100,7 @@ public final class UnsealLoop implements AutoCloseable {
         return false;
       }
       long start = System.nanoTime();
-      if (store.unsealing().unseal(key.get())) {
+      if (store.sealManager().unseal(key.get())) {
         sealedReason = "";
         LOG.info("unsealed at position {} in {} ms", store.state().position(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));

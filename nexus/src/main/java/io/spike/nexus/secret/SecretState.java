@@ -54,7 +54,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
     /** When it was deleted or expired; 0 if neither happened. */
     public long deletedTime() {
-      return expired ? expiry : stored.withSoftDeleted();
+      return expired ? expiry : stored.softDeletedAt();
     }
   }
 

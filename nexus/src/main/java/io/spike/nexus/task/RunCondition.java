@@ -18,7 +18,7 @@ public interface RunCondition {
   boolean isMet();
 
   static RunCondition unsealed(EventStore store) {
-    return store.unsealing()::isUnsealed;
+    return store.sealManager()::isUnsealed;
   }
 
   /**
@@ -36,6 +36,6 @@ public interface RunCondition {
   /** Like {@link #leader}, but only while unsealed. */
   static RunCondition unsealedLeader(EventStore store, RaftNode raft) {
     RunCondition isLeader = leader(store, raft);
-    return () -> isLeader.isMet() && store.unsealing().isUnsealed();
+    return () -> isLeader.isMet() && store.sealManager().isUnsealed();
   }
 }

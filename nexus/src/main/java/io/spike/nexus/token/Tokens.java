@@ -278,7 +278,7 @@ public final class Tokens {
 
   private static long storedExpiry(StoredMetadata.VersionedRecord stored) {
     try {
-      return TokenExpiry.decode(stored.readContent()).expiresAt();
+      return TokenExpiry.decode(stored.content()).expiresAt();
     } catch (DecryptionException e) {
       throw new IllegalStateException("metadata in entry " + stored.sequence() + ": " + e.getMessage(), e);
     }

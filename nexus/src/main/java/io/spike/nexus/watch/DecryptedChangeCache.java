@@ -65,7 +65,7 @@ final class DecryptedChangeCache {
         cache.set(slot, cached);
       }
     }
-    if (!store.unsealing().isUnsealed()) {
+    if (!store.sealManager().isUnsealed()) {
       clear();
       throw new SealedException("the store is sealed");
     }

@@ -120,7 +120,7 @@ public final class Watch implements AutoCloseable {
       } catch (SealedException _) {
         // One tenant's missing keys do not end a multi-tenant watch: they arrive soon, or the tenant is sealed and
         // skipped.
-        lacksKeys = store.unsealing().isUnsealed() && singleWatchedTenant().isEmpty();
+        lacksKeys = store.sealManager().isUnsealed() && singleWatchedTenant().isEmpty();
         if (!lacksKeys) {
           return List.of();
         }

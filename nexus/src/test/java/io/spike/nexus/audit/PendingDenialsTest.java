@@ -52,7 +52,7 @@ class PendingDenialsTest {
 
       PendingDenials next = new PendingDenials(journal, store.accessRecords());
       assertThat(files(journal)).as("the partial file is deleted").hasSize(1);
-      assertThat(store.unsealing().unseal(key.duplicate())).isTrue();
+      assertThat(store.sealManager().unseal(key.duplicate())).isTrue();
       List<Denial> recorded = new ArrayList<>();
       next.recordFromPreviousRuns(denial -> recorded.isEmpty() && recorded.add(denial));
       assertThat(recorded).as("the log accepted only one").containsExactly(denials.getFirst());

@@ -61,7 +61,7 @@ class AuditCoverageTest {
     try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
           Crypto.random(32), NODE));
-      store.unsealing().unseal(key.duplicate());
+      store.sealManager().unseal(key.duplicate());
     }
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));
     while (store.state().requireCluster().featureLevel() < 3) {

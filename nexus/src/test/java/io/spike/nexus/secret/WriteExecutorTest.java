@@ -96,7 +96,7 @@ class WriteExecutorTest {
     try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
       apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), NODE));
     }
-    assertThat(store.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+    assertThat(store.sealManager().unseal(SecretBytes.copyOf(root))).isTrue();
     apply(store.controlProposals().recordShardsDistributed(NODE, 1));
     LogReader reader = new LogReader(store, _ -> {
       Step step = beforeNextQuorumRound;

@@ -41,8 +41,8 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return kind().minFeatureLevel() > log.featureLevel() ? new AccessDenied("", count, first, last) : this;
+    public Command resolve(String path, EncryptionContext context) {
+      return kind().minFeatureLevel() > context.featureLevel() ? new AccessDenied("", count, first, last) : this;
     }
 
     @Override

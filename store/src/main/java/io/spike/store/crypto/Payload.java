@@ -105,16 +105,16 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    */
   public static byte[] decrypt(SecretBytes key, Context context, byte[] commitment, byte[] stored)
       throws DecryptionException {
-    return decryptWithSalt(key, context, commitment, stored).verifiedContent();
+    return decryptWithSalt(key, context, commitment, stored).content();
   }
 
   /**
    * The opening of a commitment: salt and content prove the content to a third party.
    *
    * @param salt 32 bytes, not copied
-   * @param verifiedContent not copied
+   * @param content not copied
    */
-  public record SaltedContent(byte[] salt, byte[] verifiedContent) {}
+  public record SaltedContent(byte[] salt, byte[] content) {}
 
   /** As {@link #decrypt}, with the salt. */
   public static SaltedContent decryptWithSalt(SecretBytes key, Context context, byte[] commitment, byte[] stored)

@@ -26,16 +26,16 @@ public final class RootKeys implements AutoCloseable {
    * Takes ownership of one root key of a rotation and unwraps the other through the link between them.
    *
    * @param known the key of the current or the previous epoch
-   * @param current the current epoch
+   * @param currentEpoch the current epoch
    * @param rotationKeys the keys of the rotation's first entry
    * @throws DecryptionException if the link cannot be unwrapped; {@code known} is then closed
    */
-  public static RootKeys duringRotation(RootKey known, int current, List<WrappedKey> rotationKeys)
+  public static RootKeys duringRotation(RootKey known, int currentEpoch, List<WrappedKey> rotationKeys)
       throws DecryptionException {
     try {
-      int other = known.epoch() == current ? current - 1 : current;
+      int other = known.epoch() == currentEpoch ? currentEpoch - 1 : currentEpoch;
       RootKey otherKey = unwrapRootKey(known, other, rotationKeys);
-      return known.epoch() == current ? new RootKeys(known, otherKey) : new RootKeys(otherKey, known);
+      return known.epoch() == currentEpoch ? new RootKeys(known, otherKey) : new RootKeys(otherKey, known);
     } catch (DecryptionException e) {
       known.close();
       throw e;

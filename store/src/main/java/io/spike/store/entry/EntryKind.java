@@ -104,18 +104,18 @@ public enum EntryKind {
 
   private final int code;
   private final Subject subject;
-  private final PayloadLayout content;
+  private final PayloadLayout payloadLayout;
   private final boolean control;
   private final int minFeatureLevel;
 
-  EntryKind(int code, Subject subject, PayloadLayout content, boolean control) {
-    this(code, subject, content, control, 1);
+  EntryKind(int code, Subject subject, PayloadLayout payloadLayout, boolean control) {
+    this(code, subject, payloadLayout, control, 1);
   }
 
-  EntryKind(int code, Subject subject, PayloadLayout content, boolean control, int minFeatureLevel) {
+  EntryKind(int code, Subject subject, PayloadLayout payloadLayout, boolean control, int minFeatureLevel) {
     this.code = code;
     this.subject = subject;
-    this.content = content;
+    this.payloadLayout = payloadLayout;
     this.control = control;
     this.minFeatureLevel = minFeatureLevel;
   }
@@ -150,8 +150,8 @@ public enum EntryKind {
     return subject;
   }
 
-  public PayloadLayout content() {
-    return content;
+  public PayloadLayout payloadLayout() {
+    return payloadLayout;
   }
 
   /**

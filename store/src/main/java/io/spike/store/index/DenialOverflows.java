@@ -38,15 +38,15 @@ public final class DenialOverflows {
     }
     String tenant = TenantPath.tenantOfPrefix(overflow.path());
     String own = !tenant.isEmpty() ? tenant : overflow.policy().equals(OUTSIDE_TENANTS) ? OUTSIDE : UNKNOWN;
-    List<SecondaryIndex> lanes = new ArrayList<>();
+    List<SecondaryIndex> indexes = new ArrayList<>();
     for (String scope : List.of(own, ALL)) {
-      lanes.add(secondaryIndex(scope, "", names));
-      lanes.add(secondaryIndex(scope, overflow.actor(), names));
+      indexes.add(secondaryIndex(scope, "", names));
+      indexes.add(secondaryIndex(scope, overflow.actor(), names));
       if (!overflow.presenter().isEmpty()) {
-        lanes.add(secondaryIndex(scope, overflow.presenter(), names));
+        indexes.add(secondaryIndex(scope, overflow.presenter(), names));
       }
     }
-    return lanes;
+    return indexes;
   }
 
   /** The secondary indexes whose records may count denials for a filter's tenant, paths and actor. */

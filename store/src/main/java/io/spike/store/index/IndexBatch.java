@@ -51,11 +51,11 @@ final class IndexBatch {
   void add(List<IndexedRecord> entryRecords, TenantKeys keys, Function<IndexedRecord, BlindedName> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::indexRowCipher);
     Map<ByteBuffer, List<IndexedRecord>> blocks = new HashMap<>();
-    Map<ByteBuffer, List<IndexedRecord>> laneRows = new HashMap<>();
+    Map<ByteBuffer, List<IndexedRecord>> secondaryIndexRows = new HashMap<>();
     for (IndexedRecord record : entryRecords) {
       recordsAt(RecordBlock.key(record.position()), blocks).add(record);
-      for (SecondaryIndex lane : secondaryIndexes(record, requests.apply(record))) {
-        recordsAt(lane.key(record.position()), laneRows).add(record);
+      for (SecondaryIndex secondaryIndex : secondaryIndexes(record, requests.apply(record))) {
+        recordsAt(secondaryIndex.key(record.position()), secondaryIndexRows).add(record);
       }
       addToTotals(record, totals);
     }
@@ -65,7 +65,8 @@ final class IndexBatch {
     }
     blocks.forEach((key, block) -> rows.add(new IndexDatabase.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
-    laneRows.forEach((key, records) -> rows.add(new IndexDatabase.Row(key.array(), SecondaryIndex.row(records))));
+    secondaryIndexRows
+        .forEach((key, records) -> rows.add(new IndexDatabase.Row(key.array(), SecondaryIndex.row(records))));
   }
 
   private static List<IndexedRecord> recordsAt(byte[] row, Map<ByteBuffer, List<IndexedRecord>> rows) {
@@ -95,27 +96,27 @@ final class IndexBatch {
   /** The secondary indexes that list the record, in addition to its position. */
   private List<SecondaryIndex> secondaryIndexes(IndexedRecord record, BlindedName request) {
     AccessRecord access = record.access();
-    List<SecondaryIndex> lanes = new ArrayList<>();
-    lanes.add(SecondaryIndex.ALL);
+    List<SecondaryIndex> indexes = new ArrayList<>();
+    indexes.add(SecondaryIndex.ALL);
     String tenant = record.targetTenant().isEmpty() ? tenants.name(record.tenant()).orElse("") : record.targetTenant();
     if (!tenant.isEmpty()) {
-      lanes.add(SecondaryIndex.ofTenant(tenant, names));
+      indexes.add(SecondaryIndex.ofTenant(tenant, names));
     }
     if (access.operation().equals(IndexedRecord.GAP)) {
-      lanes.add(SecondaryIndex.GAPS);
+      indexes.add(SecondaryIndex.GAPS);
     } else if (access.operation().equals(IndexedRecord.OVERFLOW)) {
-      lanes.addAll(DenialOverflows.secondaryIndexes(access, names));
+      indexes.addAll(DenialOverflows.secondaryIndexes(access, names));
     }
-    lanes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.actor())));
+    indexes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.actor())));
     if (!access.presenter().isEmpty()) {
-      lanes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.presenter())));
+      indexes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.presenter())));
     }
-    lanes.add(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, access.path())));
-    lanes.add(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()));
+    indexes.add(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, access.path())));
+    indexes.add(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()));
     for (String folder : SecondaryIndex.folders(access.path())) {
-      lanes.add(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folder)));
+      indexes.add(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folder)));
     }
-    return lanes;
+    return indexes;
   }
 
   /** Deletes the records of one entry and takes them out of the totals; the only change of this batch. */
@@ -125,7 +126,7 @@ final class IndexBatch {
     for (IndexedRecord record : entryRecords) {
       deleted.add(ByteBuffer.wrap(RecordBlock.key(record.position())));
       secondaryIndexes(record, requests.apply(record))
-          .forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.position()))));
+          .forEach(secondaryIndex -> deleted.add(ByteBuffer.wrap(secondaryIndex.key(record.position()))));
       addToTotals(record, removed);
     }
     removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));

@@ -95,8 +95,9 @@ public final class IndexReader {
    */
   public OptionalLong newestOverflowTime(AuditFilter filter) {
     return DenialOverflows.secondaryIndexes(filter, unsealedState.tenants(), names).stream()
-        .flatMap(lane -> Stream.ofNullable(scan(Optional.of(lane), since(filter.since()), null, MAX_OVERFLOWS,
-            overflow -> !overlaps(overflow, filter))))
+        .flatMap(secondaryIndex -> Stream
+            .ofNullable(scan(Optional.of(secondaryIndex), since(filter.since()), null, MAX_OVERFLOWS,
+                overflow -> !overlaps(overflow, filter))))
         .mapToLong(IndexedRecord.Position::time).max();
   }
 
@@ -110,14 +111,14 @@ public final class IndexReader {
     return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private IndexedRecord.@Nullable Position scan(Optional<SecondaryIndex> lane, AuditFilter filter,
+  private IndexedRecord.@Nullable Position scan(Optional<SecondaryIndex> secondaryIndex, AuditFilter filter,
       IndexedRecord.@Nullable Position after, int limit,
       Predicate<IndexedRecord> visitor) {
     IndexedRecord.Position last = after;
     for (int scanned = 0; scanned < limit;) {
       int batchSize = Math.min(BATCH_SIZE, limit - scanned);
-      Chunk chunk = lane.isPresent()
-          ? scanByTime(lane.get(), filter, last, batchSize)
+      Chunk chunk = secondaryIndex.isPresent()
+          ? scanByTime(secondaryIndex.get(), filter, last, batchSize)
           : scanByPosition(filter, last, batchSize);
       for (IndexedRecord record : records(chunk.positions)) {
         last = record.position();
@@ -212,12 +213,13 @@ public final class IndexReader {
   /** @param candidate whether its entry may match */
   private record ScannedPosition(IndexedRecord.Position position, boolean candidate) {}
 
-  private Chunk scanByTime(SecondaryIndex lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
+  private Chunk scanByTime(SecondaryIndex secondaryIndex, AuditFilter filter, IndexedRecord.@Nullable Position after,
+      int limit) {
     List<ScannedPosition> scanned = new ArrayList<>();
     // Several entries may have records in the same time bucket; they are sorted together.
     List<ScannedPosition> bucket = new ArrayList<>();
     long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
-    rows.scan(lane.prefix(), lane.startKey(newest), (key, row) -> {
+    rows.scan(secondaryIndex.prefix(), secondaryIndex.startKey(newest), (key, row) -> {
       List<IndexedRecord.Position> positions = SecondaryIndex.positions(key, row);
       if (!bucket.isEmpty()
           && SecondaryIndex.timeBucket(bucket.getFirst().position.time()) != SecondaryIndex

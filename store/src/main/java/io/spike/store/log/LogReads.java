@@ -103,7 +103,7 @@ public abstract class LogReads {
             rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type)));
   }
 
-  /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
+  /** The Merkle tree over all entries of {@link LogStore#state()}; entry n is leaf n - 1. Usable while the log grows. */
   public MerkleTree tree() {
     return new MerkleTree((level, index) -> rows.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
   }

@@ -445,7 +445,7 @@ public final class LogStore extends LogReads implements Replica {
   public record DatabaseLoad(long bytes, boolean writesThrottled) {}
 
   /** The database's current load; empty while no database is open. */
-  public Optional<DatabaseLoad> load() {
+  public Optional<DatabaseLoad> databaseLoad() {
     try {
       return Optional.of(rows.read(database -> new DatabaseLoad(database.bytes(), database.isThrottlingWrites())));
     } catch (IllegalStateException _) {

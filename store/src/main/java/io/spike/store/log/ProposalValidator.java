@@ -50,7 +50,7 @@ final class ProposalValidator {
 
   private static boolean hasValidPayloads(EncryptedCommand encrypted, boolean control, int ordinal) {
     Command command = encrypted.command();
-    PayloadLayout layout = command.kind().content();
+    PayloadLayout layout = command.kind().payloadLayout();
     return command.kind().isControl() == control
         && command.fixedStream().orElse(encrypted.stream()).equals(encrypted.stream())
         && layout.permits(PayloadType.DESCRIPTOR, encrypted.payload(PayloadType.DESCRIPTOR).isPresent())

@@ -39,7 +39,7 @@ final class PatternAutomaton {
   }
 
   /** @param acceptedCharacters the characters that {@link Op#CONSUME} consumes, as bits over {@link #characters} */
-  private record Step(Op op, int next, int other, BitSet acceptedCharacters) {}
+  private record NfaState(Op op, int next, int other, BitSet acceptedCharacters) {}
 
   /** The message is a clause that names the unsupported construct. */
   static final class UnsupportedPatternException extends Exception {
@@ -52,49 +52,49 @@ final class PatternAutomaton {
 
   private static final BitSet NOTHING = new BitSet();
 
-  private final List<Step> steps = new ArrayList<>();
+  private final List<NfaState> nfaStates = new ArrayList<>();
   private final Map<String, BitSet> atoms = new HashMap<>();
   /** The sample alphabet, as code points; everything else refers to a character by its index here. */
   private final int[] characters;
   private final int[] representatives;
   private final int start;
 
-  /** @param distinct characters that each get a class of their own, such as those of a prefix to be tested */
-  PatternAutomaton(String pattern, String distinct) throws UnsupportedPatternException {
+  /** @param distinguished characters that each get a class of their own, such as those of a prefix to be tested */
+  PatternAutomaton(String pattern, String distinguished) throws UnsupportedPatternException {
     PatternTree tree = PatternTree.of(pattern);
     characters = IntStream
         .concat(IntStream.concat(PREFERRED_CHARACTERS.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
-            IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinct.codePoints()),
+            IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinguished.codePoints()),
                 pattern.codePoints().filter(c -> c > LAST_ASCII).flatMap(c -> IntStream.of(c, c - 1, c + 1))))
         .filter(c -> Character.isValidCodePoint(c) && (c < Character.MIN_SURROGATE || c > Character.MAX_SURROGATE))
         .distinct().toArray();
-    start = add(tree, add(new Step(Op.ACCEPT, 0, 0, NOTHING)));
-    representatives = representatives(distinct);
+    start = add(tree, add(new NfaState(Op.ACCEPT, 0, 0, NOTHING)));
+    representatives = representatives(distinguished);
   }
 
   /** The first character of each class that neither the pattern nor the caller distinguishes. */
-  private int[] representatives(String distinct) {
+  private int[] representatives(String distinguished) {
     Map<String, Integer> kinds = new TreeMap<>();
     for (int i = 0; i < characters.length; i++) {
       int at = i;
       StringBuilder kind = new StringBuilder();
       atoms.values().forEach(accepted -> kind.append(accepted.get(at) ? '1' : '0'));
-      kinds.putIfAbsent(kind + (distinct.indexOf(characters[i]) < 0 ? "" : Character.toString(characters[i])), i);
+      kinds.putIfAbsent(kind + (distinguished.indexOf(characters[i]) < 0 ? "" : Character.toString(characters[i])), i);
     }
     return kinds.values().stream().mapToInt(i -> i).sorted().toArray();
   }
 
-  private int add(Step step) {
-    steps.add(step);
-    return steps.size() - 1;
+  private int add(NfaState nfaState) {
+    nfaStates.add(nfaState);
+    return nfaStates.size() - 1;
   }
 
   /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
   private int add(PatternTree tree, int next) throws UnsupportedPatternException {
     return switch (tree) {
       case PatternTree.Atom(String atom) ->
-        add(new Step(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::acceptedCharacters)));
-      case PatternTree.Anchor(boolean end) -> add(new Step(end ? Op.END : Op.BEGIN, next, 0, NOTHING));
+        add(new NfaState(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::acceptedCharacters)));
+      case PatternTree.Anchor(boolean end) -> add(new NfaState(end ? Op.END : Op.BEGIN, next, 0, NOTHING));
       case PatternTree.Concatenation(List<PatternTree> parts) -> {
         int first = next;
         for (PatternTree part : parts.reversed()) {
@@ -118,19 +118,19 @@ final class PatternAutomaton {
     int first = next;
     if (repeated.max() == PatternTree.UNBOUNDED) {
       first = split(next, next);
-      steps.set(first, new Step(Op.SPLIT, add(repeated.parseElement(), first), next, NOTHING));
+      nfaStates.set(first, new NfaState(Op.SPLIT, add(repeated.element(), first), next, NOTHING));
     }
     for (int i = repeated.min(); i < repeated.max(); i++) {
-      first = split(add(repeated.parseElement(), first), next);
+      first = split(add(repeated.element(), first), next);
     }
     for (int i = 0; i < repeated.min(); i++) {
-      first = add(repeated.parseElement(), first);
+      first = add(repeated.element(), first);
     }
     return first;
   }
 
   private int split(int one, int other) {
-    return add(new Step(Op.SPLIT, one, other, NOTHING));
+    return add(new NfaState(Op.SPLIT, one, other, NOTHING));
   }
 
   private BitSet acceptedCharacters(String atom) {
@@ -153,7 +153,7 @@ final class PatternAutomaton {
 
   /** The number of states, which bounds the cost of {@link #next}. */
   int size() {
-    return steps.size();
+    return nfaStates.size();
   }
 
   /** The states before the first character. */
@@ -165,9 +165,9 @@ final class PatternAutomaton {
   BitSet next(BitSet states, int character) {
     BitSet next = new BitSet();
     for (int i = states.nextSetBit(0); i >= 0; i = states.nextSetBit(i + 1)) {
-      Step step = steps.get(i);
-      if (step.op == Op.CONSUME && step.acceptedCharacters.get(character)) {
-        next.set(step.next);
+      NfaState nfaState = nfaStates.get(i);
+      if (nfaState.op == Op.CONSUME && nfaState.acceptedCharacters.get(character)) {
+        next.set(nfaState.next);
       }
     }
     return closure(next, false, false);
@@ -180,7 +180,7 @@ final class PatternAutomaton {
   boolean isMatch(BitSet states, boolean continues) {
     BitSet all = continues ? states : closure(states, false, true);
     for (int i = all.nextSetBit(0); i >= 0; i = all.nextSetBit(i + 1)) {
-      if (steps.get(i).op == Op.ACCEPT) {
+      if (nfaStates.get(i).op == Op.ACCEPT) {
         return true;
       }
     }
@@ -215,7 +215,7 @@ final class PatternAutomaton {
 
   /** The epsilon closure of these states and the start state, which is included because patterns are unanchored. */
   private BitSet closure(BitSet from, boolean atBegin, boolean atEnd) {
-    BitSet all = new BitSet(steps.size());
+    BitSet all = new BitSet(nfaStates.size());
     Deque<Integer> pending = new ArrayDeque<>();
     from.stream().forEach(pending::push);
     pending.push(start);
@@ -225,20 +225,20 @@ final class PatternAutomaton {
         continue;
       }
       all.set(state);
-      Step step = steps.get(state);
-      switch (step.op) {
+      NfaState nfaState = nfaStates.get(state);
+      switch (nfaState.op) {
         case SPLIT -> {
-          pending.push(step.next);
-          pending.push(step.other);
+          pending.push(nfaState.next);
+          pending.push(nfaState.other);
         }
         case BEGIN -> {
           if (atBegin) {
-            pending.push(step.next);
+            pending.push(nfaState.next);
           }
         }
         case END -> {
           if (atEnd) {
-            pending.push(step.next);
+            pending.push(nfaState.next);
           }
         }
         case CONSUME, ACCEPT -> {

@@ -21,7 +21,7 @@ sealed interface PatternTree {
   record Alternation(List<PatternTree> alternatives) implements PatternTree {}
 
   /** Repetition; {@code max} is {@link #UNBOUNDED} if unbounded. */
-  record Repeated(PatternTree parseElement, int min, int max) implements PatternTree {}
+  record Repeated(PatternTree element, int min, int max) implements PatternTree {}
 
   /** The start or end anchor. */
   record Anchor(boolean end) implements PatternTree {}

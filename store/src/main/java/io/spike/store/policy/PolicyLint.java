@@ -116,7 +116,7 @@ public final class PolicyLint {
       case PatternTree.Concatenation(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
       case PatternTree.Alternation(List<PatternTree> alternatives) ->
         alternatives.stream().anyMatch(PolicyLint::hasBareDot);
-      case PatternTree.Repeated repeated -> !isDot(repeated.parseElement()) && hasBareDot(repeated.parseElement());
+      case PatternTree.Repeated repeated -> !isDot(repeated.element()) && hasBareDot(repeated.element());
       default -> isDot(tree);
     };
   }

@@ -22,7 +22,7 @@ public record DecryptedDescriptor(byte[] salt, byte[] content, String actor, Str
     String clientAddress, String operation, String presenter, String login) {
 
   static DecryptedDescriptor of(Payload.SaltedContent salted, Descriptor message) {
-    return new DecryptedDescriptor(salted.salt(), salted.verifiedContent(), message.getActor(), message.getPath(),
+    return new DecryptedDescriptor(salted.salt(), salted.content(), message.getActor(), message.getPath(),
         message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation(),
         message.getPresenter(), message.getLogin());
   }

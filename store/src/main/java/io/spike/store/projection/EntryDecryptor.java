@@ -27,7 +27,7 @@ public final class EntryDecryptor {
   }
 
   public Descriptor descriptor(Header header, byte[] stored) throws DecryptionException {
-    return parseDescriptor(header, decryptWithSalt(header, PayloadType.DESCRIPTOR, stored).verifiedContent());
+    return parseDescriptor(header, decryptWithSalt(header, PayloadType.DESCRIPTOR, stored).content());
   }
 
   /** Decrypts a descriptor with a cipher that is reused across entries. */
@@ -47,7 +47,7 @@ public final class EntryDecryptor {
   /** Decrypts an entry's descriptor with its salt, for use in a proof. */
   public DecryptedDescriptor descriptorWithSalt(Header header, byte[] stored) throws DecryptionException {
     Payload.SaltedContent salted = decryptWithSalt(header, PayloadType.DESCRIPTOR, stored);
-    return DecryptedDescriptor.of(salted, parseDescriptor(header, salted.verifiedContent()));
+    return DecryptedDescriptor.of(salted, parseDescriptor(header, salted.content()));
   }
 
   /** Decrypts a policy text in committed form with its salt, for use in a proof; rejects any other value. */
@@ -69,7 +69,7 @@ public final class EntryDecryptor {
 
   /** Decrypts an entry's value: JSON text (null or an object). The caller wipes it; there is no other copy. */
   public byte[] value(Header header, byte[] stored) throws DecryptionException {
-    byte[] content = decryptWithSalt(header, PayloadType.VALUE, stored).verifiedContent();
+    byte[] content = decryptWithSalt(header, PayloadType.VALUE, stored).content();
     try {
       // Reads within the array instead of copying out of it.
       CodedInputStream in = UnsafeByteOperations.unsafeWrap(content).newCodedInput();

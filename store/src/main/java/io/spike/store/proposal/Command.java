@@ -55,7 +55,7 @@ public interface Command {
    *
    * @param path the mutation's path
    */
-  default Command resolve(String path, EncryptionContext log) {
+  default Command resolve(String path, EncryptionContext context) {
     return this;
   }
 

@@ -93,7 +93,7 @@ public final class ControlProposalBuilder {
     if (value != null) {
       payloads.add(encrypter.encryptValue(value));
     }
-    if (command.kind().content() == PayloadLayout.KEYS || !attachedKeys.isEmpty()) {
+    if (command.kind().payloadLayout() == PayloadLayout.KEYS || !attachedKeys.isEmpty()) {
       payloads.add(PayloadEncrypter.keys(attachedKeys));
     }
     return new Proposal(keys.tenant(), keys.blindActor(descriptor.getActor()), request, 0, 0, 0, root.epoch(),

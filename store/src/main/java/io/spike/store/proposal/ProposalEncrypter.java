@@ -38,15 +38,15 @@ public final class ProposalEncrypter {
    * @param keys keys of the target tenant
    * @param requestId as the client sent it
    */
-  public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, EncryptionContext log,
+  public static byte[] encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, EncryptionContext context,
       Caller caller,
       String requestId, ValidityBounds bounds, List<Mutation> mutations) {
     BlindedName request = keys.blindRequestId(requestId);
     List<EncryptedCommand> commands = new ArrayList<>();
     for (int ordinal = 0; ordinal < mutations.size(); ordinal++) {
       Mutation mutation = mutations.get(ordinal);
-      Command command = mutation.command().resolve(mutation.path(), log);
-      List<Integer> scopes = command.kind().subject() == Subject.SECRET ? log.scopesOf(mutation.path()) : List.of();
+      Command command = mutation.command().resolve(mutation.path(), context);
+      List<Integer> scopes = command.kind().subject() == Subject.SECRET ? context.scopesOf(mutation.path()) : List.of();
       commands.add(encrypt(root, wrapping, keys, caller, request, mutation, command, scopes, ordinal));
     }
     return new Proposal(keys.tenant(), keys.blindActor(caller.spiffeId()), request, bounds.validUntil(),
@@ -65,11 +65,11 @@ public final class ProposalEncrypter {
         .add(encrypter
             .encrypt(PayloadEncrypter.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
                 .setReason(mutation.reason())));
-    if (kind.content() == PayloadLayout.VALUE
-        || kind.content() == PayloadLayout.VALUE_IF_ANY && mutation.content().length > 0) {
+    if (kind.payloadLayout() == PayloadLayout.VALUE
+        || kind.payloadLayout() == PayloadLayout.VALUE_IF_ANY && mutation.content().length > 0) {
       payloads.add(encrypter.encryptValue(mutation.content()));
     }
-    if (kind.content() == PayloadLayout.KEYS) {
+    if (kind.payloadLayout() == PayloadLayout.KEYS) {
       payloads.add(PayloadEncrypter.keys(mutation.keys(wrapping, command)));
     }
     if (ordinal == 0) {

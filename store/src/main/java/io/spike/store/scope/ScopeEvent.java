@@ -48,8 +48,8 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return scope == AT_PATH ? new ScopeLimited(log.scope(path), changes) : this;
+    public Command resolve(String path, EncryptionContext context) {
+      return scope == AT_PATH ? new ScopeLimited(context.scope(path), changes) : this;
     }
 
     /** Later commands in the same proposal would not know the scope and would not be counted. */
@@ -134,9 +134,9 @@ public sealed interface ScopeEvent extends Event, Command {
   default void evolve(Header header, MutableState state) {
     long sequence = header.sequence();
     byte[] head = state.head();
-    BlindedName use = Usage.stream(header.tenant(), scope());
+    BlindedName usageStream = Usage.stream(header.tenant(), scope());
     if (head == null) {
-      state.putHead(Subject.USE, use, Usage.NONE.encode());
+      state.putHead(Subject.USE, usageStream, Usage.NONE.encode());
       // Proposals in flight do not name this scope, so they must be authorized and encrypted again.
       state.markPermissionsChanged(header.tenant());
     }
@@ -147,8 +147,9 @@ public sealed interface ScopeEvent extends Event, Command {
             new ScopeHead(old.firstSequence(), sequence, old.countSequence(), old.limits().with(e.changes)).encode());
       case ScopeCounted e -> {
         state.putHead(new ScopeHead(old.firstSequence(), sequence, sequence, old.limits()).encode());
-        byte[] since = state.head(Subject.USE, use);
-        state.putHead(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
+        byte[] since = state.head(Subject.USE, usageStream);
+        state.putHead(Subject.USE, usageStream,
+            (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
       }
     }
   }

@@ -58,7 +58,7 @@ public final class PruneDecider {
       }
       Optional<Version> retained = Optional.ofNullable(present.get(number.get()));
       boolean due = retained
-          .map(version -> version.isSoftDeleted() && hasHistoryPeriodElapsed(version.withSoftDeleted(), now))
+          .map(version -> version.isSoftDeleted() && hasHistoryPeriodElapsed(version.softDeletedAt(), now))
           .orElse(dropped.contains(number.get()));
       if (!due || !log.hasValue(entry)) {
         return Decision.refuse(new Refusal.NothingNew());

@@ -42,32 +42,32 @@ public record Secret(long generation, long current, long oldest, long highest, i
    * @param number from 1
    * @param sequence the entry that wrote it
    * @param created log time of that entry, or the original time for an imported version
-   * @param withSoftDeleted when it was soft-deleted, 0 if it is not
-   * @param destroyed when its value was permanently removed, 0 if it still exists
+   * @param softDeletedAt when it was soft-deleted, 0 if it is not
+   * @param destroyedAt when its value was permanently removed, 0 if it still exists
    */
-  public record Version(long number, long sequence, long created, long withSoftDeleted, long destroyed) {
+  public record Version(long number, long sequence, long created, long softDeletedAt, long destroyedAt) {
 
     /** Whether readers may see it. */
     public boolean live() {
-      return withSoftDeleted == 0 && destroyed == 0;
+      return softDeletedAt == 0 && destroyedAt == 0;
     }
 
     /** Whether its value still exists, live or soft-deleted. */
     public boolean hasValue() {
-      return destroyed == 0;
+      return destroyedAt == 0;
     }
 
     /** Whether undelete can bring it back. */
     public boolean isSoftDeleted() {
-      return withSoftDeleted != 0 && destroyed == 0;
+      return softDeletedAt != 0 && destroyedAt == 0;
     }
 
     private Version withDeleted(long time) {
-      return new Version(number, sequence, created, time, destroyed);
+      return new Version(number, sequence, created, time, destroyedAt);
     }
 
     private Version withDestroyed(long time) {
-      return new Version(number, sequence, created, withSoftDeleted, time);
+      return new Version(number, sequence, created, softDeletedAt, time);
     }
   }
 
@@ -195,8 +195,8 @@ public record Secret(long generation, long current, long oldest, long highest, i
     out.putInt(maxVersions).putLong(created).putLong(updated).putLong(firstSequence)
         .putLong(lastSequence).putInt(versions.size());
     for (Version v : versions) {
-      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.withSoftDeleted())
-          .putLong(v.destroyed());
+      out.putLong(v.number()).putLong(v.sequence()).putLong(v.created()).putLong(v.softDeletedAt())
+          .putLong(v.destroyedAt());
     }
     return out.array();
   }

@@ -122,8 +122,8 @@ public sealed interface SecretCommand extends Command {
 
     /** The versions may have been dropped, now or by the time this is applied; their entries locate the values. */
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return new DestroyVersions(versions, log.valueSequencesOf(path, versions));
+    public Command resolve(String path, EncryptionContext context) {
+      return new DestroyVersions(versions, context.valueSequencesOf(path, versions));
     }
 
     @Override
@@ -223,8 +223,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return new IfCurrent(expectedVersion, (SecretCommand) inner.resolve(path, log));
+    public Command resolve(String path, EncryptionContext context) {
+      return new IfCurrent(expectedVersion, (SecretCommand) inner.resolve(path, context));
     }
 
     @Override
@@ -260,8 +260,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return new IfNewest(expectedHighest, (SecretCommand) inner.resolve(path, log));
+    public Command resolve(String path, EncryptionContext context) {
+      return new IfNewest(expectedHighest, (SecretCommand) inner.resolve(path, context));
     }
 
     @Override

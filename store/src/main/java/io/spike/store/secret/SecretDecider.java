@@ -143,7 +143,7 @@ public final class SecretDecider {
   }
 
   private static List<Long> undestroyedVersions(Secret secret, List<Long> requested) {
-    return selectVersions(secret, requested, secret.current(), version -> version.destroyed() == 0);
+    return selectVersions(secret, requested, secret.current(), version -> version.destroyedAt() == 0);
   }
 
   /** The numbers of the requested versions, ascending. Both the request's list and the secret's may be long. */

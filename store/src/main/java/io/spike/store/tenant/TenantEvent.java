@@ -32,8 +32,8 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return new TenantCreated(log.nextTenant());
+    public Command resolve(String path, EncryptionContext context) {
+      return new TenantCreated(context.nextTenant());
     }
 
     @Override
@@ -152,8 +152,8 @@ public sealed interface TenantEvent extends Event {
     public static final int NEW = 0;
 
     @Override
-    public Command resolve(String path, EncryptionContext log) {
-      return tenant == NEW ? new TenantChanged(log.nextTenant(), changes) : this;
+    public Command resolve(String path, EncryptionContext context) {
+      return tenant == NEW ? new TenantChanged(context.nextTenant(), changes) : this;
     }
 
     @Override

@@ -44,7 +44,7 @@ class ReplicaStateHashTest {
   @Test
   void recordedHashCoversEarlierEntriesEvenWhenSealed() {
     try (StoreFixture f = fixture()) {
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       LogState before = f.store.state();
       long sequence = f.accept(f.store.controlProposals().requestStateComparison(ALL)).sequence();
       Entry entry = f.store.log().entry(sequence).orElseThrow();
@@ -199,7 +199,7 @@ class ReplicaStateHashTest {
     List<ComparisonPoint> points = new ArrayList<>();
     StoreSnapshot last;
     try (StoreFixture f = fixture()) {
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.store.log().setComparisonListener(points::add);
       f.apply(f.store.controlProposals().requestStateComparison(ALL));
       f.apply(f.store.controlProposals().requestStateComparison(ALL));

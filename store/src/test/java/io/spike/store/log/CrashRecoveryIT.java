@@ -135,7 +135,7 @@ class CrashRecoveryIT {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"), steps::add)) {
       f.put(0, "a", "{}");
       steps.clear();
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       f.unseal(f.store);
       assertThat(f.value(0, "a", 0)).isEqualTo("{}");
       assertThat(steps).isEmpty();

@@ -112,12 +112,12 @@ class HostileEntriesIT {
             assertServed(f.store, steady);
             f.unseal(sealed);
             assertServed(sealed, steady);
-            sealed.unsealing().seal();
+            sealed.sealManager().seal();
             f.put(steady, "steady", "{\"a\":1}");
           }
         }
       }
-      assertThat(f.store.unsealing().skippedEntries()).isPositive();
+      assertThat(f.store.sealManager().skippedEntries()).isPositive();
     }
   }
 
@@ -135,7 +135,7 @@ class HostileEntriesIT {
           List.of(new Proposal(0, valid.actor(), valid.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
       assertThatThrownBy(() -> f.unseal(store)).isInstanceOf(IllegalStateException.class)
           .hasMessage("cannot unwrap the keys of the system tenant");
-      assertThat(store.unsealing().isUnsealed()).isFalse();
+      assertThat(store.sealManager().isUnsealed()).isFalse();
     }
   }
 

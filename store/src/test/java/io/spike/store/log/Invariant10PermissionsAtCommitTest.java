@@ -299,7 +299,7 @@ class Invariant10PermissionsAtCommitTest {
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a"))
           .as("system policies apply to every tenant").isFalse();
-      f.store.unsealing().seal();
+      f.store.sealManager().seal();
       assertThat(f.store.policies().isUnchangedSince(before, "tenants/coke/a")).isFalse();
     }
   }

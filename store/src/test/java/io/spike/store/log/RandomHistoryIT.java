@@ -193,7 +193,7 @@ class RandomHistoryIT {
     for (int i = 0; i < PATHS; i++) {
       String path = "p" + i;
       for (Secret.Version version : store.secrets().find(tenant, path).map(Secret::versions).orElse(List.of())) {
-        if (version.destroyed() == 0) {
+        if (version.destroyedAt() == 0) {
           assertThat(store.secrets().value(version)).as(path + " " + version.number()).map(
               value -> new String(value, StandardCharsets.UTF_8))
               .contains(written.getOrDefault(tenant + " " + path + " " + version.number(), "never acknowledged"));

@@ -179,7 +179,7 @@ class ProjectionsTest {
     List<String> paths = new ArrayList<>();
     List<State> seen = new ArrayList<>();
     f.put(0, "a", "{}");
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     RecordingProjection reader = new RecordingProjection("reader") {
       @Override
       void before(StoredEntry next) {
@@ -217,7 +217,7 @@ class ProjectionsTest {
       }
       other.store.replica().copyTo(directory.resolve("other"));
     }
-    f.store.unsealing().seal();
+    f.store.sealManager().seal();
     f.store.replica().replaceWith(directory.resolve("other"));
     projection.await(newest(), 1);
     assertComplete(projection);

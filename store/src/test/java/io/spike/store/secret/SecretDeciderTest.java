@@ -240,7 +240,7 @@ class SecretDeciderTest {
     write(2);
     delete(1L);
     destroy(1L, 7L, -1L);
-    assertThat(existing().version(1).orElseThrow().destroyed()).isPositive();
+    assertThat(existing().version(1).orElseThrow().destroyedAt()).isPositive();
     assertThat(undelete(1L)).isEqualTo(NOTHING);
   }
 
@@ -248,10 +248,10 @@ class SecretDeciderTest {
   void destroyIsIdempotent() {
     write(1);
     destroy(1L);
-    long when = existing().version(1).orElseThrow().destroyed();
+    long when = existing().version(1).orElseThrow().destroyedAt();
     destroy(1L);
     delete(1L);
-    assertThat(existing().version(1).orElseThrow().destroyed()).isEqualTo(when);
+    assertThat(existing().version(1).orElseThrow().destroyedAt()).isEqualTo(when);
     assertThat(deleted(1)).isZero();
   }
 
@@ -310,7 +310,7 @@ class SecretDeciderTest {
   }
 
   private long deleted(long number) {
-    return existing().version(number).orElseThrow().withSoftDeleted();
+    return existing().version(number).orElseThrow().softDeletedAt();
   }
 
   private String state() {

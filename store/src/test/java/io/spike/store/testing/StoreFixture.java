@@ -95,7 +95,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Unseals another store of the same cluster. */
   public void unseal(EventStore other) {
-    if (!other.unsealing().unseal(SecretBytes.copyOf(root))) {
+    if (!other.sealManager().unseal(SecretBytes.copyOf(root))) {
       throw new AssertionError("the fixture's root key was refused");
     }
   }

@@ -91,12 +91,12 @@ public final class PolicyCheckRoutes {
       case AuthorizationDecision.TenantNotServing(Tenant.State state) -> new ExplainAnswer(false,
           "the tenant is " + state.name().toLowerCase(Locale.ROOT), null, List.of(), null);
       case AuthorizationDecision.Denied(String rule, boolean isPermanent) ->
-          new ExplainAnswer(false, rule, null, isPermanent
-          ? List.of()
-          : explanation.nearMisses().stream()
-              .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description()))
-              .toList(),
-          null);
+        new ExplainAnswer(false, rule, null, isPermanent
+            ? List.of()
+            : explanation.nearMisses().stream()
+                .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.mismatch().description()))
+                .toList(),
+            null);
     };
   }
 

@@ -92,7 +92,7 @@ public final class SecretNameRoutes {
     State state = version.isReadable() ? State.LIVE : version.isDestroyed() ? State.DESTROYED : State.DELETED;
     return new SecretDetails.Version(version.number(), state, described.restorable(),
         Clocks.instant(version.stored().created()),
-        time(version.isDestroyed() ? version.stored().destroyed() : version.deletedTime()), described.writtenBy(),
+        time(version.isDestroyed() ? version.stored().destroyedAt() : version.deletedTime()), described.writtenBy(),
         keyNames(described.value()), time(version.stored().live() ? version.expiry() : 0));
   }
 

@@ -133,7 +133,7 @@ public final class SecretRoutes {
     SortedMap<Long, SecretVersion> versions = new TreeMap<>();
     for (SecretState.Version version : secret.versions(VersionSelection.CURRENT)) {
       // Go SPIKE has no destroyed versions, so its clients see them as deleted.
-      long deleted = version.deletedTime() != 0 ? version.deletedTime() : version.stored().destroyed();
+      long deleted = version.deletedTime() != 0 ? version.deletedTime() : version.stored().destroyedAt();
       versions.put(version.number(), new SecretVersion(Clocks.instant(version.stored().created()), version.number(),
           version.isReadable() ? null : Clocks.instant(deleted)));
     }
