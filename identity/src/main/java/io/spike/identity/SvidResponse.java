@@ -31,7 +31,7 @@ final class SvidResponse {
   private record OfferedSvid(SpiffeId id, byte[] chain, byte[] key, byte[] bundle) {
     @Override
     public String toString() {
-      return "Offer[" + id + "]";
+      return "OfferedSvid[" + id + "]";
     }
   }
 

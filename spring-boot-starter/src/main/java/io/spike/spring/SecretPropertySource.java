@@ -78,7 +78,10 @@ final class SecretPropertySource extends EnumerablePropertySource<SecretResource
     }
   }
 
-  /** Goes directly after this source in the environment. Empty for an import with a prefix. */
+  /**
+   * The keys that are spelled like environment variables, as a property source to add directly after this one. Empty
+   * for an import with a prefix.
+   */
   SecretVariables variables() {
     return variables;
   }

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RootRotation {
 
-  /** Each rotation merges rows of wrapped keys. This caps a merged row far below the entry size limit. */
+  /** A rotation collects the wrapped keys of several entries in one. This keeps it far below the entry size limit. */
   private static final int MAX_KEYS = 2048;
   private static final Logger LOG = LoggerFactory.getLogger(RootRotation.class);
 
@@ -53,12 +53,12 @@ public final class RootRotation {
    * @param threshold k of its share set
    * @param shardCommitments commitments of shards 1..n
    * @param coefficients c1..c(k-1) of its share set; the caller keeps ownership
-   * @param skipsRecoveryShards whether the rotation may close before recovery shards of the new share set are issued
+   * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
    * @param requestId see {@link #priorRequest}
    * @throws IllegalStateException if {@code rootEpoch} is not the next epoch
    */
   public byte[] proposeStart(int rootEpoch, SecretBytes key, int threshold, List<byte[]> shardCommitments,
-      SecretBytes coefficients, Caller caller, boolean skipsRecoveryShards, String requestId) {
+      SecretBytes coefficients, Caller caller, boolean dropsOldRecovery, String requestId) {
     UnsealedState unsealedState = unsealed.get();
     RootKey current = unsealedState.keys().root();
     if (rootEpoch != current.epoch() + 1) {
@@ -70,24 +70,24 @@ public final class RootRotation {
       return ClusterProposals.startRootRotation(current, next, systemKeys(unsealedState), caller, threshold,
           shardCommitments,
           coefficients, old,
-          skipsRecoveryShards, requestId);
+          dropsOldRecovery, requestId);
     }
   }
 
   /**
    * Builds the control proposal that rewraps the next keys with the current root key.
    *
-   * @param rows maximum number of entries whose keys are rewrapped
+   * @param maxEntries maximum number of entries whose keys are rewrapped
    * @return empty if none are left
    */
-  public Optional<byte[]> proposeRewrap(Caller caller, int rows) {
+  public Optional<byte[]> proposeRewrap(Caller caller, int maxEntries) {
     UnsealedState unsealedState = unsealed.get();
     List<Long> entries = new ArrayList<>();
     List<WrappedKey> wrapped = new ArrayList<>();
     long started = cluster().root().startSequence();
     log.scanWrappedKeys((sequence, stored) -> {
       List<WrappedKey> row = WrappedKeyRows.read(log, sequence, stored);
-      boolean full = entries.size() == rows || !entries.isEmpty() && wrapped.size() + row.size() > MAX_KEYS;
+      boolean full = entries.size() == maxEntries || !entries.isEmpty() && wrapped.size() + row.size() > MAX_KEYS;
       if (sequence >= started || full) {
         return false;
       }
@@ -128,15 +128,15 @@ public final class RootRotation {
   /**
    * Builds the control proposal that closes the rotation.
    *
-   * @param skipsRecoveryShards whether to close it before recovery shards of the new share set are issued
+   * @param dropsOldRecovery whether to close it before recovery shards of the new share set are issued
    * @param requestId see {@link #priorRequest}
    */
-  public byte[] proposeClose(Caller caller, boolean skipsRecoveryShards, String requestId) {
+  public byte[] proposeClose(Caller caller, boolean dropsOldRecovery, String requestId) {
     UnsealedState unsealedState = unsealed.get();
     try (SecretBytes coefficients = coefficients(unsealedState.keys().root().epoch())) {
       RootKey root = unsealedState.keys().root();
       return new ControlProposalBuilder(root, systemKeys(unsealedState), caller,
-          new ClusterEvent.RootRotationClosed(root.epoch(), skipsRecoveryShards)).requestId(requestId)
+          new ClusterEvent.RootRotationClosed(root.epoch(), dropsOldRecovery)).requestId(requestId)
           .keys(List.of(root.wrap(WrappedKey.Type.SHARE_SET, 0, 0, coefficients))).encrypt();
     }
   }
@@ -152,7 +152,7 @@ public final class RootRotation {
   }
 
   /** Whether {@code caller} used this request ID before, and whether for the same request. */
-  public PriorRequest priorRequest(Caller caller, String requestId, boolean skipsRecoveryShards) {
+  public PriorRequest priorRequest(Caller caller, String requestId, boolean dropsOldRecovery) {
     TenantKeys keys = systemKeys(unsealed.get());
     BlindedName request = keys.blindRequestId(requestId);
     BlindedName actor = keys.blindActor(caller.spiffeId());
@@ -161,8 +161,8 @@ public final class RootRotation {
       Entry entry = log.requireEntry(sequence);
       if (entry.header().request().equals(request) && entry.header().actor().equals(actor)) {
         boolean same = switch (entry.event()) {
-          case ClusterEvent.RootRotationStarted e -> e.dropsOldRecovery() == skipsRecoveryShards;
-          case ClusterEvent.RootRotationClosed e -> e.dropsOldRecovery() == skipsRecoveryShards;
+          case ClusterEvent.RootRotationStarted e -> e.dropsOldRecovery() == dropsOldRecovery;
+          case ClusterEvent.RootRotationClosed e -> e.dropsOldRecovery() == dropsOldRecovery;
           default -> false;
         };
         return same ? PriorRequest.SAME_REQUEST : PriorRequest.DIFFERENT_REQUEST;

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An audit record of denied requests: one denial, several identical ones, or an {@linkplain #overflow overflow record},
+ * An audit record of denied requests: one denial, several identical ones, or an {@linkplain #toOverflow overflow record},
  * which keeps only a count because there were too many distinct denials.
  *
  * @param recordId a unique ID that makes recording idempotent, followed by the ID of the denied request

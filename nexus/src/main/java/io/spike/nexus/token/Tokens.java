@@ -77,7 +77,7 @@ public final class Tokens {
     /** Omits the text. */
     @Override
     public String toString() {
-      return "Issued[" + token.id() + "]";
+      return "IssuedToken[" + token.id() + "]";
     }
   }
 

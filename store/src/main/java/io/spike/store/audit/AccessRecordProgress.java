@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AccessRecordProgress(long lastSequence, long processStart, long highestNumber) {
 
-  /** Format 1 belongs to {@link AuditHeadCodec}, which shares this key space. */
+  /** Format 1 belongs to {@link DenialStateCodec}, which shares this key space. */
   private static final int FORMAT = 2;
 
   public static final AccessRecordProgress EMPTY = new AccessRecordProgress(0, 0, 0);

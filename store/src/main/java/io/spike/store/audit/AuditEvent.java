@@ -167,13 +167,13 @@ public sealed interface AuditEvent extends Event, Command {
       return RetentionState.decode(head).lastSequence();
     }
     AccessRecordProgress records = AccessRecordProgress.decodeOrEmpty(head);
-    return records.equals(AccessRecordProgress.EMPTY) ? AuditHeadCodec.decode(head) : records.lastSequence();
+    return records.equals(AccessRecordProgress.EMPTY) ? DenialStateCodec.decode(head) : records.lastSequence();
   }
 
   @Override
   default void evolve(Header header, MutableState state) {
     state.putHead(switch (this) {
-      case AccessDenied _ -> AuditHeadCodec.encode(header.sequence());
+      case AccessDenied _ -> DenialStateCodec.encode(header.sequence());
       case AccessRecorded e -> AccessRecordProgress.evolve(header, e).encode();
       case RetentionChanged e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();
       case RecordsRemoved e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();

@@ -58,7 +58,7 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
 
   /** Maximum entries per removal. Apply reads each one, so this keeps it fast. */
   public static final int MAX_ENTRIES_PER_REMOVAL = 500;
-  /** Formats 1 and 2 belong to {@link AuditHeadCodec} and {@link AccessRecordProgress}, which share this key space. */
+  /** Formats 1 and 2 belong to {@link DenialStateCodec} and {@link AccessRecordProgress}, which share this key space. */
   private static final int FORMAT = 3;
 
   /** Before the first entry: unlimited retention. */

@@ -75,7 +75,7 @@ final class AuditRecordExtractor {
         records
             .add(new IndexedRecord(new IndexedRecord.Position(record.lastTime(), header.sequence(), i), header.tenant(),
                 event.node(),
-                record, targetOfPath(header, record), header.tenant()));
+                record, targetTenantOfPath(header, record), header.tenant()));
       }
     }
     return records;
@@ -93,18 +93,19 @@ final class AuditRecordExtractor {
         denied == null ? "" : IndexedRecord.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
         descriptor.getPresenter(), descriptor.getLogin());
     return new IndexedRecord(new IndexedRecord.Position(last, header.sequence(), 0), header.tenant(),
-        denied == null ? "" : denied.node(), access, target(header, event, access), header.tenant());
+        denied == null ? "" : denied.node(), access, targetTenant(header, event, access), header.tenant());
   }
 
-  private static String target(Header header, Event event, AccessRecord access) {
+  /** The name of the tenant that a record of the system tenant is about; empty if none. */
+  private static String targetTenant(Header header, Event event, AccessRecord access) {
     if (event instanceof TenantEvent) {
       return TenantPath.NAME.matcher(access.path()).matches() ? access.path() : "";
     }
-    return event instanceof AuditEvent.AccessDenied ? targetOfPath(header, access) : "";
+    return event instanceof AuditEvent.AccessDenied ? targetTenantOfPath(header, access) : "";
   }
 
   /** Requests for a tenant's secrets are recorded in the system tenant while that tenant has no keys. */
-  private static String targetOfPath(Header header, AccessRecord access) {
+  private static String targetTenantOfPath(Header header, AccessRecord access) {
     return header.tenant() == SYSTEM && access.operation().startsWith("secret ")
         ? TenantPath.tenantOfPrefix(access.path())
         : "";

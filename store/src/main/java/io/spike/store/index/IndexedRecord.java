@@ -89,6 +89,6 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   /** Omits the path. */
   @Override
   public String toString() {
-    return "Indexed[" + position + ", " + access + "]";
+    return "IndexedRecord[" + position + ", " + access + "]";
   }
 }

@@ -143,6 +143,6 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
   /** Omits the contents. */
   @Override
   public String toString() {
-    return "TenantPart[" + number + ", " + secrets.size() + " secrets]";
+    return "TenantChunk[" + number + ", " + secrets.size() + " secrets]";
   }
 }

@@ -14,7 +14,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.audit.AccessRecordProgress;
-import io.spike.store.audit.AuditHeadCodec;
+import io.spike.store.audit.DenialStateCodec;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.StateRootHead;
@@ -115,7 +115,7 @@ class GoldenFilesTest {
         Secret::decode);
     assertThat(Secret.firstSequence(golden("head-secret"))).isEqualTo(8);
     head("head-policy", new Policy(1, 2, 3, 4, 5, 6, 7), Policy::encode, Policy::decode);
-    head("head-audit", 0x1718L, AuditHeadCodec::encode, AuditHeadCodec::decode);
+    head("head-audit", 0x1718L, DenialStateCodec::encode, DenialStateCodec::decode);
     head("head-audit-2", new AccessRecordProgress(1, 2, 3), AccessRecordProgress::encode, AccessRecordProgress::decode);
     head("head-audit-3", new RetentionState(1, 2, 3, 4, 5), RetentionState::encode, RetentionState::decode);
     head("head-log", new CheckpointState(1, 2, 3, "\u2014 note\n"), CheckpointState::encode, CheckpointState::decode);

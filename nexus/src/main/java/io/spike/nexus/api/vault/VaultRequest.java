@@ -215,6 +215,6 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
   /** Omits the path and the body. */
   @Override
   public String toString() {
-    return "Asked[" + http.method() + "]";
+    return "VaultRequest[" + http.method() + "]";
   }
 }

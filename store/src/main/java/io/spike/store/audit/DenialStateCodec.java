@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
  * Encodes the state that is stored for one caller's denial records: only the sequence of the newest log entry.
  * Stateless.
  */
-public final class AuditHeadCodec {
+public final class DenialStateCodec {
 
   private static final int FORMAT = 1;
 
-  private AuditHeadCodec() {}
+  private DenialStateCodec() {}
 
   /** The stored form, as specified in docs/verify.md. */
   public static byte[] encode(long lastSequence) {
