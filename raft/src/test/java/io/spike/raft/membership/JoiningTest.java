@@ -21,7 +21,7 @@ class JoiningTest {
   }
 
   @Test
-  void removalFromClusterIsJudgedByNewestPeerConfiguration() {
+  void removalFromClusterIsDeterminedByNewestPeerConfiguration() {
     byte[] before = configuration(10, "nexus-1", "nexus-2");
     byte[] with = configuration(20, "nexus-1", "nexus-2", "nexus-4.15");
     byte[] after = configuration(30, "nexus-1", "nexus-2");
