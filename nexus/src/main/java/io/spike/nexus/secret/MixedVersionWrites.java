@@ -3,18 +3,19 @@ package io.spike.nexus.secret;
 import static io.spike.nexus.secret.VersionSelection.CURRENT;
 
 import io.spike.api.Reason;
-import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.secret.WriteExecutor.Request;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.RecordedRequest;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -45,9 +46,10 @@ final class MixedVersionWrites {
     return store.state().requireCluster().featureLevel() < level;
   }
 
-  /** The log cannot check yet that a token was not revoked. */
-  boolean requiresCatchUp(Call call) {
-    return isActive() && call.principal().credential().validity().revision().isPresent();
+  /** The log cannot check yet that a token was not revoked, or that an expected version was not removed. */
+  boolean requiresCatchUp(Request request) {
+    return isActive() && (request.call().principal().credential().validity().revision().isPresent()
+        || (request.write() instanceof PutWrite put && put.cas().orElse(0) != 0));
   }
 
   List<Mutation> mutations(Request request, SecretState secret, WritePlan plan) throws Exception {
@@ -109,12 +111,16 @@ final class MixedVersionWrites {
   /** Whether the request repeats one that committed in this form. That can be shortly before the feature level rose. */
   boolean isRetry(Request request, RecordedRequest earlier) throws Exception {
     long first = earlier.outcome().sequence();
-    SecretState before = metadata.asOf(store.history().asOf(first - 1), null).secret(request.tenant(), request.path())
-        .withTime(earlier.outcome().logTime());
+    SecretState before = secretAt(request, first - 1).withTime(earlier.outcome().logTime());
+    SecretState after = secretAt(request, first + earlier.outcome().versions().size() - 1);
+    // The fingerprint does not cover attributes that were written together with values.
+    if (request.write() instanceof TypedWrite typed && !after.attributes().equals(typed.attributes())) {
+      return false;
+    }
     WriteContext context = request.context().apply(before);
     try (WritePlan plan = request.write().plan(context)) {
       if (plan.mutations().isEmpty()) {
-        return false;
+        return request.write() instanceof PatchWrite patch && isContainedInVersion(request, patch, after, first);
       }
       Mutation mutation = firstMutation(request, context, plan);
       return earlier.matchesFirstMutation(mutation)
@@ -124,6 +130,33 @@ final class MixedVersionWrites {
     } catch (Failure _) {
       // The earlier request succeeded in this state, so it was a different one.
       return false;
+    }
+  }
+
+  private SecretState secretAt(Request request, long sequence) {
+    return metadata.asOf(store.history().asOf(sequence), null).secret(request.tenant(), request.path());
+  }
+
+  /**
+   * Whether the patch would not change the version that entry {@code sequence} wrote. This recognizes a retry after the
+   * patched version was destroyed, but also confirms a guess at the values.
+   */
+  private boolean isContainedInVersion(Request request, PatchWrite write, SecretState secret, long sequence)
+      throws Exception {
+    if (!ValueAccess.mayRead(request.call(), metadata.latest().secret(request.tenant(), request.path()),
+        store.state())) {
+      return false;
+    }
+    try (SecretValue written = secret.version(CURRENT, 0).map(SecretState.Version::stored)
+        .filter(version -> version.sequence() == sequence).flatMap(request.context().apply(secret).valueReader())
+        .orElse(null)) {
+      if (written == null) {
+        return false;
+      }
+      byte[] patched = write.patch().apply(written.json());
+      boolean unchanged = MessageDigest.isEqual(patched, written.json());
+      Crypto.wipe(patched);
+      return unchanged;
     }
   }
 

@@ -69,7 +69,7 @@ final class WriteExecutor {
 
   CommittedWrite execute(Request request, String requestId) throws Exception {
     Call call = request.call();
-    boolean caughtUp = !request.write().isOptimistic() || mixedVersions.requiresCatchUp(call);
+    boolean caughtUp = !request.write().isOptimistic() || mixedVersions.requiresCatchUp(request);
     if (caughtUp) {
       catchUp(call);
     }
@@ -97,9 +97,15 @@ final class WriteExecutor {
         continue;
       }
       try (plan) {
-        return plan.mutations().isEmpty()
-            ? new CommittedWrite(secret, null, store.state().position())
-            : new CommittedWrite(secret, submit(request, requestId, secret, plan));
+        if (plan.mutations().isEmpty()) {
+          return new CommittedWrite(secret, null, store.state().position());
+        }
+        Outcome.Accepted accepted = submit(request, requestId, secret, plan);
+        if (accepted.duplicate() && !caughtUp) {
+          // The log recognizes a retry before it checks the precondition, so the caller's access may have ended.
+          catchUp(call);
+        }
+        return new CommittedWrite(secret, accepted);
       } catch (RefusedException e) {
         if (!isConflict(e.refusal())) {
           throw e;

@@ -141,6 +141,17 @@ class WriteExecutorTest {
     }
   }
 
+  /** Commits a change that this node learns of only with its next proposal or quorum round. */
+  private void onNextContact(Step change) {
+    Step once = () -> {
+      beforeNextApply = () -> {};
+      beforeNextQuorumRound = () -> {};
+      change.run();
+    };
+    beforeNextApply = once;
+    beforeNextQuorumRound = once;
+  }
+
   private void raiseLevelTo(int level) {
     for (int next = store.state().requireCluster().featureLevel(); next < level; next++) {
       apply(store.controlProposals().raiseFeatureLevel(NODE));
@@ -277,16 +288,62 @@ class WriteExecutorTest {
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();
     Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
-    // The revocation reaches this node with its next contact to the cluster.
-    Step revocation = () -> {
-      beforeNextApply = () -> {};
-      beforeNextQuorumRound = () -> {};
-      tokens.revoke(call(PATH), token);
-    };
-    beforeNextApply = revocation;
-    beforeNextQuorumRound = revocation;
+    onNextContact(() -> tokens.revoke(call(PATH), token));
     assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
         .hasMessageContaining("revoked");
     assertThat(versions()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void retriedPutOnLaggingNodeRejectsJustRevokedToken(int level) throws Exception {
+    raiseLevelTo(level);
+    String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
+        Token.UNLIMITED).text();
+    secrets.put(call(tokens.credential(token).orElseThrow(), PATH, "put"), PATH, json("first"));
+    Call retry = call(tokens.credential(token).orElseThrow(), PATH, "put");
+    beforeNextQuorumRound = () -> tokens.revoke(call(PATH), token);
+    assertThatThrownBy(() -> secrets.put(retry, PATH, json("first"))).isInstanceOf(DeniedException.class)
+        .hasMessageContaining("revoked");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void casPutOnLaggingNodeDoesNotRecreateJustRemovedSecret(int level) throws Exception {
+    raiseLevelTo(level);
+    put(PATH);
+    secrets.changeVersions(call(PATH), PATH, NEWEST, VersionChange.of(Action.DELETE, List.of(1L)));
+    onNextContact(() -> secrets.remove(call(PATH), PATH));
+    assertThatThrownBy(() -> secrets.write(call(PATH), PATH, NEWEST, json("late"), OptionalLong.of(1)))
+        .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.currentVersion()).hasValue(0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void requestIdReusedWithSameValuesAndOtherAttributesIsRejected(int level) throws Exception {
+    raiseLevelTo(level);
+    Credential caller = Credential.certificate(SUPERUSER);
+    secrets.writeTyped(call(caller, PATH, "typed"), PATH,
+        new TypedWrite(SecretAttributes.NONE, json("same"), "", null, null));
+    TypedWrite labeled = new TypedWrite(
+        new SecretAttributes(SecretType.RAW, "", Map.of("team", "a"), Map.of(), null, null), json("same"), "", null, null);
+    assertThatThrownBy(() -> secrets.writeTyped(call(caller, PATH, "typed"), PATH, labeled))
+        .isSameAs(Failure.REQUEST_REUSED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void patchRetrySucceedsAfterPatchedVersionWasDestroyed(int level) throws Exception {
+    raiseLevelTo(level);
+    Write patch = (call, path, variant) -> secrets.patch(call, path, CURRENT, _ -> json(variant),
+        new RequestDigest().add(variant), ANY);
+    Credential caller = Credential.certificate(SUPERUSER);
+    put(PATH);
+    patch.run(call(caller, PATH, "patch"), PATH, 0);
+    secrets.changeVersions(call(PATH), PATH, CURRENT, VersionChange.of(Action.DESTROY, List.of(1L)));
+
+    patch.run(call(caller, PATH, "patch"), PATH, 0);
+    assertThatThrownBy(() -> patch.run(call(caller, PATH, "patch"), PATH, 1)).isSameAs(Failure.REQUEST_REUSED);
+    assertThat(versions()).containsExactly(1L, 2L);
   }
 }
