@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -40,6 +41,8 @@ public final class FileReplica implements Replica {
   /** The number of requests that readers see: those up to {@code applied}. */
   private int visible;
   private long newestStamp;
+  /** Derived from the time of the first request, as the real store's covers the time of its first entry. */
+  private volatile @Nullable String historyId;
   private int segment;
   private @Nullable DataOutputStream out;
   private volatile @Nullable RuntimeException fault;
@@ -95,6 +98,7 @@ public final class FileReplica implements Replica {
     ordinals.clear();
     arrivals.clear();
     applied = RaftPosition.NONE;
+    historyId = null;
     List<Path> files = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(live, "part-*")) {
       found.forEach(files::add);
@@ -128,6 +132,9 @@ public final class FileReplica implements Replica {
     Batch parsed = Batch.parseFrom(batch);
     batchSizes.add(parsed.getProposalsCount());
     newestStamp = Math.max(newestStamp, parsed.getStamp());
+    if (historyId == null && parsed.getProposalsCount() > 0) {
+      historyId = Long.toHexString(parsed.getStamp());
+    }
     for (var proposal : parsed.getProposalsList()) {
       String id = proposal.toStringUtf8().split(" ", 2)[0];
       arrivals.merge(id, 1, Integer::sum);
@@ -143,6 +150,11 @@ public final class FileReplica implements Replica {
   @Override
   public boolean isEmpty() {
     return size() == 0;
+  }
+
+  @Override
+  public Optional<String> historyId() {
+    return Optional.ofNullable(historyId);
   }
 
   @Override

@@ -251,6 +251,11 @@ class MembershipIT {
       cluster.setFounders("node-1");
       RaftNode older = cluster.startHealing("node-1");
       Awaitility.await().atMost(TIMEOUT).until(() -> older.historyStatus().problem().contains("node-2, node-3"));
+      // The single node leads, but does not count the others as members.
+      Awaitility.await().atMost(TIMEOUT).until(() -> older.status().leader() != null);
+      Awaitility.await().atMost(TIMEOUT).during(Duration.ofSeconds(2)).until(
+          () -> cluster.node("node-2").historyStatus(),
+          status -> status.problem().contains("node-1") && !status.mustNotServe());
       assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);
       assertThat(cluster.read("node-1")).isEqualTo(1);
       assertThat(cluster.replica("node-1").requests()).containsExactly("kept");

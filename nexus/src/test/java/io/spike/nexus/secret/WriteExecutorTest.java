@@ -326,7 +326,8 @@ class WriteExecutorTest {
     secrets.writeTyped(call(caller, PATH, "typed"), PATH,
         new TypedWrite(SecretAttributes.NONE, json("same"), "", null, null));
     TypedWrite labeled = new TypedWrite(
-        new SecretAttributes(SecretType.RAW, "", Map.of("team", "a"), Map.of(), null, null), json("same"), "", null, null);
+        new SecretAttributes(SecretType.RAW, "", Map.of("team", "a"), Map.of(), null, null), json("same"), "", null,
+        null);
     assertThatThrownBy(() -> secrets.writeTyped(call(caller, PATH, "typed"), PATH, labeled))
         .isSameAs(Failure.REQUEST_REUSED);
   }

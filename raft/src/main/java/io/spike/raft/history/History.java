@@ -18,6 +18,8 @@ public record History(String token, String historyId, boolean hasData) {
 
   /** Data that came from a version without histories, and whose first entry has not been applied yet. */
   public static final History UNIDENTIFIED = new History("", "", true);
+  /** What a damaged node without a history file presents when it asks for help. Never stored. */
+  public static final History ANY_DATA = new History("-", "", true);
 
   private static final Pattern ENCODED_FORM = Pattern.compile("([0-9a-f-]*):([0-9a-f]*):(data|empty)");
 
@@ -34,10 +36,16 @@ public record History(String token, String historyId, boolean hasData) {
     if (!historyId.isEmpty() && !other.historyId.isEmpty()) {
       return historyId.equals(other.historyId);
     }
-    if (equals(UNIDENTIFIED) || other.equals(UNIDENTIFIED)) {
+    if (equals(ANY_DATA) || other.equals(ANY_DATA)) {
       return hasData && other.hasData;
     }
-    return !token.isEmpty() && token.equals(other.token);
+    // Only clusters that an older version initialized have an empty token.
+    return token.equals(other.token) && (!token.isEmpty() || (hasData && other.hasData));
+  }
+
+  /** Whether the data is more than a first proposal or an unfinished restore, which hold nothing that could be lost. */
+  public boolean isInitialized() {
+    return !historyId.isEmpty() || equals(UNIDENTIFIED);
   }
 
   public History withData() {

@@ -119,6 +119,15 @@ public final class LocalHistory {
     }
   }
 
+  /**
+   * The history with which this node asks for votes. A proposal in its log may have been committed without its
+   * knowledge, so nodes that have lost their disks since then must not elect it.
+   */
+  public History historyForElection(BooleanSupplier logHasData) {
+    History own = current();
+    return !own.hasData() && logHasData.getAsBoolean() ? own.withData() : own;
+  }
+
   /** Call before a committed entry is applied, and so before it is acknowledged. */
   public void beforeApply(LogEntryProto entry) throws IOException {
     if (!current().hasData() && LogEntries.hasData(entry)) {
@@ -141,12 +150,12 @@ public final class LocalHistory {
   }
 
   /**
-   * Stops taking part in this node's group if it has no data and {@code other} is a different history that has.
+   * Stops taking part in this node's group if it has no data and {@code other} is a different, initialized history.
    *
    * @return whether this call did so; the node must then restart
    */
   public synchronized boolean abandonIfSupersededBy(History other) {
-    if (abandoned || current().hasData() || current().matches(other)) {
+    if (abandoned || current().hasData() || !other.isInitialized() || current().matches(other)) {
       return false;
     }
     abandoned = true;

@@ -124,7 +124,7 @@ public final class HistoryExchange {
     return recentReports().stream().filter(report -> report.node().equals(node) && !own.matches(report.history()))
         .findFirst()
         .map(report -> !report.history().hasData()
-            ? "has no data, and is restarting to rejoin"
+            ? (own.isInitialized() ? "has no data, and is restarting to rejoin" : "has no data")
             : own.hasData() ? "holds the data of another cluster history" : "holds the cluster's data");
   }
 
@@ -138,18 +138,25 @@ public final class HistoryExchange {
     List<HistoryReport> foreign = reports.stream()
         .filter(report -> report.history().hasData() && !own.matches(report.history())).toList();
     boolean leaderless = group.leader() == null;
-    boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(HistoryReport::isLeader));
+    boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(this::leadsThisNode));
     String problem = foreign.isEmpty()
         ? (leaderless && own.hasData() ? describeLostQuorum() : "")
         : describeConflict(own, foreign);
-    return new HistoryStatus(!own.historyId().isEmpty() || own.equals(History.UNIDENTIFIED), own.hasData(), unconfirmed,
+    return new HistoryStatus(own.isInitialized(), own.hasData(), unconfirmed,
         problem, mustNotServe);
+  }
+
+  private boolean leadsThisNode(HistoryReport report) {
+    return report.isLeader() && report.members().stream().anyMatch(member -> member.id().equals(settings.self()));
   }
 
   private String describeConflict(History own, List<HistoryReport> foreign) {
     String nodes = String.join(", ", foreign.stream().map(HistoryReport::node).toList());
     if (!own.hasData()) {
-      return "this node has no data, and is restarting to join the cluster of " + nodes;
+      return foreign.stream().anyMatch(report -> report.history().isInitialized())
+          ? "this node has no data, and is restarting to join the cluster of " + nodes
+          : "a bootstrap or restore has begun on " + nodes + " without this node. If it was interrupted, start " + nodes
+              + " with empty data directories and repeat it";
     }
     return "the data of " + settings.self() + " is from another cluster history than that of " + nodes
         + "; neither side changes the other's files. Stop the nodes of the history that you do not want, export their data with"

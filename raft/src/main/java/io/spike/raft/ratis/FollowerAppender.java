@@ -10,7 +10,6 @@ import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -70,7 +69,8 @@ final class FollowerAppender extends GrpcLogAppender {
     try {
       return request.toBuilder()
           .setServerRequest(
-              HistoryHeader.add(request.getServerRequest(), history.historyForLeaderTerm(term, this::logHasData)))
+              HistoryHeader.add(request.getServerRequest(),
+                  history.historyForLeaderTerm(term, () -> LogEntries.hasData(getRaftLog()))))
           .build();
     } catch (IOException e) {
       throw new RaftLogIOException("cannot save this node's history", e);
@@ -82,22 +82,6 @@ final class FollowerAppender extends GrpcLogAppender {
     InstallSnapshotRequestProto request = super.newInstallSnapshotNotificationRequest(firstAvailable);
     return request.toBuilder().setServerRequest(HistoryHeader.add(request.getServerRequest(), history.current()))
         .build();
-  }
-
-  private boolean logHasData() {
-    RaftLog log = getRaftLog();
-    try {
-      for (long index = Math.max(0, log.getStartIndex()); index < log.getNextIndex(); index++) {
-        LogEntryProto entry = log.get(index);
-        if (entry != null && LogEntries.hasData(entry)) {
-          return true;
-        }
-      }
-      return false;
-    } catch (RaftLogIOException _) {
-      // Presuming data can cause a reported conflict, but never the loss of a log.
-      return true;
-    }
   }
 
   private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean heartbeat) throws RaftLogIOException {

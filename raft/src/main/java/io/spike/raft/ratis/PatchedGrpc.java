@@ -27,7 +27,7 @@ final class PatchedGrpc implements RpcType {
       public GrpcServices newRaftServerRpc(RaftServer server) {
         GrpcServices services = super.newRaftServerRpc(server);
         return Transport.addresses(parameters)
-            .<GrpcServices>map(addresses -> new ResolvingGrpcServices((GrpcServicesImpl) services, addresses,
+            .<GrpcServices>map(addresses -> new ResolvingGrpcServices(server, (GrpcServicesImpl) services, addresses,
                 Transport.history(parameters)))
             .orElse(services);
       }

@@ -1,7 +1,12 @@
 package io.spike.raft.ratis;
 
 import io.spike.raft.history.HistoryHeader;
+import io.spike.raft.history.History;
 import io.spike.raft.history.LocalHistory;
+import io.spike.raft.history.LogEntries;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
 import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.PeerName;
 import java.io.IOException;
@@ -45,11 +50,13 @@ final class ResolvingGrpcServices implements GrpcServices {
 
   /** Time spent waiting for each peer's votes since its last response. */
   private final Map<RaftPeerId, Duration> voteWaitTimes = new ConcurrentHashMap<>();
+  private final RaftServer server;
   private final GrpcServicesImpl services;
   private final AddressBook addresses;
   private final LocalHistory history;
 
-  ResolvingGrpcServices(GrpcServicesImpl services, AddressBook addresses, LocalHistory history) {
+  ResolvingGrpcServices(RaftServer server, GrpcServicesImpl services, AddressBook addresses, LocalHistory history) {
+    this.server = server;
     this.services = services;
     this.addresses = addresses;
     this.history = history;
@@ -76,10 +83,13 @@ final class ResolvingGrpcServices implements GrpcServices {
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
     RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+    RaftLog log = server.getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))
+        .getRaftLog();
+    History candidate = history.historyForElection(() -> LogEntries.hasData(log));
     long start = System.nanoTime();
     try {
       RequestVoteReplyProto reply = services.requestVote(request.toBuilder()
-          .setServerRequest(HistoryHeader.add(request.getServerRequest(), history.current())).build());
+          .setServerRequest(HistoryHeader.add(request.getServerRequest(), candidate)).build());
       voteWaitTimes.remove(peer);
       return reply;
     } catch (StatusRuntimeException e) {

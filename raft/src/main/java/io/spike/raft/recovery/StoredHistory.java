@@ -42,7 +42,7 @@ public final class StoredHistory {
 
   /** For a node whose files are damaged. Without its history file, it may have any data. */
   public static History ofDamaged(NodeDirectory directory) throws IOException {
-    return new HistoryFile(directory.group()).read().map(Content::history).orElse(History.UNIDENTIFIED);
+    return new HistoryFile(directory.group()).read().map(Content::history).orElse(History.ANY_DATA);
   }
 
   private static boolean logHasData(NodeDirectory directory) throws IOException {

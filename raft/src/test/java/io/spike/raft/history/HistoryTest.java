@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ClusterLineageTest {
+class HistoryTest {
 
   private static final History DATA = History.decode("a:01:data");
 
@@ -35,9 +35,12 @@ class ClusterLineageTest {
       "an upgraded node and a newer one, :01:data, a:01:data, true",
       "two restores of one backup, a:01:data, a:02:data, false",
       "an unfinished restore beside a survivor, b::data, :01:data, false",
-      "data from an older version, ::data, a:01:data, true",
+      "data from an older version and its upgraded cluster, ::data, :01:data, true",
+      "data from an older version and a cluster that was initialized later, ::data, a:01:data, false",
+      "a damaged node and any data, -::data, a:01:data, true",
+      "a damaged node and a lost disk, -::data, b::empty, false",
       "data from an older version and a lost disk, ::data, b::empty, false"})
-  void lineagesMatchOnlyIfTheyCanBelongToSameLog(String description, String one, String other, boolean expected) {
+  void historiesMatchOnlyIfTheyCanBelongToSameLog(String description, String one, String other, boolean expected) {
     assertThat(History.decode(one).matches(History.decode(other))).as(description).isEqualTo(expected);
     assertThat(History.decode(other).matches(History.decode(one))).as(description).isEqualTo(expected);
   }
@@ -58,7 +61,7 @@ class ClusterLineageTest {
   }
 
   @Test
-  void leaderWithEmptyLogGeneratesOneLineageIdPerTerm() throws IOException {
+  void leaderWithEmptyLogGeneratesOneHistoryIdPerTerm() throws IOException {
     History inherited = History.empty();
     LocalHistory leader = node(inherited, false);
 
@@ -70,7 +73,7 @@ class ClusterLineageTest {
   }
 
   @Test
-  void peersWithoutLineageIdAreRejectedAfterAllNodesUpgrade() throws IOException {
+  void peersWithoutHistoryIdAreRejectedAfterAllNodesUpgrade() throws IOException {
     assertThat(node(DATA, false).adoptLeaderHistory(null, () -> true)).isEmpty();
     assertThat(saved()).isEqualTo(DATA);
 
@@ -81,13 +84,14 @@ class ClusterLineageTest {
   }
 
   @Test
-  void nodeWithPreUpgradeDataAdoptsLeadersLineageId() throws IOException {
+  void nodeWithPreUpgradeDataAdoptsLeadersHistoryId() throws IOException {
     LocalHistory follower = node(History.empty(), false);
 
     assertThat(follower.adoptLeaderHistory(null, () -> true)).isEmpty();
     assertThat(saved()).isEqualTo(History.UNIDENTIFIED);
-    assertThat(follower.adoptLeaderHistory(DATA, () -> false)).isEmpty();
-    assertThat(saved()).isEqualTo(DATA);
+    History upgraded = History.UNIDENTIFIED.withHistoryId("01");
+    assertThat(follower.adoptLeaderHistory(upgraded, () -> false)).isEmpty();
+    assertThat(saved()).isEqualTo(upgraded);
   }
 
   @Test
@@ -102,7 +106,24 @@ class ClusterLineageTest {
   }
 
   @Test
-  void everyFlippedBitInLineageFileIsDetected() throws IOException {
+  void emptyNodeDoesNotYieldToInterruptedBootstrap() throws IOException {
+    assertThat(node(History.empty(), false).abandonIfSupersededBy(History.empty().withData())).isFalse();
+  }
+
+  @Test
+  void wipedNodeRefusesCandidateWhoseLogHoldsProposal() throws IOException {
+    History group = History.empty();
+    LocalHistory candidate = node(group, false);
+    History withProposal = candidate.historyForElection(() -> true);
+    assertThat(saved()).isEqualTo(group);
+    assertThat(node(group, false).findRaftRequestRefusal(withProposal)).isEmpty();
+    LocalHistory wiped = node(History.empty(), false);
+    assertThat(wiped.findRaftRequestRefusal(withProposal)).isPresent();
+    assertThat(wiped.findRaftRequestRefusal(candidate.historyForElection(() -> false))).isEmpty();
+  }
+
+  @Test
+  void everyFlippedBitInHistoryFileIsDetected() throws IOException {
     node(DATA, true);
     Path file = directory.resolve("history");
     byte[] intact = Files.readAllBytes(file);
@@ -115,7 +136,7 @@ class ClusterLineageTest {
   }
 
   @Test
-  void lineageIdInRaftRequestSurvivesSerialization() throws IOException {
+  void historyIdInRaftRequestSurvivesSerialization() throws IOException {
     RaftRpcRequestProto request = RaftRpcRequestProto.newBuilder().setCallId(7).build();
 
     assertThat(HistoryHeader.read(request)).isNull();
