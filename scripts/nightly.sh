@@ -76,7 +76,7 @@ spire() {
 }
 
 step build ./spike version
-step faults tests chaos-tests 'io.spike.chaos.*IT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
+step faults tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
 step long-tests mvn -B -pl store,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"

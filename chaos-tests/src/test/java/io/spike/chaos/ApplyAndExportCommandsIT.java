@@ -156,6 +156,7 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
+  @Tag("nightly")
   void applyWritesOnlyDifferencesAndRestoresPrunedSecrets() throws IOException {
     String at = folder("tree-drift");
     Path first = file("tree-drift", "'a':{'type':'raw','value':{'x':1,'y':'<'}},'b':{'type':'raw','value':'one'},"
@@ -210,6 +211,7 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
+  @Tag("nightly")
   void exportFailsWithoutOutputIfAnySecretIsUnreadable() throws IOException {
     client.put(folder("tree-whole") + "valid", null);
     allowReader("tree-whole");

@@ -114,6 +114,7 @@ class AuditExportIT {
   }
 
   @Test
+  @Tag("nightly")
   void rsyslogReceivesEveryRecordOverMutualTls() throws Exception {
     Path certificate = directory.resolve("certificate.pem");
     Path key = directory.resolve("key.pem");

@@ -46,6 +46,7 @@ class AuditIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
+  @Tag("nightly")
   void leakedSecretInvestigationExampleScriptSucceeds() {
     assertThat(Spike.runScript(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
   }

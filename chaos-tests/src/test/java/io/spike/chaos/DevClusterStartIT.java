@@ -46,6 +46,7 @@ class DevClusterStartIT {
 
   /** The foreign server could belong to another development cluster. */
   @Test
+  @Tag("nightly")
   void unrelatedServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       HealthChecks.awaitHealthy(client.spike());

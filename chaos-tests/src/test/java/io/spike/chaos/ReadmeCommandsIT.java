@@ -80,6 +80,7 @@ class ReadmeCommandsIT {
 
   @Test
   @Tag("packaging")
+  @Tag("nightly")
   void undeleteRestoresDeletedButNotDestroyedVersion() {
     String path = "first/versions";
     run("secret", "put", path, "v=1");
@@ -98,6 +99,7 @@ class ReadmeCommandsIT {
 
   @Test
   @Tag("packaging")
+  @Tag("nightly")
   void workloadGetsOnlyPermissionsOfItsPolicy(ProcessCluster cluster) throws IOException {
     String path = "tenants/acme/shop/db";
     String shop = "spiffe://spike.ist/workload/shop";
@@ -123,6 +125,7 @@ class ReadmeCommandsIT {
   /** Nexus serves SPIKE's API, so the cluster can be its own import source. */
   @Test
   @Tag("packaging")
+  @Tag("nightly")
   void importFromSameClusterChangesNothing(ProcessCluster cluster) {
     run("secret", "put", "first/import", "v=1");
     run("secret", "put", "first/import", "v=2");

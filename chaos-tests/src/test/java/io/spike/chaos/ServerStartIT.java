@@ -36,6 +36,7 @@ class ServerStartIT {
   private static final int FAILED = 2;
 
   @Test
+  @Tag("nightly")
   void startupFailureReportsCause(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       HealthChecks.awaitHealthy(client.spike());

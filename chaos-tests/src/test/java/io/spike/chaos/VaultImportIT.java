@@ -28,6 +28,7 @@ class VaultImportIT {
   private static final int INCOMPLETE = 5;
 
   @Test
+  @Tag("nightly")
   void importKeepsVersionNumbersAndIsIdempotent(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     assertThat(environment).containsKeys("VAULT_ADDR", "VAULT_CACERT", "VAULT_TOKEN");
@@ -62,6 +63,7 @@ class VaultImportIT {
   }
 
   @Test
+  @Tag("nightly")
   void importOfDeletedSecretKeepsOlderVersions(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("VAULT_NAMESPACE", "ended");

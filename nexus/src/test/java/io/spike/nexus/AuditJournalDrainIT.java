@@ -114,6 +114,7 @@ class AuditJournalDrainIT {
   }
 
   @Test
+  @Tag("nightly")
   void corruptJournalTailIsReportedEvenWhileEarlierRecordIsPending() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       EventStore store = cluster.leaderStore();

@@ -46,6 +46,7 @@ class BackupIT {
   Path data;
 
   @Test
+  @Tag("nightly")
   void emptyClusterRestoresBackupAndReshardsRootKey(TestCluster old)
       throws Exception {
     write(old, "backup/db", "before");
@@ -116,6 +117,7 @@ class BackupIT {
   }
 
   @Test
+  @Tag("nightly")
   void rootKeyRotationCausesWarningUntilNextBackup() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
@@ -149,6 +151,7 @@ class BackupIT {
   }
 
   @Test
+  @Tag("nightly")
   void newClusterRestoresFromRaftLogOfSurvivingNode() throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Path survivor = data.resolve("nexus-2");

@@ -27,6 +27,7 @@ class ClusterSealIT {
   Path data;
 
   @Test
+  @Tag("nightly")
   void sealedClusterSurvivesRestartAndKeepsReplicating()
       throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {

@@ -116,6 +116,7 @@ class EncryptionKeyRotationIT {
   }
 
   @Test
+  @Tag("nightly")
   void ciphertextsOfAllKeyVersionsDecryptAfterRootKeyRotationAndRestart() throws Exception {
     int before = cipherEpoch(cluster.leader());
     List<byte[]> blobs = new ArrayList<>(encrypt(0));

@@ -117,6 +117,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("nightly")
   void nodeWithoutQuorumReturns503NoLeader() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, "there", "x");
@@ -145,6 +146,7 @@ class LifecycleIT {
   }
 
   @Test
+  @Tag("nightly")
   void frequentCertificateRotationFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 3, Duration.ofSeconds(6))) {
       cluster.bootstrap(false).run();

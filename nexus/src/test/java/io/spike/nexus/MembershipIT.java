@@ -100,6 +100,7 @@ class MembershipIT {
 
   @ParameterizedTest
   @CsvSource({"true,true", "false,false"})
+  @Tag("nightly")
   void removedNodeLosesNoAccessRecords(boolean leader, boolean throughItself, @TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       int removed = (cluster.leader() + (leader ? 0 : 1)) % 3;

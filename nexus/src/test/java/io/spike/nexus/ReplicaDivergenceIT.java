@@ -37,6 +37,7 @@ class ReplicaDivergenceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("nightly")
   void nodeWithCorruptMemoryFencesItselfAndRecovers(boolean leads) throws Exception {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");

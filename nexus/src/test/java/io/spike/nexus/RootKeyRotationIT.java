@@ -40,6 +40,7 @@ class RootKeyRotationIT {
   Path data;
 
   @Test
+  @Tag("nightly")
   void rotationSurvivesOutageAtEveryStep() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3);
         KeeperClient keepers = new KeeperClient(cluster.identity("spiffe://spike.ist/spike/nexus/1"), cluster.roles,
@@ -112,6 +113,7 @@ class RootKeyRotationIT {
   }
 
   @Test
+  @Tag("nightly")
   void rotationUnderLoadFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       AtomicBoolean finished = new AtomicBoolean();

@@ -45,6 +45,7 @@ class TenantKeyRotationIT {
   Path data;
 
   @Test
+  @Tag("nightly")
   void rotationUnderLoadSurvivesLeaderChange() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       // One step re-encrypts about 256 KiB, so this takes several.
@@ -86,6 +87,7 @@ class TenantKeyRotationIT {
   }
 
   @Test
+  @Tag("nightly")
   void leaderRotatesExpiredKeysOfAllTenants() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_TENANT_ROTATION_INTERVAL", "2s"))) {
       put(cluster, 0, "tenants/pepsi/db", "1");

@@ -121,6 +121,7 @@ class VaultAgentIT {
   }
 
   @Test
+  @Tag("nightly")
   void agentLogsInWithRealServiceAccountToken() throws Exception {
     call(admin, 200, "POST", "pods/" + SECRET, "{\"data\":{\"password\":\"for-pods\"}}");
     call(admin, 200, "POST", "acl/policy", """

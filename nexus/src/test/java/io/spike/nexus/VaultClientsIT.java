@@ -166,6 +166,7 @@ class VaultClientsIT {
   }
 
   @Test
+  @Tag("nightly")
   void springVaultReadsAndWritesVersions() throws Exception {
     VaultTemplate vault = new VaultTemplate(VaultEndpoint.from(cluster.vaultAddress(0)),
         new JdkClientHttpRequestFactory(cluster.plainClient()),

@@ -120,6 +120,7 @@ class DamagedRaftFilesIT {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("nightly")
   void corruptRaftFileIsReportedOrLeavesRaftStateIntact(boolean purged, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory.resolve("cluster"),
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0).withSegmentBytes(64 << 10))) {

@@ -43,6 +43,7 @@ class LeaderLossDuringSnapshotInstallIT {
 
   @ParameterizedTest
   @EnumSource(Step.class)
+  @Tag("nightly")
   void quorumSurvivesLeaderLossAtAnyInstallStep(Step step, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1),
         LeaderLossDuringSnapshotInstallIT::tune)) {

@@ -104,6 +104,7 @@ class MembershipIT {
   }
 
   @Test
+  @Tag("nightly")
   void peersRememberReplacedNodesNewAddressAfterRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
@@ -180,6 +181,7 @@ class MembershipIT {
 
   /** The founder's settings list no peers. They appear only in its Raft files, which it discards or loses. */
   @Test
+  @Tag("nightly")
   void bootstrapNodeCanBeReplacedThroughMembersAddedLater(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.setFounders("node-1");
@@ -209,6 +211,7 @@ class MembershipIT {
 
   /** Simulates a restore into one node while machines of the old group boot again. */
   @Test
+  @Tag("nightly")
   void restoredSingleNodeStopsServingOnlyIfOldClusterElectsLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.setFounders("node-1");

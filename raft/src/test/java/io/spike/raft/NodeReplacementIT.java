@@ -66,6 +66,7 @@ class NodeReplacementIT {
   }
 
   @Test
+  @Tag("nightly")
   void nodeWithCorruptLogIsReplacedUnderLoad(@TempDir Path directory)
       throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, NodeReplacementIT::withSmallLog)) {

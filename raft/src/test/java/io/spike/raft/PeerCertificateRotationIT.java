@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PeerCertificateRotationIT {
 
   @Test
+  @Tag("nightly")
   void frequentCertificateRotationFailsNoRequest(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withConnectionMaxAge(Duration.ofSeconds(2)));

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * spike.reads.rounds} times.
  */
 @Tag("faults")
+@Tag("nightly")
 class ReadsDuringNodeReplacementIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.reads.rounds", 2);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The example, built outside the checkout against the packaged starter, with a real PostgreSQL server. */
 @Tag("clients")
+@Tag("nightly")
 @ExtendWith(SharedCluster.class)
 class SpringBootExampleIT {
 

@@ -35,6 +35,7 @@ class HeapPlaintextIT {
 
   @ParameterizedTest
   @ValueSource(ints = {MARKER_LENGTH, 5000})
+  @Tag("nightly")
   void writingAndReadingSecretLeavesNoPlaintextOnHeap(int length) throws IOException {
     byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);

@@ -46,6 +46,7 @@ class PointInTimeReadIT {
   /** Mixes writes, deletes, undeletes, destroys, drops and prunes, some in multi-command proposals. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Tag("nightly")
   void readAtPastPositionReturnsWhatLiveReadReturnedThen(long seed) {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The part of docs/fault-testing.md that CI has time for. */
+/** A selection from docs/fault-testing.md. */
 @Tag("chaos")
 class FaultHarnessIT {
 
@@ -31,11 +31,18 @@ class FaultHarnessIT {
   }
 
   @Test
+  @Tag("nightly")
   void dockerBackendPassesNetworkScenario() throws Exception {
     assertThat(chaos("--backend", "docker", "--scenario", "network")).contains("1 passed, 0 failed");
   }
 
   @Test
+  void harnessDetectsUnconfirmedReads() throws Exception {
+    assertThat(chaos("--broken", Defect.UNCONFIRMED_READS.toString())).contains("1 passed, 0 failed");
+  }
+
+  @Test
+  @Tag("nightly")
   void harnessDetectsEveryDeliberatelyInjectedBug() throws Exception {
     assertThat(chaos("--broken", "all")).contains(Defect.values().length + " passed, 0 failed");
   }

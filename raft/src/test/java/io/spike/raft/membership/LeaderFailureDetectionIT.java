@@ -60,6 +60,7 @@ class LeaderFailureDetectionIT {
 
   /** Both followers detect the crash, and one election is enough. */
   @Test
+  @Tag("nightly")
   void crashedLeaderIsReplacedBeforeElectionTimeout(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = startWithLongTimeout(directory)) {
       for (int round = 0; round < ROUNDS; round++) {

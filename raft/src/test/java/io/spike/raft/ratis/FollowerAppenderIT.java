@@ -30,6 +30,7 @@ class FollowerAppenderIT {
   }
 
   @Test
+  @Tag("nightly")
   void replicationResumesAfterSilentConnectionLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();

@@ -133,6 +133,7 @@ class ApplyScalabilityIT {
   }
 
   @Test
+  @Tag("nightly")
   void applyCostDoesNotGrowWithLogLength() throws IOException {
     CountedRows rows = new CountedRows();
     Map<Integer, Work> samples = new TreeMap<>();

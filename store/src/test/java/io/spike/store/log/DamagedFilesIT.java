@@ -87,6 +87,7 @@ class DamagedFilesIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("nightly")
   void corruptFileIsReportedOrStoreOpensInValidState(Damage damage) throws IOException {
     Path intact = directory.resolve("sound");
     Map<Long, String> states = history(intact);
