@@ -156,7 +156,6 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
-  @Tag("nightly")
   void applyWritesOnlyDifferencesAndRestoresPrunedSecrets() throws IOException {
     String at = folder("tree-drift");
     Path first = file("tree-drift", "'a':{'type':'raw','value':{'x':1,'y':'<'}},'b':{'type':'raw','value':'one'},"

@@ -28,7 +28,6 @@ class VaultImportIT {
   private static final int INCOMPLETE = 5;
 
   @Test
-  @Tag("nightly")
   void importKeepsVersionNumbersAndIsIdempotent(ProcessCluster cluster) throws Exception {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     assertThat(environment).containsKeys("VAULT_ADDR", "VAULT_CACERT", "VAULT_TOKEN");

@@ -46,7 +46,6 @@ class BackupIT {
   Path data;
 
   @Test
-  @Tag("nightly")
   void emptyClusterRestoresBackupAndReshardsRootKey(TestCluster old)
       throws Exception {
     write(old, "backup/db", "before");

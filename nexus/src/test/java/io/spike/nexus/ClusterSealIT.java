@@ -27,7 +27,6 @@ class ClusterSealIT {
   Path data;
 
   @Test
-  @Tag("nightly")
   void sealedClusterSurvivesRestartAndKeepsReplicating()
       throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {

@@ -37,7 +37,6 @@ class ReplicaDivergenceIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("nightly")
   void nodeWithCorruptMemoryFencesItselfAndRecovers(boolean leads) throws Exception {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");

@@ -37,7 +37,6 @@ class RootKeyRecoveryIT {
   Path data;
 
   @Test
-  @Tag("nightly")
   void thresholdOfRecoveryShardsRestoresRootKeyAfterTotalOutage() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       assertThat(cluster.client(0, TestCluster.SUPERUSER)

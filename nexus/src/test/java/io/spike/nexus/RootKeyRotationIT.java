@@ -113,7 +113,6 @@ class RootKeyRotationIT {
   }
 
   @Test
-  @Tag("nightly")
   void rotationUnderLoadFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       AtomicBoolean finished = new AtomicBoolean();

@@ -135,7 +135,6 @@ class TenantMoveIT {
   }
 
   @Test
-  @Tag("nightly")
   void movePreservesVersionsTimesPoliciesAndLimits(TestCluster source) throws Exception {
     RawHttps from = source.client(source.follower(), TestCluster.SUPERUSER);
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);

@@ -66,7 +66,6 @@ class NodeReplacementIT {
   }
 
   @Test
-  @Tag("nightly")
   void nodeWithCorruptLogIsReplacedUnderLoad(@TempDir Path directory)
       throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, NodeReplacementIT::withSmallLog)) {

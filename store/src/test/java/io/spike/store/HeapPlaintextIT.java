@@ -35,7 +35,6 @@ class HeapPlaintextIT {
 
   @ParameterizedTest
   @ValueSource(ints = {MARKER_LENGTH, 5000})
-  @Tag("nightly")
   void writingAndReadingSecretLeavesNoPlaintextOnHeap(int length) throws IOException {
     byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);

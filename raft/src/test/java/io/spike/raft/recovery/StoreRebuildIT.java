@@ -144,7 +144,6 @@ class StoreRebuildIT {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("nightly")
   void damagedStoreIsRebuiltUnderSameNodeId(Damage damage, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");

@@ -34,7 +34,6 @@ class SnapshotInstallIT {
   }
 
   @Test
-  @Tag("nightly")
   void emptyAndLaggingNodesCatchUpBySnapshot(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), SnapshotInstallIT::withSmallLog)) {
       cluster.start("node-1");

@@ -50,7 +50,6 @@ class CrashRecoveryIT {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
-  @Tag("nightly")
   void crashAtAnyDiskOperationRecoversToSameState(long seed) throws IOException {
     Map<Long, byte[]> roots = new HashMap<>(Map.of(-1L, LogState.EMPTY.root()));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
