@@ -4,7 +4,7 @@ package io.spike.api;
  * Audit records that could change a result but were unavailable. A result without gaps is complete.
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
- *     {@link #RECORDS_MISSING} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
@@ -19,6 +19,10 @@ public record AuditGap(String reason, String tenant, String message) {
   public static final String TENANT_UNAVAILABLE = "tenant_unavailable";
   /** Retention removed records. */
   public static final String RECORDS_EXPIRED = "records_expired";
+  /** The size limit removed records. */
+  public static final String RECORDS_TRIMMED = "records_trimmed";
+  /** Records are in the archive, which the responding node cannot read. */
+  public static final String ARCHIVE_UNAVAILABLE = "archive_unavailable";
   /** Records never reached the log, may have been lost with a node, or cannot be decrypted. */
   public static final String RECORDS_MISSING = "records_missing";
 

@@ -44,7 +44,7 @@ class AuditIndexRebuildIT {
 
   /** The index is private to this test, so nothing else feeds it. */
   private static void feed(AuditIndex index, EventStore store, long to) {
-    index.apply(store.log().readEntries(index.position() + 1, to));
+    index.apply(store.log().readEntries(index.position() + 1, to, Integer.MAX_VALUE));
   }
 
   private static AuditPage query(AuditTrail trail, TestCluster cluster) throws Exception {

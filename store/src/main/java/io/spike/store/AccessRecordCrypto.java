@@ -1,14 +1,18 @@
 package io.spike.store;
 
+import static io.spike.store.proposal.ProtoFields.wrap;
+
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.crypto.AuditEnvelope;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogStore;
@@ -16,6 +20,9 @@ import io.spike.store.node.NodeErasure;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlProposalBuilder;
+import io.spike.store.proto.SectionList;
+import io.spike.store.segment.RecordBatch;
+import io.spike.store.segment.Section;
 import io.spike.store.tenant.Tenant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -147,6 +154,25 @@ public final class AccessRecordCrypto {
         new AuditEvent.AccessRecorded(node, processStart, firstNumber, frame.lastNumber(), frame.root()))
         .target(NodeErasure.stream(node))
         .value(frame.encode()).encrypt();
+  }
+
+  /** Consecutive records of one tenant, with the fields of {@link #buildProposal}. */
+  public record TenantRecords(int tenant, long processStart, long firstNumber, List<byte[]> records) {}
+
+  /** Builds the control proposal that stores the records of several tenants in one entry of a compacted log. */
+  public byte[] buildBatchProposal(String node, List<TenantRecords> tenants) {
+    UnsealedState unsealedState = unsealed.get();
+    SectionList.Builder batch = SectionList.newBuilder().setNode(node);
+    for (TenantRecords each : tenants) {
+      AccessFrame frame = AccessFrame.of(each.firstNumber, each.records);
+      Section section = new Section(each.tenant, each.processStart, each.firstNumber, frame.lastNumber(), 0,
+          frame.root());
+      batch.addSectionsBuilder().setSection(wrap(section.encode())).setRecords(
+          wrap(AuditEnvelope.encrypt(SealManager.requireKeys(unsealedState, each.tenant), section.root(),
+              frame.encode())));
+    }
+    return ControlProposalBuilder.buildUnencrypted(unsealedState.keys().root().epoch(), BlindedName.NONE,
+        new RecordBatch(batch.build()));
   }
 
   /**

@@ -5,10 +5,10 @@ import io.spike.store.backup.BackupFile;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.EventLogReplay;
@@ -24,7 +24,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -105,8 +104,7 @@ public final class Backups {
       if (!backup.signed() || state.cluster() == null) {
         throw new DamagedException("the backup is not signed, or cannot be restored into an empty log", null);
       }
-      LogState replayed = EventLogReplay.replay(scratchStore.log(), state.sequence(), scratch.resolve("replay"));
-      if (!Arrays.equals(replayed.root(), state.root())) {
+      if (!EventLogReplay.reproducesState(scratchStore.log(), scratch.resolve("replay"))) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
       boolean unsealable = state.requireCluster().sealed()

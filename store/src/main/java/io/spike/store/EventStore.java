@@ -1,11 +1,15 @@
 package io.spike.store;
 
+import io.spike.store.compaction.CompactionContext;
+import io.spike.store.compaction.Compactor;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.history.AuditLog;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.Replica;
 import io.spike.store.projection.Projections;
+import io.spike.store.proposal.Caller;
 import io.spike.store.rocks.DiskFaultHook;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +45,7 @@ public final class EventStore implements AutoCloseable {
   private final ExpiredRecords expiredRecords;
   private final AccessRecordCrypto accessRecords;
   private final Backups backups;
+  private final AuditLog auditLog;
   private final TenantChunks tenantChunks;
 
   private EventStore(LogStore log) {
@@ -65,6 +70,7 @@ public final class EventStore implements AutoCloseable {
     this.prunableValues = new PrunableValues(log, sealManager::requireUnsealed);
     this.expiredRecords = new ExpiredRecords(log, sealManager::requireUnsealed);
     this.accessRecords = new AccessRecordCrypto(log, sealManager::requireUnsealed);
+    this.auditLog = new AuditLog(log, sealManager::requireUnsealed);
     this.backups = new Backups(log, sealManager::requireUnsealed);
     this.tenantChunks = new TenantChunks(log, sealManager::requireUnsealed);
     log.addApplyListener(sealManager);
@@ -179,6 +185,21 @@ public final class EventStore implements AutoCloseable {
     return accessRecords;
   }
 
+  /** The log with its packed and archived entries. */
+  public AuditLog auditLog() {
+    return auditLog;
+  }
+
+  /** For the leader; {@code caller} is this node. */
+  public Compactor newCompactor(Caller caller, AuditIndex.PolicyOwners owners, Compactor.Submitter submitter) {
+    return new Compactor(new CompactionContext(auditLog, sealManager::requireUnsealed, owners, caller, submitter));
+  }
+
+  /** The same with {@link AuditIndex.PolicyOwners#RECORDS_TENANT}. */
+  public Compactor newCompactor(Caller caller, Compactor.Submitter submitter) {
+    return newCompactor(caller, AuditIndex.PolicyOwners.RECORDS_TENANT, submitter);
+  }
+
   public Backups backups() {
     return backups;
   }
@@ -192,7 +213,7 @@ public final class EventStore implements AutoCloseable {
    * The caller owns it and closes it after this store.
    */
   public AuditIndex auditIndex(Path directory, AuditIndex.PolicyOwners owners) throws IOException {
-    return AuditIndex.open(directory, log, sealManager::requireUnsealed, owners);
+    return AuditIndex.open(directory, auditLog, sealManager::requireUnsealed, owners);
   }
 
   /** The same with {@link AuditIndex.PolicyOwners#RECORDS_TENANT}. */

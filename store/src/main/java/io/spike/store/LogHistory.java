@@ -1,14 +1,14 @@
 package io.spike.store;
 
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.EntryDecryptor;
 import io.spike.store.projection.DecryptedDescriptor;
+import io.spike.store.projection.EntryDecryptor;
 import io.spike.store.projection.UnsealedState;
 import java.util.Optional;
 
@@ -45,8 +45,8 @@ public final class LogHistory {
       throw new IllegalArgumentException("sequence " + sequence + " is outside the applied range, 1 to "
           + log.state().sequence());
     }
-    Header header = log.requireEntry(sequence).header();
-    boolean endsProposal = header.ordinal() == header.commandCount() - 1;
+    Header header = log.entryAtOrAfter(sequence).header();
+    boolean endsProposal = header.sequence() > sequence || header.ordinal() == header.commandCount() - 1;
     return new PointInTimeView(log, tenants, secrets, policies,
         endsProposal ? sequence : sequence - header.ordinal() - 1);
   }

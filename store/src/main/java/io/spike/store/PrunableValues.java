@@ -1,7 +1,7 @@
 package io.spike.store;
 
-import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
@@ -9,6 +9,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
@@ -78,11 +79,10 @@ public final class PrunableValues {
   public ScanResult scan(long from, long end, int maxEntries) {
     UnsealedState unsealedState = unsealed.get();
     Map<SecretId, UnreadableVersions> found = new LinkedHashMap<>();
-    long upTo = Math.min(end, from + maxEntries);
-    for (long sequence = from + 1; sequence <= upTo; sequence++) {
-      collectUnreadable(log.requireEntry(sequence), found);
-    }
-    long cutoff = log.requireEntry(end).header().logTime();
+    List<StoredEntry> entries = log.readEntries(from + 1, end, maxEntries);
+    long upTo = entries.size() < maxEntries ? end : entries.getLast().header().sequence();
+    entries.forEach(each -> collectUnreadable(each.entry(), found));
+    long cutoff = Math.min(log.latestTimeOf(end), log.state().logTime() - PruneDecider.HISTORY_PERIOD_NANOS);
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
     // A tenant that is not serving accepts no writes; a later leader scans from the start again.
     found.keySet().removeIf(secret -> Optional.ofNullable(log.state().tenants().get(secret.tenant))

@@ -1,9 +1,9 @@
 package io.spike.store;
 
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
@@ -11,8 +11,8 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proposal.RecordedRequest;
 import io.spike.store.proposal.Revision;
 import io.spike.store.tenant.TenantMutation;
@@ -69,9 +69,10 @@ public final class RequestProposals {
   public Optional<RecordedRequest> find(int tenant, String caller, String requestId) {
     TenantKeys keys = SealManager.requireKeys(sealManager.requireUnsealed(), tenant);
     BlindedName id = keys.blindRequestId(requestId);
-    return log.outcomeOf(tenant, keys.blindActor(caller), id).flatMap(outcome -> log
-        .payload(outcome.sequence(), PayloadType.REQUEST)
-        .map(stored -> new RecordedRequest(outcome, keys, id, fingerprint(outcome.sequence(), stored))));
+    return log.outcomeOf(tenant, keys.blindActor(caller), id)
+        .filter(outcome -> log.entry(outcome.sequence()).isPresent()).flatMap(outcome -> log
+            .payload(outcome.sequence(), PayloadType.REQUEST)
+            .map(stored -> new RecordedRequest(outcome, keys, id, fingerprint(outcome.sequence(), stored))));
   }
 
   private byte[] fingerprint(long sequence, byte[] stored) {

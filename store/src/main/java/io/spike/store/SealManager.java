@@ -3,19 +3,19 @@ package io.spike.store;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
-import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.KeyRing;
+import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.UnsealedState;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +140,7 @@ public final class SealManager implements LogStore.ApplyListener {
     long end = log.state().sequence();
     while (newState.position() < end) {
       long first = newState.position() + 1;
-      newState.apply(log.readEntries(first, Math.min(end, first + MAX_FINAL_LAG - 1)));
+      newState.apply(log.readEntries(first, log.state().sequence(), MAX_FINAL_LAG));
     }
   }
 

@@ -7,16 +7,16 @@ import io.spike.store.checkpoint.LogKey;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
-import io.spike.store.move.ImportKey;
 import io.spike.store.move.ExportSource;
+import io.spike.store.move.ImportKey;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proto.SignedTenantPart;
@@ -67,7 +67,7 @@ public final class TenantChunks {
           cluster.logPublicKey(), key).note();
       return new ExportSource(LogKey.verifierKey(name, cluster.logPublicKey()), signedHead,
           new LogPosition(cluster.clusterEpoch(), sequence),
-          log.requireEntry(sequence).header().logTime(), tenant, fileId);
+          log.latestTimeOf(sequence), tenant, fileId);
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }

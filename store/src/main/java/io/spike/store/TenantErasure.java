@@ -49,8 +49,13 @@ public final class TenantErasure {
     if (keys.isPresent() || tenant.lifecycle().clearedUpTo() >= tenant.lifecycle().erasureSequence()) {
       return keys;
     }
-    long upTo = Math.min(tenant.lifecycle().erasureSequence(),
-        tenant.lifecycle().clearedUpTo() + ErasureDecider.MAX_ENTRIES);
+    if (log.segments().hasDataUnder(tenant.number(), tenant.keyEpoch())) {
+      // Compaction goes first, because the last payload step makes the nodes rewrite their files.
+      return Optional.empty();
+    }
+    long end = tenant.lifecycle().erasureSequence();
+    long upTo = log.readEntries(tenant.lifecycle().clearedUpTo() + 1, end, ErasureDecider.MAX_ENTRIES).getLast()
+        .header().sequence();
     return Optional
         .of(proposalBuilder(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }
@@ -78,7 +83,8 @@ public final class TenantErasure {
    */
   public Optional<byte[]> proposeCertificate(Tenant tenant, Caller caller, Collection<String> nodes) {
     var purgedSequences = log.purgedSequenceByNode();
-    boolean purged = nodes.stream().allMatch(node -> purgedSequences.getOrDefault(node, 0L) >= tenant.lastSequence());
+    boolean purged = tenant.lifecycle().clearedUpTo() == tenant.lifecycle().erasureSequence()
+        && nodes.stream().allMatch(node -> purgedSequences.getOrDefault(node, 0L) >= tenant.lastSequence());
     return purged
         ? Optional.of(
             proposalBuilder(tenant, caller,

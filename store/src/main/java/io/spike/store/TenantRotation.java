@@ -1,15 +1,16 @@
 package io.spike.store;
 
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlProposalBuilder;
@@ -19,6 +20,7 @@ import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantKeyDecider;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,11 +60,12 @@ public final class TenantRotation {
       return Optional.empty();
     }
     List<TenantCommand.Reencrypt.Replacement> replacements = new ArrayList<>();
-    long last = Math.min(tenant.rotationSequence(), tenant.reencryptedUpTo() + TenantKeyDecider.MAX_ENTRIES);
+    Iterator<StoredEntry> entries = log
+        .readEntries(tenant.reencryptedUpTo() + 1, tenant.rotationSequence(), TenantKeyDecider.MAX_ENTRIES).iterator();
     long upTo = tenant.reencryptedUpTo();
-    for (int size = 0; upTo < last && size < maxBytes;) {
-      upTo++;
-      Header header = header(upTo);
+    for (int size = 0; entries.hasNext() && size < maxBytes;) {
+      Header header = entries.next().header();
+      upTo = header.sequence();
       if (header.tenant() == tenantNumber) {
         for (PayloadInfo info : header.payloads()) {
           Optional<TenantCommand.Reencrypt.Replacement> next = reencrypt(unsealedState, tenant, header, info);
@@ -97,7 +100,8 @@ public final class TenantRotation {
         ? List.of()
         : state.tenants().values().stream()
             .filter(tenant -> !tenant.isReencrypting()
-                && unsealedState.keys().oldestUnusedEpoch(tenant.number()).isPresent())
+                && unsealedState.keys().oldestUnusedEpoch(tenant.number()).stream()
+                    .anyMatch(epoch -> !log.segments().hasDataUnder(tenant.number(), epoch)))
             .toList();
   }
 

@@ -39,7 +39,7 @@ class ArchitectureTest {
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(
       "io.spike.store.secret", "io.spike.store.tenant", "io.spike.store.cluster", "io.spike.store.log",
       "io.spike.store.entry", "io.spike.store.merkle", "io.spike.store.checkpoint", "io.spike.store.node",
-      "io.spike.store.policy", "io.spike.store.audit").should().dependOnClassesThat()
+      "io.spike.store.policy", "io.spike.store.audit", "io.spike.store.segment").should().dependOnClassesThat()
       .resideInAPackage("java.time..")
       .orShould().dependOnClassesThat().belongToAnyOf(Backoff.class)
       .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.Random")

@@ -233,7 +233,7 @@ class FolderQuotaTest {
     FutureTask<Optional<Mutation>> count = new FutureTask<>(
         () -> new StoredScopes(log, unsealing::requireUnsealed).countExistingUsage(new TenantScopes.ScopeId(acme, 1)));
     Thread counting = Thread.ofPlatform().unstarted(count);
-    List<StoredEntry> both = log.readEntries(before + 1, before + 2);
+    List<StoredEntry> both = log.readEntries(before + 1, before + 2, 2);
     log.withApplyPaused(() -> {
       unsealing.onApplied(List.of(new HookedEntry(both.getFirst(), () -> startAndAwaitDoneOrBlocked(counting)),
           both.getLast()));

@@ -245,7 +245,7 @@ public final class TestAuditLog implements AutoCloseable {
   /** Runs each query against a node's index of the entries under the newest checkpoint. */
   public List<List<Found>> search(List<AuditQuery> queries, Path directory) throws IOException {
     try (AuditIndex index = store.auditIndex(directory)) {
-      index.apply(store.log().readEntries(1, size()));
+      index.apply(store.log().readEntries(1, size(), Integer.MAX_VALUE));
       List<List<Found>> all = new ArrayList<>();
       for (AuditQuery query : queries) {
         List<Found> found = new ArrayList<>();

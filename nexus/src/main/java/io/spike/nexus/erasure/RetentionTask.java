@@ -1,9 +1,9 @@
 package io.spike.nexus.erasure;
 
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Like {@link PruningTask}, it runs once per day of log time (the timestamps of the log's entries), in small steps,
  * and pauses after the process starts or log time jumps. A retention change applies immediately, including to old
- * records.
+ * records. Once log compaction is on, it takes over this work.
  */
 public final class RetentionTask implements AutoCloseable {
 
@@ -78,7 +78,7 @@ public final class RetentionTask implements AutoCloseable {
     LogState view = store.state();
     // Followers must track log time too.
     boolean isPaused = pause.isActive(view.logTime(), System.nanoTime());
-    if (isPaused || !condition.isMet()) {
+    if (isPaused || !condition.isMet() || store.log().storage().enabled()) {
       return POLL_INTERVAL;
     }
     startScansIfDue(view);

@@ -11,6 +11,7 @@ import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
+import io.spike.store.segment.StorageState;
 import io.spike.store.tenant.PastSetting;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
@@ -57,6 +58,16 @@ final class AuditCoverage {
 
   /** @param needsDenialDetails whether the query needs more than a count of denials */
   List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader, boolean needsDenialDetails) {
+    return gaps(filter, indexReader, needsDenialDetails, false);
+  }
+
+  /** For successful requests, counted with the help of the summary. */
+  List<AuditGap> gapsInUses(AuditFilter filter, IndexReader indexReader) {
+    return gaps(filter, indexReader, false, !indexReader.hasEstimatedUses());
+  }
+
+  private List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader, boolean needsDenialDetails,
+      boolean summarySuffices) {
     LogState state = store.state();
     List<IndexedRecord> lostJournals = new ArrayList<>();
     Map<Integer, IndexedRecord> missing = newestGapByTenant(filter, indexReader, lostJournals);
@@ -69,7 +80,7 @@ final class AuditCoverage {
       if (indexReader.isUnavailable(number)) {
         gaps.add(unavailableGap(tenant));
       } else {
-        retentionGap(number, filter).ifPresent(gaps::add);
+        retentionGap(number, filter, summarySuffices).ifPresent(gaps::add);
         Stream.concat(Stream.ofNullable(missing.get(number)),
             lostJournals.stream().filter(lost -> mayAffect(lost, tenant)).limit(1))
             .max(Comparator.comparingLong(gap -> gap.position().time()))
@@ -79,7 +90,32 @@ final class AuditCoverage {
     if (needsDenialDetails && selects(filter, RecordKind.DENIALS)) {
       indexReader.newestOverflowTime(filter).ifPresent(time -> gaps.add(aggregatedDenialsGap(filter, time)));
     }
+    if (!summarySuffices) {
+      trimmedGap(filter, state).ifPresent(gaps::add);
+    }
+    // The cause names the archive's location, which is not for a tenant's users.
+    indexReader.archiveFailure()
+        .ifPresent(cause -> gaps.add(new AuditGap(AuditGap.ARCHIVE_UNAVAILABLE, filteredTenant(filter),
+            "archived records are omitted: " + (filter.tenant() == null ? cause : "the audit archive is unavailable")
+                + "; retry later, or use a later --since")));
     return gaps;
+  }
+
+  private Optional<AuditGap> trimmedGap(AuditFilter filter, LogState state) {
+    StorageState storage = store.log().storage();
+    boolean isAffected = storage.trimmedUpTo() >= Math.max(1, filter.from()) && filter.since() <= storage.trimmedTime()
+        && affectedTenants(filter, state).stream().map(state.tenants()::get)
+            .anyMatch(tenant -> tenant != null && tenant.firstSequence() <= storage.trimmedUpTo());
+    return isAffected
+        ? Optional.of(new AuditGap(AuditGap.RECORDS_TRIMMED, filteredTenant(filter),
+            "the audit size limit removed records up to "
+                + Clocks.instant(storage.trimmedTime()) + "; only later times are complete"))
+        : Optional.empty();
+  }
+
+  private String filteredTenant(AuditFilter filter) {
+    Integer tenant = filter.tenant();
+    return tenant == null ? "" : tenantName(tenant);
   }
 
   /** The gap of a tenant whose entries do not decrypt on this node; empty if they do. */
@@ -139,10 +175,10 @@ final class AuditCoverage {
     };
   }
 
-  private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter) {
+  private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter, boolean summarySuffices) {
     RetentionState retention = store.log().retention(tenant);
     long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category))
-        .mapToLong(retention::removedUpTo).max()
+        .mapToLong(kind -> summarySuffices ? retention.summaryRemovedUpTo(kind) : retention.removedUpTo(kind)).max()
         .orElse(0);
     return newest == 0 || !reachesBackTo(newest, filter)
         ? Optional.empty()
@@ -200,14 +236,13 @@ final class AuditCoverage {
   }
 
   private AuditGap aggregatedDenialsGap(AuditFilter filter, long time) {
-    Integer filterTenant = filter.tenant();
-    return new AuditGap(AuditGap.DENIALS_AGGREGATED, filterTenant == null ? "" : tenantName(filterTenant),
+    return new AuditGap(AuditGap.DENIALS_AGGREGATED, filteredTenant(filter),
         "a burst of denials at " + Clocks.instant(time)
             + " was counted without paths, operations and logins; --outcome done or a later --since gives a complete result");
   }
 
   private long logTime(long sequence) {
-    return store.log().requireEntry(sequence).header().logTime();
+    return store.log().latestTimeOf(sequence);
   }
 
   private String tenantName(int tenant) {

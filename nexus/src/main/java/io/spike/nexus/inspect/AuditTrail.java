@@ -15,8 +15,8 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
@@ -24,6 +24,7 @@ import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
+import io.spike.store.segment.StorageState;
 import io.spike.store.tenant.Tenant;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -100,9 +101,15 @@ public final class AuditTrail {
         throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
             + (requiredSequence - index.position()) + " entries remaining; retry later");
       }
+      long packedUpTo = index.packedUpTo();
       T result;
       try {
         result = query.execute(index.newReader(), view);
+        StorageState storage = store.log().storage();
+        if (storage.packedUpTo() != packedUpTo && index.await(storage.revision(), timeout)) {
+          // Records that were packed meanwhile may have been counted twice.
+          result = query.execute(index.newReader(), view);
+        }
       } catch (UncheckedIOException e) {
         if (index.isDamaged()) {
           throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
@@ -170,6 +177,11 @@ public final class AuditTrail {
     return coverage.gaps(filter, indexReader);
   }
 
+  /** The same for a result built from uses and grants, which the summary keeps when their records are removed. */
+  List<AuditGap> gapsInUses(AuditFilter filter, IndexReader indexReader) {
+    return coverage.gapsInUses(filter, indexReader);
+  }
+
   /** The same for a result that depends on the operation and path of each denial. */
   List<AuditGap> gapsIncludingDenialDetails(AuditFilter filter, IndexReader indexReader) {
     return coverage.gaps(filter, indexReader, true);
@@ -199,13 +211,17 @@ public final class AuditTrail {
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
   private long firstSequence(AuditFilter filter, LogState state) {
-    long before = filter.since() == 0 ? 1 : store.history().sequenceAt(filter.since() - 1, state);
+    long before = filter.since() == 0 ? 1 : sequenceAt(filter.since() - 1, state);
     return Math.max(1, Math.max(before, filter.from()));
   }
 
   private long lastSequence(AuditFilter filter, LogState state) {
-    long after = filter.until() == 0 ? state.sequence() : store.history().sequenceAt(filter.until() - 1, state) + 1;
+    long after = filter.until() == 0 ? state.sequence() : sequenceAt(filter.until() - 1, state) + 1;
     return Math.min(state.sequence(), filter.to() == 0 ? after : Math.min(after, filter.to()));
+  }
+
+  private long sequenceAt(long instant, LogState state) {
+    return store.auditLog().newReader().sequenceAt(instant, state.sequence());
   }
 
   private AuditPage count(IndexReader indexReader, AuditFilter filter, AuditQuery query) throws Failure {

@@ -10,8 +10,8 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.VisibleEntries;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.codec.EntryCodec;
@@ -118,9 +118,14 @@ public final class ChangeReport {
     DiffAnswer fill(long next) {
       long begin = Math.max(first + 1, next);
       long at = begin;
-      for (; at <= last && at - begin < MAX_SCANNED_ENTRIES && differences.size() < MAX_CHANGES; at++) {
-        byte[] stored = store.log().entryBytes(at).orElseThrow();
-        Entry entry = EntryCodec.decode(stored);
+      for (int scanned = 0; at <= last && scanned < MAX_SCANNED_ENTRIES
+          && differences.size() < MAX_CHANGES; scanned++, at++) {
+        Entry entry = store.log().entryAtOrAfter(at);
+        at = entry.header().sequence();
+        if (at > last) {
+          break;
+        }
+        byte[] stored = EntryCodec.encode(entry);
         EntryKind kind = entry.header().kind();
         if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
             && isVisibleToCaller.test(entry)) {

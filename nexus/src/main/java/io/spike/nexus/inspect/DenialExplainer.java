@@ -2,11 +2,12 @@ package io.spike.nexus.inspect;
 
 import io.spike.api.AuditGap;
 import io.spike.api.Position;
+import io.spike.api.Reason;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
@@ -16,15 +17,15 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.store.EventStore;
-import io.spike.store.entry.Header;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyEvent;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.TenantEvent;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,14 @@ public final class DenialExplainer {
       AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
           requestId,
           "", 0, 0, 0, 0);
-      indexReader.scan(filter, null, MAX_SCANNED, denials::add);
+      IndexedRecord.Position next = indexReader.scan(filter, null, MAX_SCANNED, denial -> !denials.add(denial));
+      while (denials.isEmpty() && next != null) {
+        if (Instant.now().isAfter(call.deadline())) {
+          throw Failure.notReady(Reason.LAGGING, "the search for this denial timed out in older records; use "
+              + "'spike audit query --request' to search all of them");
+        }
+        next = indexReader.scan(filter, next, MAX_SCANNED, denial -> !denials.add(denial));
+      }
       List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, indexReader) : List.of();
       if (!gaps.isEmpty()) {
         throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
@@ -130,7 +138,6 @@ public final class DenialExplainer {
   }
 
   private Position position(long sequence) {
-    Header header = store.log().requireEntry(sequence).header();
-    return new Position(header.clusterEpoch(), sequence);
+    return new Position(store.log().clusterEpochOf(sequence), sequence);
   }
 }

@@ -21,6 +21,10 @@ import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
+import io.spike.store.segment.AccessBatch;
+import io.spike.store.segment.LogCompacted;
+import io.spike.store.segment.SegmentEvent;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSettings;
@@ -152,6 +156,7 @@ final class EntryDescriber {
       case AuditEvent e -> summarize(e);
       case NodeEvent e -> summarize(e);
       case LogEvent e -> summarize(e);
+      case SegmentEvent e -> summarize(e);
       case MetadataEvent _,IssuerEvent _ -> "";
       case ScopeEvent e -> summarize(e);
       default -> throw new IllegalArgumentException("cannot describe a log entry of kind " + event.kind());
@@ -253,11 +258,22 @@ final class EntryDescriber {
         "access records " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
             + Clocks.instant(e.start());
       case AuditEvent.RetentionChanged e ->
-        "access records " + formatDays(e.accessDays()) + ", denials " + formatDays(e.denialDays());
+        "access records " + formatDays(e.accessDays()) + ", denials " + formatDays(e.denialDays())
+            + (e.keepsSummary() ? ", summary kept" : "");
       case AuditEvent.RecordsRemoved e ->
         e.records().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, "
             + e.entries().getFirst()
             + " to " + e.entries().getLast();
+    };
+  }
+
+  private static String summarize(SegmentEvent event) {
+    return switch (event) {
+      case AccessBatch e -> "access records of " + e.node();
+      case StorageConfigured e -> (e.sizeLimit() == 0 ? "no size limit" : "size limit of " + e.sizeLimit() + " bytes")
+          + (e.archives() ? ", with an archive" : "");
+      case LogCompacted e -> e.step().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+          + (e.last() == 0 ? "" : ", entries " + e.first() + " to " + e.last());
     };
   }
 

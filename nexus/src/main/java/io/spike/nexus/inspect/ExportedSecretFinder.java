@@ -9,7 +9,6 @@ import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,9 +21,6 @@ import java.util.function.Predicate;
  * after it, counts as exported: better to rotate a secret once too often. For one query; not thread-safe.
  */
 final class ExportedSecretFinder {
-
-  /** Records scanned per batch; all are scanned eventually. */
-  private static final int BATCH_SIZE = 20_000;
 
   private final EventStore store;
   private final IndexReader indexReader;
@@ -51,16 +47,11 @@ final class ExportedSecretFinder {
 
   /** Newest first. */
   private List<IndexedRecord> findExportRecords(String tenant) {
-    List<IndexedRecord> exports = new ArrayList<>();
-    if (!tenant.isEmpty()) {
-      AuditFilter filter = new AuditFilter(null, "", "tenants/" + tenant + "/", "", Operation.TENANT_EXPORT.auditName(),
-          AuditFilter.DONE, "", "", "", since, until, 0, 0);
-      IndexedRecord.Position last = null;
-      do {
-        last = indexReader.scan(filter, last, BATCH_SIZE, exports::add);
-      } while (last != null);
-    }
-    return exports;
+    return tenant.isEmpty()
+        ? List.of()
+        : indexReader
+            .exports(new AuditFilter(null, "", "tenants/" + tenant + "/", "", Operation.TENANT_EXPORT.auditName(),
+                AuditFilter.DONE, "", "", "", since, until, 0, 0));
   }
 
   private Collection<SecretUseSummary> exportedVersions(TenantPath secretPath, Collection<IndexedRecord> exports) {

@@ -10,8 +10,8 @@ import io.spike.api.SecretUsesRequest;
 import io.spike.api.WhoCanAnswer;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
@@ -164,8 +164,9 @@ public final class SecretUsageReport {
     }
 
     private List<AuditGap> gaps() {
-      return trail.gaps(new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
-          until, 0, 0), indexReader);
+      return trail
+          .gapsInUses(new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
+              until, 0, 0), indexReader);
     }
 
     private List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
@@ -302,8 +303,7 @@ public final class SecretUsageReport {
    */
   private Authorizer authorizerAsOf(int tenant, long sequence) {
     boolean closed = setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, sequence) == 1
-        && setting(tenant, TenantSetting.GRANTED_UNTIL, sequence) <= store.log().requireEntry(sequence).header()
-            .logTime();
+        && setting(tenant, TenantSetting.GRANTED_UNTIL, sequence) <= store.auditLog().newReader().timeOf(sequence);
     return new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), new Authorizer.TenantLookup() {
       @Override
       public Optional<Integer> findNumber(String name) {

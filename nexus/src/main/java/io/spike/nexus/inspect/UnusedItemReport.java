@@ -49,12 +49,12 @@ public final class UnusedItemReport {
         Optional<String> path = view.firstPath(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0");
         if (path.isEmpty()) {
           return new UnusedAnswer(secrets, findUnusedPolicies(visibleTenant, indexReader, view, since), "", null,
-              trail.gaps(uses, indexReader));
+              trail.gapsInUses(uses, indexReader));
         }
         last = path.get();
         findIfUnused(indexReader, view, last, since).ifPresent(secrets::add);
       }
-      return new UnusedAnswer(secrets, List.of(), last, null, trail.gaps(uses, indexReader));
+      return new UnusedAnswer(secrets, List.of(), last, null, trail.gapsInUses(uses, indexReader));
     });
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class AuditRecordBatch {
 
   /** A proposal must leave room for others in its Raft entry. */
-  private static final int MAX_BYTES = 256 << 10;
+  static final int MAX_BYTES = 256 << 10;
   /** Each number costs two hashes, and an entry should be read quickly. */
   private static final int MAX_RECORDS = 20_000;
   /** How many identical records are kept individually, as for denials. */
@@ -38,8 +38,8 @@ final class AuditRecordBatch {
     this.aggregatesIdentical = aggregatesIdentical;
   }
 
-  boolean isFull() {
-    return bytes >= MAX_BYTES || records.size() >= MAX_RECORDS;
+  boolean isFull(int maxBytes) {
+    return bytes >= maxBytes || records.size() >= MAX_RECORDS;
   }
 
   /** Adds the next record, as {@link AccessRecord#encode} wrote it. */

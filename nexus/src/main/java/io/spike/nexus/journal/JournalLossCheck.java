@@ -28,7 +28,7 @@ public record JournalLossCheck(JournalMarkers markers, EventStore store, LogWrit
 
   /** After a restore, the log also has the records of the old cluster's node with the same name. */
   private boolean hasServedThisCluster(LostJournal lost) {
-    return lost.lastEntry() != 0 && store.log().requireEntry(lost.lastEntry()).header()
-        .clusterEpoch() == store.state().position().clusterEpoch();
+    return lost.lastEntry() != 0
+        && store.log().clusterEpochOf(lost.lastEntry()) == store.state().position().clusterEpoch();
   }
 }

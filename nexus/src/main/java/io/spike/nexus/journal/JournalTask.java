@@ -7,20 +7,24 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
+import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
-import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.AccessRecord;
-import io.spike.store.crypto.SealedException;
+import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.segment.Section;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +57,8 @@ public final class JournalTask implements AutoCloseable {
   /** How long to wait for a tenant's keys. Such a tenant gets no new records, so few are waiting. */
   private static final Duration MAX_WAIT_FOR_KEYS = Duration.ofHours(1);
   private static final int SYSTEM = 0;
+  /** About what a section takes besides its records. */
+  private static final int SECTION_BYTES = 200;
 
   private final Journal journal;
   private final EventStore store;
@@ -143,6 +149,11 @@ public final class JournalTask implements AutoCloseable {
     List<PendingRecord> all = file.read();
     Map<Integer, List<PendingRecord>> byTenant = all.stream()
         .collect(Collectors.groupingBy(PendingRecord::tenant, TreeMap::new, Collectors.toList()));
+    if (store.log().storage().enabled()) {
+      flushTogether(
+          byTenant.values().stream().filter(each -> !blockedTenants.contains(each.getFirst().tenant())).toList(),
+          deadline);
+    }
     List<PendingRecord> pending = new ArrayList<>();
     for (Map.Entry<Integer, List<PendingRecord>> ofTenant : byTenant.entrySet()) {
       List<PendingRecord> records = ofTenant.getValue();
@@ -164,6 +175,46 @@ public final class JournalTask implements AutoCloseable {
     } else {
       journal.retain(file, pending);
     }
+  }
+
+  /**
+   * Submits the records of many tenants in shared entries. What this leaves is submitted tenant by tenant, which finds
+   * the cause.
+   */
+  private void flushTogether(List<List<PendingRecord>> byTenant, Supplier<Instant> deadline) throws Exception {
+    Deque<List<PendingRecord>> queue = new ArrayDeque<>(byTenant);
+    try {
+      while (!queue.isEmpty()) {
+        List<AccessRecordCrypto.TenantRecords> sections = nextSections(queue);
+        if (!sections.isEmpty() && writer.submitControlEntry(
+            () -> store.accessRecords().buildBatchProposal(node, sections),
+            deadline.get()) instanceof Outcome.Refused) {
+          return;
+        }
+      }
+    } catch (SealedException e) {
+      LOG.debug("a tenant lost its keys during a flush: {}", e.getMessage());
+    }
+  }
+
+  /** Takes what fits in one entry, at most one batch per tenant, and queues the rest again. */
+  private List<AccessRecordCrypto.TenantRecords> nextSections(Deque<List<PendingRecord>> queue) {
+    List<AccessRecordCrypto.TenantRecords> sections = new ArrayList<>();
+    int room = AuditRecordBatch.MAX_BYTES;
+    for (int left = Math.min(queue.size(), Section.MAX_PER_BATCH); left > 0 && room > 0; left--) {
+      List<PendingRecord> records = queue.removeFirst();
+      int next = firstPending(records, 0);
+      List<byte[]> batch = next < records.size() && store.keys().isTenantLoaded(records.get(next).tenant())
+          ? nextBatch(records, next, room)
+          : List.of();
+      if (!batch.isEmpty()) {
+        PendingRecord first = records.get(next);
+        sections.add(new AccessRecordCrypto.TenantRecords(first.tenant(), first.runId(), first.number(), batch));
+        room -= SECTION_BYTES + batch.stream().mapToInt(record -> record.length + 2).sum();
+        queue.addLast(records.subList(next + batch.size(), records.size()));
+      }
+    }
+    return sections;
   }
 
   /** Submits one tenant's records in order. Returns false if some must wait for a reason specific to that tenant. */
@@ -197,7 +248,7 @@ public final class JournalTask implements AutoCloseable {
     int next = 0;
     while ((next = firstPending(records, next)) < records.size()) {
       PendingRecord first = records.get(next);
-      List<byte[]> batch = nextBatch(records, next);
+      List<byte[]> batch = nextBatch(records, next, AuditRecordBatch.MAX_BYTES);
       if (batch.isEmpty()) {
         drop(List.of(first), "it does not open");
         next++;
@@ -271,9 +322,9 @@ public final class JournalTask implements AutoCloseable {
   }
 
   /** The consecutive records from {@code next} on that fit in one entry, stopping at one that does not decrypt. */
-  private List<byte[]> nextBatch(List<PendingRecord> records, int next) {
+  private List<byte[]> nextBatch(List<PendingRecord> records, int next, int maxBytes) {
     AuditRecordBatch batch = new AuditRecordBatch(modes.of(records.get(next).tenant()) == RecordingMode.FOLDED);
-    for (int at = next; at < records.size() && !batch.isFull(); at++) {
+    for (int at = next; at < records.size() && !batch.isFull(maxBytes); at++) {
       PendingRecord record = records.get(at);
       if (at > next && !record.follows(records.get(at - 1))) {
         break;

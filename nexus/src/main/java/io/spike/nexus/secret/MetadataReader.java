@@ -65,7 +65,7 @@ public final class MetadataReader {
 
   /** The time of the entry at {@code sequence}; 0 before the first entry. */
   public long logTime(long sequence) {
-    return sequence == 0 ? 0 : store.log().requireEntry(sequence).header().logTime();
+    return sequence == 0 ? 0 : store.auditLog().newReader().timeOf(sequence);
   }
 
   /** Whether a metadata entry only served as the precondition of an earlier command; see {@link MixedVersionWrites}. */

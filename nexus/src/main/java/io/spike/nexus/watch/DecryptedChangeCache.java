@@ -55,12 +55,12 @@ final class DecryptedChangeCache {
     this.store = store;
   }
 
-  /** The entry at {@code sequence}, which exists. Throws {@link SealedException} while the store is sealed. */
+  /** The entry at {@code sequence}, or the next one if it was packed. Throws {@link SealedException} while the store is sealed. */
   DecryptedEntry get(long sequence) {
     int slot = (int) (sequence % CACHE_SIZE);
     DecryptedEntry cached = cache.get(slot);
     if (cached == null || cached.sequence != sequence) {
-      cached = decrypt(store.log().requireEntry(sequence));
+      cached = decrypt(store.log().entryAtOrAfter(sequence));
       if (!cached.keysMissing) {
         cache.set(slot, cached);
       }

@@ -273,7 +273,8 @@ final class ExpirySchedule {
 
   /** The state after the whole proposal that the entry belongs to: the store has none in between. */
   private MetadataReader.Snapshot snapshot(long sequence) {
-    Header header = store.log().requireEntry(sequence).header();
-    return metadata.asOf(store.history().asOf(sequence - header.ordinal() + header.commandCount() - 1), null);
+    Header header = store.log().entryAtOrAfter(sequence).header();
+    long end = header.sequence() > sequence ? sequence : sequence - header.ordinal() + header.commandCount() - 1;
+    return metadata.asOf(store.history().asOf(end), null);
   }
 }

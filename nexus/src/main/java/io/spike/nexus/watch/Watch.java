@@ -218,13 +218,13 @@ public final class Watch implements AutoCloseable {
       Optional<Change> matching = entry.change().filter(this::isWatched);
       Optional<Change> visible = matching.filter(change -> maySee(change, store.state()));
       if (visible.isEmpty() && (entry.keysMissing() || matching.isPresent()) && isBlockedBy(entry.tenant())) {
-        throw new SealedException("entry " + (cursor + 1) + " belongs to an unavailable tenant");
+        throw new SealedException("entry " + entry.sequence() + " belongs to an unavailable tenant");
       }
       mayBeRevoked = entry.endedPolicy().filter(this::grantedAccess).isPresent() && !mayReadAny();
       if (expiries != null) {
         expiries.advance(entry);
       }
-      cursor++;
+      cursor = entry.sequence();
       visible.ifPresent(found::add);
     }
     if (expiries != null && !mayBeRevoked && cursor == store.state().sequence()) {

@@ -107,7 +107,7 @@ class AuditCoverageTest {
   }
 
   private void catchUpIndex() {
-    index.apply(store.log().readEntries(index.position() + 1, store.state().sequence()));
+    index.apply(store.log().readEntries(index.position() + 1, store.state().sequence(), Integer.MAX_VALUE));
   }
 
   private List<String> gaps(AuditFilter filter) {

@@ -7,6 +7,7 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Accepts or rejects audit commands when they are applied. A node's access records (audit records of served requests)
@@ -49,6 +50,13 @@ final class AccessDecider {
     }
     int days = head.days(event.records());
     long before = head.removedUpTo(event.records());
+    if (StorageSettings.of(log::head).enabled()) {
+      long upTo = event.entries().getLast();
+      OptionalLong time = log.packedRangeEndTime(upTo);
+      return days > 0 && upTo > before && time.isPresent() && log.logTime() - time.getAsLong() >= days * DAY_NANOS
+          ? Decision.accept(event, event.entries().size() == 1)
+          : Decision.refuse(new Refusal.NothingNew());
+    }
     for (long sequence : event.entries()) {
       Optional<Header> entry = sequence <= before ? Optional.empty() : log.entry(sequence).map(Entry::header);
       if (days == 0 || entry.isEmpty() || log.logTime() - entry.get().logTime() < days * DAY_NANOS) {

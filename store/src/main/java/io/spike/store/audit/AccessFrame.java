@@ -11,9 +11,8 @@ import io.spike.store.merkle.MerkleTree;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proto.Accesses;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A batch of access records (audit records of served requests), stored in one log entry. The entry publishes the Merkle
@@ -59,17 +58,8 @@ public record AccessFrame(long firstNumber, byte[] seed, List<byte[]> records) {
 
   /** The tree over the commitments, for its root and for proofs. */
   public MerkleTree tree() {
-    Map<Long, byte[]> nodes = new HashMap<>();
-    MerkleTree tree = new MerkleTree((level, index) -> nodes.get(nodeKey(level, index)));
-    for (int i = 0; i < records.size(); i++) {
-      tree.append(i, TreeHash.leaf(commitment(firstNumber + i)))
-          .forEach(node -> nodes.put(nodeKey(node.level(), node.index()), node.hash()));
-    }
-    return tree;
-  }
-
-  private static long nodeKey(int level, long index) {
-    return (long) level << 32 | index;
+    return MerkleTree.of(
+        IntStream.range(0, records.size()).mapToObj(i -> TreeHash.leaf(commitment(firstNumber + i))).toList());
   }
 
   /** The root of that tree, 32 bytes. */

@@ -1,7 +1,7 @@
 package io.spike.store.audit;
 
-import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.require;
+import static io.spike.store.proposal.ProtoFields.requireLength;
 import static io.spike.store.proposal.ProtoFields.wrap;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -9,8 +9,8 @@ import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.MutableState;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
@@ -94,15 +94,20 @@ public sealed interface AuditEvent extends Event, Command {
    *
    * @param accessDays days for access records, 0 for unlimited
    * @param denialDays days for denials, 0 for unlimited
+   * @param keepsSummary whether the summary of who has read what outlives the access records
    */
-  record RetentionChanged(int accessDays, int denialDays) implements AuditEvent {
+  record RetentionChanged(int accessDays, int denialDays, boolean keepsSummary) implements AuditEvent {
 
     /** A century. */
     public static final int MAX_DAYS = 36_500;
 
+    public RetentionChanged(int accessDays, int denialDays) {
+      this(accessDays, denialDays, false);
+    }
+
     @Override
     public EntryKind kind() {
-      return EntryKind.RETENTION_CHANGED;
+      return keepsSummary ? EntryKind.RETENTION_CHANGED_KEEPING_SUMMARY : EntryKind.RETENTION_CHANGED;
     }
 
     @Override
@@ -178,7 +183,8 @@ public sealed interface AuditEvent extends Event, Command {
       case RetentionChanged e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();
       case RecordsRemoved e -> RetentionState.decodeOrEmpty(state.head()).apply(header.sequence(), e).encode();
     });
-    if (this instanceof RecordsRemoved removed) {
+    // In a compacted log the event only marks the records as expired, and compaction deletes them.
+    if (this instanceof RecordsRemoved removed && !StorageSettings.of(state::head).enabled()) {
       removed.entries().forEach(entry -> {
         if (removed.records() == RetentionState.RecordKind.ANSWERS) {
           state.removeValue(entry);
@@ -207,6 +213,7 @@ public sealed interface AuditEvent extends Event, Command {
         yield new AccessRecorded(Fields.readNodeName(in), start, first, last, root);
       }
       case RETENTION_CHANGED -> new RetentionChanged(in.getInt(), in.getInt());
+      case RETENTION_CHANGED_KEEPING_SUMMARY -> new RetentionChanged(in.getInt(), in.getInt(), true);
       case RECORDS_REMOVED -> new RecordsRemoved(RetentionState.RecordKind.of(in.get()), Fields.readNumbers(in));
       default -> throw new IllegalArgumentException("kind " + kind + " is not an audit event");
     };
@@ -227,7 +234,8 @@ public sealed interface AuditEvent extends Event, Command {
             requireLength(body.getRoot(), 32));
       }
       case CHANGE_RETENTION ->
-        new RetentionChanged(in.getChangeRetention().getAnswers(), in.getChangeRetention().getDenials());
+        new RetentionChanged(in.getChangeRetention().getAnswers(), in.getChangeRetention().getDenials(),
+            in.getKind() == EntryKind.RETENTION_CHANGED_KEEPING_SUMMARY.code());
       case REMOVE_RECORDS -> new RecordsRemoved(RetentionState.RecordKind.of(in.getRemoveRecords().getWhich()),
           List.copyOf(in.getRemoveRecords().getEntriesList()));
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not an audit command");

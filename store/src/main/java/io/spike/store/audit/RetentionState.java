@@ -18,9 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param denialDays days that denials are kept, 0 for unlimited
  * @param accessRemovedUpTo sequence of the newest entry whose access records were removed, 0 for none
  * @param denialsRemovedUpTo the same for denials
+ * @param keepsSummary whether the summary of who has read what outlives the access records
+ * @param summaryRemovedUpTo the sequence up to which access records have expired from the summary
  */
 public record RetentionState(long lastSequence, int accessDays, int denialDays, long accessRemovedUpTo,
-    long denialsRemovedUpTo) {
+    long denialsRemovedUpTo, boolean keepsSummary, long summaryRemovedUpTo) {
+
+  /** With a summary that expires with the records. */
+  public RetentionState(long lastSequence, int accessDays, int denialDays, long accessRemovedUpTo,
+      long denialsRemovedUpTo) {
+    this(lastSequence, accessDays, denialDays, accessRemovedUpTo, denialsRemovedUpTo, false, accessRemovedUpTo);
+  }
 
   /** The kinds of record that can expire. */
   public enum RecordKind {
@@ -60,6 +68,7 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
   public static final int MAX_ENTRIES_PER_REMOVAL = 500;
   /** Formats 1 and 2 belong to {@link DenialStateCodec} and {@link AccessRecordProgress}, which share this key space. */
   private static final int FORMAT = 3;
+  private static final int FORMAT_KEEPING_SUMMARY = 4;
 
   /** Before the first entry: unlimited retention. */
   public static final RetentionState EMPTY = new RetentionState(0, 0, 0, 0, 0);
@@ -77,26 +86,37 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
     return recordKind == RecordKind.ANSWERS ? accessRemovedUpTo : denialsRemovedUpTo;
   }
 
+  /** The sequence up to which such records have expired from the summary. */
+  public long summaryRemovedUpTo(RecordKind recordKind) {
+    return recordKind == RecordKind.ANSWERS ? summaryRemovedUpTo : denialsRemovedUpTo;
+  }
+
   RetentionState apply(long sequence, AuditEvent.RetentionChanged event) {
-    return new RetentionState(sequence, event.accessDays(), event.denialDays(), accessRemovedUpTo, denialsRemovedUpTo);
+    return new RetentionState(sequence, event.accessDays(), event.denialDays(), accessRemovedUpTo, denialsRemovedUpTo,
+        event.keepsSummary(), event.keepsSummary() ? summaryRemovedUpTo : accessRemovedUpTo);
   }
 
   RetentionState apply(long sequence, AuditEvent.RecordsRemoved event) {
     long lastRemoved = event.entries().getLast();
     return event.records() == RecordKind.ANSWERS
-        ? new RetentionState(sequence, accessDays, denialDays, lastRemoved, denialsRemovedUpTo)
-        : new RetentionState(sequence, accessDays, denialDays, accessRemovedUpTo, lastRemoved);
+        ? new RetentionState(sequence, accessDays, denialDays, lastRemoved, denialsRemovedUpTo, keepsSummary,
+            keepsSummary ? summaryRemovedUpTo : lastRemoved)
+        : new RetentionState(sequence, accessDays, denialDays, accessRemovedUpTo, lastRemoved, keepsSummary,
+            summaryRemovedUpTo);
   }
 
   /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8).putShort((short) FORMAT).putLong(lastSequence).putInt(accessDays)
-        .putInt(denialDays).putLong(accessRemovedUpTo).putLong(denialsRemovedUpTo).array();
+    ByteBuffer out = ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8 + (keepsSummary ? 8 : 0))
+        .putShort((short) (keepsSummary ? FORMAT_KEEPING_SUMMARY : FORMAT)).putLong(lastSequence).putInt(accessDays)
+        .putInt(denialDays).putLong(accessRemovedUpTo).putLong(denialsRemovedUpTo);
+    return (keepsSummary ? out.putLong(summaryRemovedUpTo) : out).array();
   }
 
   /** Whether these stored bytes hold a retention state, rather than other audit state. */
   static boolean isRetentionState(byte @Nullable [] stored) {
-    return stored != null && ByteBuffer.wrap(stored).getShort() == FORMAT;
+    int format = stored == null ? 0 : ByteBuffer.wrap(stored).getShort();
+    return format == FORMAT || format == FORMAT_KEEPING_SUMMARY;
   }
 
   /** Decodes the stored state; {@link #EMPTY} if no retention was ever set. */
@@ -107,6 +127,10 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
   public static RetentionState decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
+    if (in.getShort(0) == FORMAT_KEEPING_SUMMARY) {
+      in.getShort();
+      return new RetentionState(in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong(), true, in.getLong());
+    }
     Fields.requireFormat(in, FORMAT, "retention head");
     return new RetentionState(in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong());
   }

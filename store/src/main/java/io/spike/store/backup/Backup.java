@@ -4,6 +4,7 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogPosition;
+import java.util.List;
 
 /**
  * A summary of a backup file, returned when one is written or read. Arrays are not copied.
@@ -14,9 +15,11 @@ import io.spike.store.log.LogPosition;
  * @param signed whether the log key signed the whole backup
  * @param signedUpTo the last entry covered by a checkpoint in the log, 0 for none
  * @param hash the SHA-256 that forms the file's last 32 bytes
+ * @param archivedSegments names of the archive objects with older audit records; a restore does not need them
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Backup(Cluster cluster, LogPosition position, long time, boolean signed, long signedUpTo, byte[] hash) {
+public record Backup(Cluster cluster, LogPosition position, long time, boolean signed, long signedUpTo, byte[] hash,
+    List<String> archivedSegments) {
 
   /** The public key that signed it, as {@code spike audit key} prints it. */
   public String key() {

@@ -7,10 +7,10 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.files.DamagedException;
-import io.spike.store.log.LogCopy;
-import io.spike.store.log.LogChunk;
-import io.spike.store.log.LogState;
 import io.spike.store.log.ChunkVerifier;
+import io.spike.store.log.LogChunk;
+import io.spike.store.log.LogCopy;
+import io.spike.store.log.LogState;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -177,6 +177,7 @@ public final class BackupFile {
   private static Backup summarize(ChunkVerifier verifier, boolean signed, byte[] hash) throws DamagedException {
     LogState state = verifier.state();
     Cluster cluster = state.requireCluster();
-    return new Backup(cluster, state.position(), state.logTime(), signed, verifier.signedUpTo(), hash);
+    return new Backup(cluster, state.position(), state.logTime(), signed, verifier.signedUpTo(), hash,
+        verifier.archivedSegments());
   }
 }

@@ -49,7 +49,7 @@ public final class CheckpointDecider {
   }
 
   static boolean isBookkeepingEntry(LogView log, long sequence) {
-    return log.entry(sequence).orElseThrow().header().kind().subject() == Subject.LOG;
+    return log.entry(sequence).filter(entry -> entry.header().kind().subject() == Subject.LOG).isPresent();
   }
 
   /** Whether any entry after {@code covered} up to {@code end} is neither a checkpoint nor a state root. */

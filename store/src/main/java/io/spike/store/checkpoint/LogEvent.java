@@ -6,8 +6,8 @@ import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
@@ -83,6 +83,11 @@ public sealed interface LogEvent extends Event {
     public long lastSequence(byte[] head) {
       return StateRootHead.decode(head).lastSequence();
     }
+  }
+
+  /** The state root before this event's entry, if the event has it. */
+  default Optional<byte[]> recordedStateRoot() {
+    return this instanceof StateRootRecorded recorded ? Optional.of(recorded.root()) : Optional.empty();
   }
 
   @Override

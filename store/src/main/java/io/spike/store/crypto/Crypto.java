@@ -116,8 +116,13 @@ public final class Crypto {
     }
 
     byte[] encrypt(byte[] aad, byte[] plaintext) {
+      return encrypt(random(NONCE_BYTES), aad, plaintext);
+    }
+
+    /** Uses the first {@link #NONCE_BYTES} of {@code nonce}. */
+    byte[] encrypt(byte[] nonce, byte[] aad, byte[] plaintext) {
       byte[] encrypted = new byte[NONCE_BYTES + plaintext.length + TAG_BYTES];
-      System.arraycopy(random(NONCE_BYTES), 0, encrypted, 0, NONCE_BYTES);
+      System.arraycopy(nonce, 0, encrypted, 0, NONCE_BYTES);
       try {
         init(cipher, Cipher.ENCRYPT_MODE, key, encrypted, 0, aad);
         cipher.doFinal(plaintext, 0, plaintext.length, encrypted, NONCE_BYTES);

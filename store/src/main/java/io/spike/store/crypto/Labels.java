@@ -40,6 +40,12 @@ public enum Labels {
   TENANT_PART("spike/v1/tenant-part"),
   /** Signature prefix: the list of a tenant's log entries; not part of the log. */
   HISTORY("spike/v1/history"),
+  /** HMAC, audit key: one key for each section, block key and summary row. */
+  ENVELOPE("spike/v1/envelope"),
+  /** HMAC, name key: the keys of summary rows. */
+  SUMMARY("spike/v1/summary"),
+  /** Signature prefix: a step of log compaction. */
+  COMPACTION("spike/v1/compaction"),
   /** Start of a payload's AAD. */
   PAYLOAD("spike/v1/payload"),
   /** Start of a wrapped key's AAD. */

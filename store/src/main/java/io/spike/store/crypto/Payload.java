@@ -114,7 +114,13 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @param salt 32 bytes, not copied
    * @param content not copied
    */
-  public record SaltedContent(byte[] salt, byte[] content) {}
+  public record SaltedContent(byte[] salt, byte[] content) {
+
+    public byte[] commitment(PayloadType type) {
+      return Crypto.sha256(new byte[]{2, (byte) type.code()}, salt,
+          ByteBuffer.allocate(4).putInt(content.length).array(), content);
+    }
+  }
 
   /** As {@link #decrypt}, with the salt. */
   public static SaltedContent decryptWithSalt(SecretBytes key, Context context, byte[] commitment, byte[] stored)

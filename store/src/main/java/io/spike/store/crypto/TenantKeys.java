@@ -148,6 +148,11 @@ public final class TenantKeys implements AutoCloseable {
     }
   }
 
+  /** HMAC(name key, summary ‖ u8 table ‖ text): a name in the key of a summary row. */
+  public BlindedName blindSummaryName(byte table, String text) {
+    return BlindedName.of(Crypto.hmac(nameKey, Labels.SUMMARY.bytes(), new byte[]{table}, text.getBytes(UTF_8)));
+  }
+
   /** A cipher for the rows of a local index; use it for one batch or one query. */
   public RowCipher indexRowCipher() {
     byte[] key = Crypto.hmac(nameKey, Labels.INDEX.bytes());

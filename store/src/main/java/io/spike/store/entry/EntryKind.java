@@ -83,14 +83,22 @@ public enum EntryKind {
   ACCESS_DENIED_BY_NODE(65, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 2),
   /** A batch of one node's access records for a tenant. Control entry in that tenant. */
   ACCESS_RECORDED(66, Subject.AUDIT, PayloadLayout.VALUE, true),
+  /** One node's access records for several tenants. Control entry. */
+  ACCESS_BATCH(67, Subject.AUDIT, PayloadLayout.NOTHING, true, 5),
   /** The retention of a tenant's access and denial records changed. */
   RETENTION_CHANGED(76, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 3),
   /** A tenant's expired records were removed. Control entry in that tenant. */
   RECORDS_REMOVED(77, Subject.AUDIT, PayloadLayout.DESCRIPTOR, true, 3),
+  /** As {@link #RETENTION_CHANGED}, and the summary of reads outlives the records. */
+  RETENTION_CHANGED_KEEPING_SUMMARY(78, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 5),
+  /** Compaction is on, with this size limit and archive setting. */
+  STORAGE_CONFIGURED(79, Subject.AUDIT, PayloadLayout.DESCRIPTOR, false, 5),
   /** The head of the Merkle tree was signed. Control entry. */
   CHECKPOINTED(80, Subject.LOG, PayloadLayout.DESCRIPTOR, true),
   /** All nodes compare their state at this point. Control entry. */
   STATE_ROOT_RECORDED(81, Subject.LOG, PayloadLayout.NOTHING, true),
+  /** Audit entries were packed, archived or removed. Control entry. */
+  LOG_COMPACTED(82, Subject.LOG, PayloadLayout.NOTHING, true, 5),
   /** A node's files no longer hold destroyed data. Control entry. */
   NODE_ERASED(96, Subject.NODE, PayloadLayout.NOTHING, true),
   /** A scope's limits changed. */
@@ -127,6 +135,9 @@ public enum EntryKind {
   public String label() {
     if (this == ACCESS_DENIED_BY_NODE) {
       return ACCESS_DENIED.label();
+    }
+    if (this == RETENTION_CHANGED_KEEPING_SUMMARY) {
+      return RETENTION_CHANGED.label();
     }
     if (this == SECRET_DESTROYED_BY_ENTRY) {
       return SECRET_DESTROYED.label();

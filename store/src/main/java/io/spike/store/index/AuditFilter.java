@@ -75,7 +75,7 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
     return pattern.isEmpty() || operationName.equals(pattern) || operationName.startsWith(pattern + " ");
   }
 
-  private boolean matchesOutcome(String code) {
+  boolean matchesOutcome(String code) {
     return switch (outcome) {
       case "" -> true;
       case DONE -> code.isEmpty();

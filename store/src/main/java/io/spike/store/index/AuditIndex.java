@@ -1,16 +1,22 @@
 package io.spike.store.index;
 
 import io.spike.store.audit.AuditEvent;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.BlindedName;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
+import io.spike.store.history.AuditLog;
+import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.Projection;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.rocks.IndexDatabase;
+import io.spike.store.segment.CompactionStep;
+import io.spike.store.segment.LogCompacted;
 import io.spike.store.tenant.TenantEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,17 +24,19 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit index: all changes, denials and access records in the log, indexed by time, position, caller, path, folder
+ * The audit index: all changes, denials and access records in the log that are not packed into segments,
+ * indexed by time, position, caller, path, folder
  * and request in a separate RocksDB. Names are blinded and records are encrypted with their tenant's keys.
  *
  * <p>It lags slightly behind the log and is incomplete while it is being built, so check its progress before answering
@@ -50,8 +58,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** How long to wait for more entries, in milliseconds. */
   private static final long LINGER_MILLIS = 200;
   private static final byte[] POSITION_KEY = {'z'};
+  /** Holds the u64 sequence up to which packed records have left the index. */
+  private static final byte[] PACKED_KEY = {'z', 'p'};
 
   private final IndexDatabase rows;
+  private final AuditLog auditLog;
   private final LogStore log;
   private final Supplier<UnsealedState> unsealed;
   private final PolicyOwners owners;
@@ -62,6 +73,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Log time of the entry at that position, to detect a log that was replaced while the index was closed. */
   private long positionLogTime;
   private boolean logVerified;
+  private volatile long packedUpTo;
   /** Number of threads waiting for entries; guarded by this. */
   private int waitingReaders;
 
@@ -76,11 +88,12 @@ public final class AuditIndex implements Projection, AutoCloseable {
     ToIntFunction<IndexedRecord> resolver();
   }
 
-  private AuditIndex(IndexDatabase rows, LogStore log, Supplier<UnsealedState> unsealed, PolicyOwners owners) {
+  private AuditIndex(IndexDatabase rows, AuditLog log, Supplier<UnsealedState> unsealed, PolicyOwners owners) {
     this.owners = owners;
     this.purger = new IndexPurger(rows);
     this.rows = rows;
-    this.log = log;
+    this.auditLog = log;
+    this.log = log.log();
     this.unsealed = unsealed;
     byte[] stored = rows.get(POSITION_KEY);
     if (stored != null && ByteBuffer.wrap(stored).getInt() == FORMAT) {
@@ -97,7 +110,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
    *
    * @param unsealed supplies the keys; throws {@link io.spike.store.crypto.SealedException} while sealed
    */
-  public static AuditIndex open(Path directory, LogStore log, Supplier<UnsealedState> unsealed, PolicyOwners owners)
+  public static AuditIndex open(Path directory, AuditLog log, Supplier<UnsealedState> unsealed, PolicyOwners owners)
       throws IOException {
     IndexDatabase rows = IndexDatabase.open(directory);
     try {
@@ -150,8 +163,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
       return;
     }
     logVerified = true;
-    AuditRecordExtractor records = new AuditRecordExtractor(unsealedState, owners.resolver());
+    AuditRecordExtractor records = new AuditRecordExtractor(auditLog, unsealedState, owners);
     IndexNameBlinder names = new IndexNameBlinder(keys(unsealedState, SYSTEM).orElseThrow());
+    dropPacked(unsealedState, names);
     for (int tenant : skippedTenants.tenants()) {
       if (keys(unsealedState, tenant).isPresent()) {
         catchUp(tenant, records, unsealedState, names);
@@ -159,11 +173,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
     IndexBatch batch = new IndexBatch(rows, names, unsealedState.tenants());
     for (StoredEntry each : entries) {
-      int tenant = each.header().tenant();
-      if (skippedTenants.firstSkipped(tenant).isPresent() || keys(unsealedState, tenant).isEmpty()) {
-        deferTenant(tenant, each.header().sequence(), batch);
-      } else {
-        add(each, records, unsealedState, batch);
+      LoggedEntry logged = auditLog.load(each.entry());
+      for (int tenant : logged.tenants()) {
+        if (skippedTenants.firstSkipped(tenant).isEmpty()) {
+          add(logged, tenant, records, batch);
+        }
       }
       applyRemovals(each, unsealedState, names);
       if (batch.size() > MAX_ROWS) {
@@ -197,60 +211,88 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   /** Indexes the entries that were skipped while the tenant's keys were unavailable. */
   private void catchUp(int tenant, AuditRecordExtractor records, UnsealedState unsealedState, IndexNameBlinder names) {
-    for (long from = skippedTenants.firstSkipped(tenant).orElseThrow(); from <= position; from += BATCH_SIZE) {
+    for (long from = skippedTenants.firstSkipped(tenant).orElseThrow(); from <= position;) {
       IndexBatch batch = new IndexBatch(rows, names, unsealedState.tenants());
-      for (StoredEntry entry : log.readEntries(from, Math.min(position, from + BATCH_SIZE - 1))) {
-        if (entry.header().tenant() == tenant) {
-          add(entry, records, unsealedState, batch);
-          applyRemovals(entry, unsealedState, names);
+      List<StoredEntry> entries = log.readEntries(from, position, BATCH_SIZE);
+      from = 1 + (entries.size() < BATCH_SIZE ? position : entries.getLast().header().sequence());
+      for (StoredEntry entry : entries) {
+        if (entry.header().tenant() == tenant || entry.header().kind() == EntryKind.ACCESS_BATCH) {
+          LoggedEntry logged = auditLog.load(entry.entry());
+          if (logged.tenants().contains(tenant)) {
+            add(logged, tenant, records, batch);
+            applyRemovals(entry, unsealedState, names);
+          }
         }
       }
       if (keys(unsealedState, tenant).isEmpty()) {
         // Sealed again meanwhile.
         return;
       }
-      batch.write(skippedTenants.markUnindexed(tenant, Math.min(position + 1, from + BATCH_SIZE)));
+      batch.write(skippedTenants.markUnindexed(tenant, from));
     }
     rows.write(List.of(skippedTenants.markIndexed(tenant)));
   }
 
-  private void add(StoredEntry entry, AuditRecordExtractor records, UnsealedState unsealedState, IndexBatch batch) {
-    Header header = entry.header();
-    Optional<TenantKeys> keys = keys(unsealedState, header.tenant());
-    if (keys.isEmpty()) {
-      deferTenant(header.tenant(), header.sequence(), batch);
+  private void add(LoggedEntry entry, int tenant, AuditRecordExtractor records, IndexBatch batch) {
+    TenantKeys keys;
+    List<IndexedRecord> entryRecords;
+    try {
+      keys = auditLog.keys(tenant);
+      entryRecords = records.extract(entry, tenant).stream().filter(each -> !each.isPacked(log, packedUpTo)).toList();
+    } catch (SealedException e) {
+      if (keys(unsealed.get(), tenant).isPresent()) {
+        throw e;
+      }
+      deferTenant(tenant, entry.header().sequence(), batch);
       return;
     }
-    List<IndexedRecord> entryRecords = new ArrayList<>();
-    try {
-      entryRecords.addAll(records.extract(entry));
-    } catch (DecryptionException e) {
-      if (keys(unsealedState, header.tenant()).isEmpty()) {
-        deferTenant(header.tenant(), header.sequence(), batch);
-        return;
-      }
-      LOG.warn("cannot add entry {} to the audit index: {}", header.sequence(), e.getMessage());
-      entryRecords.add(AuditRecordExtractor.undecryptablePlaceholder(header));
-    }
-    if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-      MissingRecords.findBefore(event, header, log::entry)
-          .ifPresent(gap -> entryRecords.add(gap.toGapRecord(header, event)));
-    }
     if (!entryRecords.isEmpty()) {
-      batch.add(entryRecords, keys.get(), record -> blindedRequestId(record, header, keys.get()));
+      batch.add(entryRecords, keys, record -> blindedRequestId(record, entry.header(), keys));
     }
   }
 
-  private static BlindedName blindedRequestId(IndexedRecord record, Header header, TenantKeys keys) {
+  /** @param header null if the entry was packed */
+  private static BlindedName blindedRequestId(IndexedRecord record, @Nullable Header header, TenantKeys keys) {
     String request = record.access().request();
-    return request.isEmpty() ? header.request() : keys.blindRequestId(request);
+    if (!request.isEmpty()) {
+      return keys.blindRequestId(request);
+    }
+    return header == null || header.kind() == EntryKind.ACCESS_BATCH ? BlindedName.NONE : header.request();
+  }
+
+  /** Follows the log's state and not its entries, because the entries of compaction are packed too. */
+  private void dropPacked(UnsealedState unsealedState, IndexNameBlinder names) {
+    long target = log.storage().packedUpTo();
+    byte[] stored = rows.get(PACKED_KEY);
+    packedUpTo = stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
+    while (packedUpTo < target) {
+      long last = packedUpTo >= position ? target : Math.min(target, packedUpTo + BATCH_SIZE);
+      Set<Integer> withoutKeys = new HashSet<>();
+      List<IndexedRecord> packed = new IndexScanner(rows, unsealedState, Set.of())
+          .recordsOfEntries(packedUpTo + 1, last, withoutKeys::add).stream()
+          .filter(record -> record.isPacked(log, target)).toList();
+      for (int tenant : withoutKeys) {
+        // Its rows cannot be told apart, so all go, and the rest are indexed again once it has keys.
+        rows.write(List.of(skippedTenants.markUnindexed(tenant, 1)));
+        purger.eraseTenant(tenant);
+      }
+      IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
+      deletions.remove(packed, /* summarized= */ true, record -> blindedRequestId(record,
+          record.node().isEmpty() ? log.entry(record.position().sequence()).map(Entry::header).orElse(null) : null,
+          auditLog.keys(record.tenant())));
+      deletions.write(new IndexDatabase.Row(PACKED_KEY, ByteBuffer.allocate(8).putLong(last).array()));
+      packedUpTo = last;
+    }
   }
 
   private void applyRemovals(StoredEntry entry, UnsealedState unsealedState, IndexNameBlinder names) {
     if (entry.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
-      removed.entries().forEach(sequence -> remove(sequence, unsealedState, names));
+      removed.entries().stream().filter(sequence -> sequence > packedUpTo)
+          .forEach(sequence -> remove(sequence, unsealedState, names));
     } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
-      purger.eraseTenant(erased.tenant(), sequence -> log.requireEntry(sequence).header().tenant());
+      purger.eraseTenant(erased.tenant());
+    } else if (entry.entry().event() instanceof LogCompacted step && step.step() == CompactionStep.PURGE) {
+      rows.write(List.of(purger.deletionMarker()));
     }
   }
 
@@ -258,11 +300,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private void remove(long sequence, UnsealedState unsealedState, IndexNameBlinder names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(unsealedState, header.tenant());
-    List<IndexedRecord> entryRecords = new IndexReader(rows, unsealedState, Set.of(), Set.of())
-        .recordsOfEntry(sequence);
+    List<IndexedRecord> entryRecords = new IndexScanner(rows, unsealedState, Set.of())
+        .recordsOfEntries(sequence, sequence, _ -> {});
     if (keys.isPresent() && !entryRecords.isEmpty()) {
       IndexBatch deletions = new IndexBatch(rows, names, unsealedState.tenants());
-      deletions.remove(entryRecords, record -> blindedRequestId(record, header, keys.get()));
+      deletions.remove(entryRecords, /* summarized= */ false, record -> blindedRequestId(record, header, keys.get()));
       deletions.write(purger.deletionMarker());
     }
   }
@@ -273,6 +315,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
    */
   public void purgeRemoved() {
     purger.compact();
+  }
+
+  /** Rewrites the files, to free the space of records that were packed; slow. */
+  public void reclaimSpace() {
+    rows.compact();
   }
 
   private static Optional<TenantKeys> keys(UnsealedState unsealedState, int tenant) {
@@ -313,6 +360,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
     return rows.isDamaged();
   }
 
+  /** The sequence up to which packed records have left the index. */
+  public long packedUpTo() {
+    return packedUpTo;
+  }
+
   /** Number of rebuilds. A result may be incomplete if this changed while it was read. */
   public int rebuildCount() {
     return rebuildCount;
@@ -322,7 +374,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
    * A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed.
    */
   public IndexReader newReader() {
-    return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), skippedTenants.tenants());
+    return new IndexReader(rows, auditLog, unsealed.get(), owners, skippedTenants.tenants());
   }
 
   /** Approximate bytes on disk. */

@@ -4,94 +4,136 @@ import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
-import io.spike.store.log.StoredEntry;
+import io.spike.store.history.AuditLog;
+import io.spike.store.history.AuditLogReader;
+import io.spike.store.history.BlockId;
+import io.spike.store.history.LoggedEntry;
+import io.spike.store.history.Segment;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.projection.UnsealedState;
-import io.spike.store.proto.Descriptor;
+import io.spike.store.segment.AccessBatch;
+import io.spike.store.segment.Section;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decrypts a log entry and extracts its audit records for the audit index. Stateless except for its keys. */
-final class AuditRecordExtractor {
+/** Decrypts a log entry and extracts its audit records. Not thread-safe. */
+public final class AuditRecordExtractor {
 
+  private static final Logger LOG = LoggerFactory.getLogger(AuditRecordExtractor.class);
   private static final int SYSTEM = 0;
 
+  private final AuditLog log;
+  private final AuditLogReader reader;
   private final UnsealedState unsealedState;
   private final ToIntFunction<IndexedRecord> policyOwners;
 
-  AuditRecordExtractor(UnsealedState unsealedState, ToIntFunction<IndexedRecord> policyOwners) {
-    this.policyOwners = policyOwners;
+  public AuditRecordExtractor(AuditLog log, UnsealedState unsealedState, AuditIndex.PolicyOwners owners) {
+    this.log = log;
+    this.reader = log.newReader();
+    this.policyOwners = owners.resolver();
     this.unsealedState = unsealedState;
   }
 
-  /** A placeholder for the records of an entry that cannot be decrypted. */
-  static IndexedRecord undecryptablePlaceholder(Header header) {
-    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), 0), header.tenant(), "",
-        new AccessRecord("", IndexedRecord.GAP, "entry " + header.sequence() + " cannot be decrypted", "", "", "",
-            header.logTime(), IndexedRecord.MISSING));
+  /** The block that has a tenant's records of this entry, once it is packed. */
+  public static BlockId blockOf(LoggedEntry entry, int tenant) {
+    return entry.section(tenant).isPresent() ? BlockId.ofRecords(tenant) : BlockId.ofDescriptor(entry.header());
   }
 
-  /** Empty if the entry has no actor or its records were removed. */
-  List<IndexedRecord> extract(StoredEntry stored) throws DecryptionException {
-    return decrypt(stored).stream()
-        .map(record -> record.isAllowedByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record)
-        .toList();
-  }
-
-  private List<IndexedRecord> decrypt(StoredEntry stored) throws DecryptionException {
-    Entry entry = stored.entry();
-    Subject subject = entry.header().kind().subject();
-    if (subject == Subject.LOG || subject == Subject.NODE) {
-      return List.of();
-    }
-    if (entry.event() instanceof AuditEvent.AccessRecorded event) {
-      Optional<byte[]> frame = stored.storedPayload(PayloadType.VALUE);
-      return frame.isEmpty() ? List.of() : accessRecords(entry.header(), event, frame.get());
-    }
-    Optional<byte[]> descriptor = stored.storedPayload(PayloadType.DESCRIPTOR);
-    return descriptor.isEmpty()
-        ? List.of()
-        : List.of(fromDescriptor(entry.header(), entry.event(),
-            unsealedState.decryptor().descriptor(entry.header(), descriptor.get())));
-  }
-
-  private List<IndexedRecord> accessRecords(Header header, AuditEvent.AccessRecorded event, byte[] stored)
-      throws DecryptionException {
-    AccessFrame frame = AccessFrame.decode(event.first(), unsealedState.decryptor().value(header, stored));
-    List<IndexedRecord> records = new ArrayList<>(frame.records().size());
-    for (int i = 0; i < frame.records().size(); i++) {
-      if (!frame.isMerged(i)) {
-        AccessRecord record = AccessRecord.decode(frame.records().get(i));
-        records
-            .add(new IndexedRecord(new IndexedRecord.Position(record.lastTime(), header.sequence(), i), header.tenant(),
-                event.node(),
-                record, targetTenantOfPath(header, record), header.tenant()));
-      }
+  /** The records in the selected blocks of a segment. */
+  public List<IndexedRecord> extract(Segment segment, Set<BlockId> blocks) {
+    List<IndexedRecord> records = new ArrayList<>();
+    for (LoggedEntry entry : blocks.isEmpty() ? List.<LoggedEntry>of() : segment.entries().values()) {
+      entry.tenants().stream().filter(tenant -> blocks.contains(blockOf(entry, tenant)))
+          .forEach(tenant -> records.addAll(extract(entry, tenant)));
     }
     return records;
   }
 
-  private IndexedRecord fromDescriptor(Header header, Event event, Descriptor descriptor) {
+  /**
+   * The records of one of the entry's tenants by ordinal, with gap records for those that are missing or damaged. Empty
+   * if the entry has no actor or its records were removed.
+   *
+   * @throws SealedException if this node does not have the tenant's keys
+   */
+  public List<IndexedRecord> extract(LoggedEntry entry, int tenant) {
+    Header header = entry.header();
+    if (header.kind().subject() == Subject.LOG || header.kind().subject() == Subject.NODE) {
+      return List.of();
+    }
+    int firstOrdinal = entry.tenants().indexOf(tenant) * Section.ORDINALS;
+    try {
+      Optional<Section> section = entry.section(tenant);
+      List<IndexedRecord> records = section.isPresent()
+          ? accessRecords(entry, section.get(), firstOrdinal)
+          : entry.decryptDescriptor().map(each -> fromDescriptor(header, entry.entry().event(), each)).stream()
+              .toList();
+      return records.stream()
+          .map(record -> record.isAllowedByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record)
+          .toList();
+    } catch (DecryptionException e) {
+      // Missing keys do not mean that the entry is damaged.
+      log.keys(tenant);
+      LOG.warn("cannot read the audit records of entry {}: {}", header.sequence(), e.getMessage());
+      return List.of(gap(header, firstOrdinal, tenant, "", "entry " + header.sequence() + " cannot be decrypted", 1));
+    }
+  }
+
+  private List<IndexedRecord> accessRecords(LoggedEntry entry, Section section, int firstOrdinal)
+      throws DecryptionException {
+    int tenant = section.tenant();
+    String node = entry.entry().event() instanceof AccessBatch batch
+        ? batch.node()
+        : ((AuditEvent.AccessRecorded) entry.entry().event()).node();
+    List<byte[]> encoded = entry.decryptFrame(tenant).map(AccessFrame::records).orElse(List.of());
+    List<IndexedRecord> records = new ArrayList<>(encoded.size());
+    for (int i = 0; i < encoded.size(); i++) {
+      // An empty record is counted by an earlier one.
+      if (encoded.get(i).length > 0) {
+        AccessRecord record = AccessRecord.decode(encoded.get(i));
+        records.add(new IndexedRecord(
+            new IndexedRecord.Position(record.lastTime(), entry.header().sequence(), firstOrdinal + i), tenant, node,
+            record, targetTenantOfPath(tenant, record), tenant));
+      }
+    }
+    long missing = reader.missingBefore(entry, tenant);
+    if (missing > 0) {
+      records
+          .add(gap(entry.header(), firstOrdinal + Math.toIntExact(section.last() - section.first() + 1), tenant, node,
+              "answers " + (section.first() - missing) + " to " + (section.first() - 1) + " of " + node, missing));
+    }
+    return records;
+  }
+
+  private static IndexedRecord gap(Header header, int ordinal, int tenant, String node, String text, long count) {
+    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), ordinal), tenant, node,
+        new AccessRecord("", IndexedRecord.GAP, text, "", "", "", header.logTime(), IndexedRecord.MISSING, 0,
+            (int) Math.min(Integer.MAX_VALUE, count), header.logTime()));
+  }
+
+  private IndexedRecord fromDescriptor(Header header, Event event, DecryptedDescriptor descriptor) {
     AuditEvent.AccessDenied denied = event instanceof AuditEvent.AccessDenied denial ? denial : null;
-    long first = denied == null ? header.logTime() : denied.first();
     long last = denied == null ? header.logTime() : denied.last();
-    AccessRecord access = new AccessRecord(descriptor.getActor(),
-        denied == null ? OperationNames.of(event, descriptor.getPath()) : descriptor.getOperation(),
-        path(header, denied != null, descriptor.getPath()), descriptor.getPolicy(), descriptor.getClientAddress(),
-        denied == null ? "" : descriptor.getReason(),
+    // A single request is stored with one time.
+    long first = denied == null || denied.count() == 1 ? last : denied.first();
+    AccessRecord access = new AccessRecord(descriptor.actor(),
+        denied == null ? OperationNames.of(event, descriptor.path()) : descriptor.operation(),
+        path(header, denied != null, descriptor.path()), descriptor.policy(), descriptor.clientAddress(),
+        denied == null ? "" : descriptor.reason(),
         first,
         denied == null ? "" : IndexedRecord.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
-        descriptor.getPresenter(), descriptor.getLogin());
+        descriptor.presenter(), descriptor.login());
     return new IndexedRecord(new IndexedRecord.Position(last, header.sequence(), 0), header.tenant(),
         denied == null ? "" : denied.node(), access, targetTenant(header, event, access), header.tenant());
   }
@@ -101,12 +143,12 @@ final class AuditRecordExtractor {
     if (event instanceof TenantEvent) {
       return TenantPath.NAME.matcher(access.path()).matches() ? access.path() : "";
     }
-    return event instanceof AuditEvent.AccessDenied ? targetTenantOfPath(header, access) : "";
+    return event instanceof AuditEvent.AccessDenied ? targetTenantOfPath(header.tenant(), access) : "";
   }
 
   /** Requests for a tenant's secrets are recorded in the system tenant while that tenant has no keys. */
-  private static String targetTenantOfPath(Header header, AccessRecord access) {
-    return header.tenant() == SYSTEM && access.operation().startsWith("secret ")
+  private static String targetTenantOfPath(int tenant, AccessRecord access) {
+    return tenant == SYSTEM && access.operation().startsWith("secret ")
         ? TenantPath.tenantOfPrefix(access.path())
         : "";
   }

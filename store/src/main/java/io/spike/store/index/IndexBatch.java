@@ -119,8 +119,12 @@ final class IndexBatch {
     return indexes;
   }
 
-  /** Deletes the records of one entry and takes them out of the totals; the only change of this batch. */
-  void remove(List<IndexedRecord> entryRecords, Function<IndexedRecord, BlindedName> requests) {
+  /**
+   * Deletes the records of whole entries and takes them out of the totals; the only change of this batch.
+   *
+   * @param summarized whether the summary has them, so that a total can outlive its newest record
+   */
+  void remove(List<IndexedRecord> entryRecords, boolean summarized, Function<IndexedRecord, BlindedName> requests) {
     Set<ByteBuffer> deleted = new HashSet<>();
     Map<ByteBuffer, Totals> removed = new HashMap<>();
     for (IndexedRecord record : entryRecords) {
@@ -129,15 +133,20 @@ final class IndexBatch {
           .forEach(secondaryIndex -> deleted.add(ByteBuffer.wrap(secondaryIndex.key(record.position()))));
       addToTotals(record, removed);
     }
-    removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));
+    long lastRemoved = entryRecords.stream().mapToLong(record -> record.position().sequence()).max().orElse(0);
+    removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue(), summarized, lastRemoved));
     deleted.forEach(key -> rows.add(IndexDatabase.Row.deletion(key.array())));
   }
 
-  private void subtract(byte[] key, Totals removedTotals) {
+  private void subtract(byte[] key, Totals removedTotals, boolean summarized, long lastRemoved) {
     byte[] row = index.get(key);
     if (row != null) {
       Totals known = Totals.decode(row);
-      rows.add(known.newestPosition().sequence() == removedTotals.newestPosition().sequence()
+      long newest = known.newestPosition().sequence();
+      boolean isEmpty = summarized
+          ? known.count() <= removedTotals.count() && newest <= lastRemoved
+          : newest == removedTotals.newestPosition().sequence();
+      rows.add(isEmpty
           ? IndexDatabase.Row.deletion(key)
           : new IndexDatabase.Row(key, known.without(removedTotals, removedTotals.newestPosition().time()).encode()));
     }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongToIntFunction;
+import java.util.function.Predicate;
 
 /**
  * Deletes an erased tenant's rows from the audit index, and purges deleted rows from its files, where RocksDB would
@@ -42,22 +42,33 @@ final class IndexPurger {
   /**
    * Deletes all rows of an erased tenant. Its records no longer decrypt, but the blinded names in these rows would still
    * show who used which path.
-   *
-   * @param tenantOfEntry gives the tenant of the entry at a sequence
    */
-  void eraseTenant(int tenant, LongToIntFunction tenantOfEntry) {
+  void eraseTenant(int tenant) {
     List<Row> identityDeletions = new ArrayList<>();
     byte[] prefix = Totals.identityKey(tenant);
     rows.scan(prefix, prefix, (key, _) -> identityDeletions.add(Row.deletion(key)));
     if (identityDeletions.isEmpty()) {
+      // Its packed records may still be in the files.
+      rows.write(List.of(deletionMarker()));
       return;
     }
+    // Totals first, because only the records that they point to name their tenant.
+    for (byte table : TOTALS_TABLES) {
+      deleteIf(table, value -> {
+        byte[] newest = rows.get(RecordBlock.key(Totals.decode(value).newestPosition()));
+        return newest == null || SecondaryIndex.tenant(newest) == tenant;
+      });
+    }
+    TABLES_WITH_TENANT.forEach(table -> deleteIf(table, value -> SecondaryIndex.tenant(value) == tenant));
+    // Last, so that an interrupted run is repeated.
+    identityDeletions.add(deletionMarker());
+    rows.write(identityDeletions);
+  }
+
+  private void deleteIf(byte table, Predicate<byte[]> matchesValue) {
     List<Row> deletions = new ArrayList<>();
-    rows.scan(new byte[0], new byte[0], (key, value) -> {
-      if (TABLES_WITH_TENANT.contains(key[0])
-          ? SecondaryIndex.tenant(value) == tenant
-          : TOTALS_TABLES.contains(key[0])
-              && tenantOfEntry.applyAsInt(Totals.decode(value).newestPosition().sequence()) == tenant) {
+    rows.scan(new byte[]{table}, new byte[]{table}, (key, value) -> {
+      if (matchesValue.test(value)) {
         deletions.add(Row.deletion(key));
       }
       if (deletions.size() == MAX_ROWS) {
@@ -66,9 +77,6 @@ final class IndexPurger {
       }
       return true;
     });
-    // Last, so that an interrupted run is repeated.
-    deletions.addAll(identityDeletions);
-    deletions.add(deletionMarker());
     rows.write(deletions);
   }
 

@@ -1,19 +1,14 @@
 package io.spike.store.index;
 
-import io.spike.store.audit.AccessRecord;
-import io.spike.store.crypto.RowCipher;
-import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
+import io.spike.store.history.AuditLog;
+import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.rocks.IndexDatabase;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.spike.store.segment.StorageState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,282 +16,127 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds records in the {@linkplain AuditIndex audit index}. A gap record marks audit records that are missing; an
- * overflow record only counts denials that were too many to record. Serves one query on one thread.
+ * Answers one audit query from the {@linkplain AuditIndex index}, the segments and the summary. A gap record marks audit
+ * records that are missing; an overflow record only counts denials that were too many to record. Not thread-safe.
+ *
+ * <p>Packing moves records out of the index at any time. Every method reads the index first, so it misses none.
  */
 public final class IndexReader {
 
-  private static final int SYSTEM = 0;
-  /** Number of records decrypted together. */
-  private static final int BATCH_SIZE = 200;
-  /** Maximum overflow records that a query examines per secondary index. */
-  static final int MAX_OVERFLOWS = 1000;
   /** Keeps a page of uses below about 10 MB. */
   static final int MAX_USES = 20_000;
+  /** Records of the index that are merged with segments at a time. */
+  private static final int MERGED_RECORDS = 200;
+  /** The time of a cursor into the summary. */
+  private static final long IN_SUMMARY = Long.MIN_VALUE;
 
-  private final IndexDatabase rows;
+  private final LogStore log;
   private final UnsealedState unsealedState;
-  private final Set<Integer> tenants;
+  private final IndexScanner index;
+  private final SegmentRecords segments;
+  private final Summary summary;
   /** Tenants whose records were unavailable when the query began. */
   private final Set<Integer> unavailableTenants;
-  private final IndexNameBlinder names;
-  private final Map<Integer, Optional<RowCipher>> ciphers = new HashMap<>();
+  private @Nullable Set<Integer> unsummarizedTenants;
+  private boolean hasEstimatedUses;
 
-  /** For one query; {@code tenants} has all tenant numbers, {@code unindexedTenants} those with unindexed entries. */
-  IndexReader(IndexDatabase rows, UnsealedState unsealedState, Set<Integer> tenants, Set<Integer> unindexedTenants) {
+  IndexReader(IndexDatabase rows, AuditLog auditLog, UnsealedState unsealedState, AuditIndex.PolicyOwners owners,
+      Set<Integer> unindexedTenants) {
+    this.log = auditLog.log();
+    this.unsealedState = unsealedState;
+    Set<Integer> tenants = log.state().tenants().keySet();
     this.unavailableTenants = new HashSet<>(unindexedTenants);
     tenants.stream().filter(unsealedState::isUnavailable).forEach(unavailableTenants::add);
-    this.rows = rows;
-    this.tenants = tenants;
-    this.unsealedState = unsealedState;
-    this.names = new IndexNameBlinder(
-        unsealedState.keys().of(SYSTEM).orElseThrow(() -> new SealedException("the keys are not loaded")));
+    unavailableTenants.addAll(log.segments().unsummarized().keySet());
+    this.index = new IndexScanner(rows, unsealedState, tenants);
+    this.segments = new SegmentRecords(auditLog, unsealedState, owners);
+    this.summary = new Summary(log, unsealedState);
   }
 
   /**
    * Passes records to {@code visitor}, newest first, until it returns false.
    *
    * @param after start after this record; null to start with the newest
-   * @param limit maximum records to scan, matching or not
+   * @param limit about the maximum records to scan, matching or not
    * @return the cursor for the next call; null at the end
    */
   public IndexedRecord.@Nullable Position scan(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
       Predicate<IndexedRecord> visitor) {
-    return filter.request().isEmpty()
-        ? scan(chooseIndex(filter), filter, after, limit, visitor)
-        : scanByRequestId(filter, after, limit, visitor);
+    MergedScan merged = null;
+    IndexedRecord.Position cursor = after;
+    for (long scanned = 0; scanned < limit; scanned += MERGED_RECORDS) {
+      List<IndexedRecord> indexed = new ArrayList<>();
+      IndexedRecord.Position end = index.scan(filter, cursor, (int) Math.min(MERGED_RECORDS, limit - scanned),
+          indexed::add);
+      long packedUpTo = log.storage().packedUpTo();
+      if (merged == null || merged.packedUpTo() != packedUpTo) {
+        merged = new MergedScan(segments, filter, index.scansByPosition(filter), cursor, packedUpTo, limit);
+      }
+      indexed.removeIf(record -> record.isPacked(log, packedUpTo));
+      IndexedRecord.Position stopped = merged.advance(indexed, end, visitor);
+      if (stopped != null || end == null) {
+        return stopped;
+      }
+      cursor = end;
+    }
+    return cursor;
   }
 
-  /** Whether a tenant's records were unavailable at any time since the query began. */
+  /** Whether a tenant's records were unavailable at any time since the query began. Call after reading them. */
   public boolean isUnavailable(int tenant) {
-    return unavailableTenants.contains(tenant) || unsealedState.isUnavailable(tenant);
+    if (unsummarizedTenants == null) {
+      unsummarizedTenants = log.segments().unsummarized().keySet();
+    }
+    return unavailableTenants.contains(tenant) || unsummarizedTenants.contains(tenant)
+        || unsealedState.isUnavailable(tenant);
+  }
+
+  /** Why archived records were left out, as a clause; empty if none were. */
+  public Optional<String> archiveFailure() {
+    return segments.archiveFailure();
+  }
+
+  /** Whether {@link #uses} counted some outside its time range, because the records that would tell are removed. */
+  public boolean hasEstimatedUses() {
+    return hasEstimatedUses;
   }
 
   /** Passes {@code visitor} the gap records that are not older than {@code since}, newest first. */
   public void forEachGap(long since, Consumer<IndexedRecord> visitor) {
-    IndexedRecord.Position last = null;
-    do {
-      last = scan(Optional.of(SecondaryIndex.GAPS), since(since), last, BATCH_SIZE, gap -> {
-        visitor.accept(gap);
-        return true;
-      });
-    } while (last != null);
+    List<IndexedRecord> gaps = new ArrayList<>();
+    index.forEachGap(since, gaps::add);
+    newestFirst(gaps,
+        summary.all(SummaryTable.GAPS).stream().filter(gap -> gap.newestRecord().position().time() >= since))
+        .forEach(visitor);
   }
 
-  /**
-   * The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none.
-   * The search is bounded: if it gives up, a match is assumed where it stopped.
-   */
+  /** The tenant exports that {@code filter} selects by path and time, newest first, even if their records are removed. */
+  public List<IndexedRecord> exports(AuditFilter filter) {
+    List<IndexedRecord> exports = new ArrayList<>();
+    index.scan(filter, null, Integer.MAX_VALUE, exports::add);
+    return newestFirst(exports,
+        summary.usesOf(filter.path()).stream().filter(use -> use.newestRecord().isExport() && use.overlaps(filter)));
+  }
+
+  private static List<IndexedRecord> newestFirst(List<IndexedRecord> indexed, Stream<SecretUseSummary> summarized) {
+    return Stream.concat(indexed.stream(), summarized.map(SecretUseSummary::newestRecord)).distinct()
+        .sorted(Comparator.comparing(IndexedRecord::position, IndexedRecord.Position.NEWEST_FIRST)).toList();
+  }
+
+  /** The time of the newest overflow record that may count denials which {@code filter} selects; empty if there is none. */
   public OptionalLong newestOverflowTime(AuditFilter filter) {
-    return DenialOverflows.secondaryIndexes(filter, unsealedState.tenants(), names).stream()
-        .flatMap(secondaryIndex -> Stream
-            .ofNullable(scan(Optional.of(secondaryIndex), since(filter.since()), null, MAX_OVERFLOWS,
-                overflow -> !overlaps(overflow, filter))))
-        .mapToLong(IndexedRecord.Position::time).max();
-  }
-
-  /** A record that ends after {@code until} may begin before it, so the search cannot start there. */
-  private static boolean overlaps(IndexedRecord overflow, AuditFilter filter) {
-    return (filter.until() == 0 || overflow.access().time() < filter.until())
-        && filter.matchesEntry(overflow.position().sequence(), overflow.tenant());
-  }
-
-  private static AuditFilter since(long since) {
-    return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
-  }
-
-  private IndexedRecord.@Nullable Position scan(Optional<SecondaryIndex> secondaryIndex, AuditFilter filter,
-      IndexedRecord.@Nullable Position after, int limit,
-      Predicate<IndexedRecord> visitor) {
-    IndexedRecord.Position last = after;
-    for (int scanned = 0; scanned < limit;) {
-      int batchSize = Math.min(BATCH_SIZE, limit - scanned);
-      Chunk chunk = secondaryIndex.isPresent()
-          ? scanByTime(secondaryIndex.get(), filter, last, batchSize)
-          : scanByPosition(filter, last, batchSize);
-      for (IndexedRecord record : records(chunk.positions)) {
-        last = record.position();
-        if (filter.matches(record, unsealedState.tenants()) && !visitor.test(record)) {
-          return last;
-        }
-      }
-      last = chunk.last;
-      if (last == null) {
-        return null;
-      }
-      scanned += BATCH_SIZE;
-    }
-    return last;
-  }
-
-  /** Each tenant blinds a request id differently, so the results for all tenants are merged. */
-  private IndexedRecord.@Nullable Position scanByRequestId(AuditFilter filter, IndexedRecord.@Nullable Position after,
-      int limit,
-      Predicate<IndexedRecord> visitor) {
-    List<IndexedRecord.Position> positions = new ArrayList<>();
-    IndexedRecord.Position end = null;
-    for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
-      Optional<TenantKeys> keys = unsealedState.keys().of(tenant);
-      if (keys.isPresent()) {
-        Chunk chunk = scanByTime(
-            new SecondaryIndex(SecondaryIndex.REQUEST, keys.get().blindRequestId(filter.request()).high()), filter,
-            after, limit);
-        positions.addAll(chunk.positions);
-        if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
-          end = chunk.last;
-        }
-      }
-    }
-    positions.sort(IndexedRecord.Position.NEWEST_FIRST);
-    for (IndexedRecord record : records(positions)) {
-      if (end != null && IndexedRecord.Position.NEWEST_FIRST.compare(record.position(), end) > 0) {
-        break;
-      }
-      if (filter.matches(record, unsealedState.tenants()) && !visitor.test(record.withRequestId(filter.request()))) {
-        return record.position();
-      }
-    }
-    return end;
-  }
-
-  List<IndexedRecord> recordsOfEntry(long sequence) {
-    List<IndexedRecord.Position> positions = new ArrayList<>();
-    byte[] prefix = RecordBlock.prefix(sequence);
-    rows.scan(prefix, prefix, (key, row) -> positions.addAll(RecordBlock.positions(key, row)));
-    return records(positions.reversed());
-  }
-
-  /** The most selective secondary index for the filter; empty if scanning by position is better. */
-  private Optional<SecondaryIndex> chooseIndex(AuditFilter filter) {
-    if (!filter.path().isEmpty()) {
-      return Optional.of(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, filter.path())));
-    }
-    if (!filter.actor().isEmpty()) {
-      return Optional.of(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, filter.actor())));
-    }
-    List<String> folders = SecondaryIndex.folders(filter.prefix());
-    if (!folders.isEmpty()) {
-      return Optional
-          .of(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folders.getLast())));
-    }
-    if (filter.from() > 0 || filter.to() > 0) {
-      return Optional.empty();
-    }
-    Integer tenant = filter.tenant();
-    return Optional.of(tenant == null
-        ? SecondaryIndex.ALL
-        : SecondaryIndex.ofTenant(unsealedState.tenants().name(tenant).orElse(""), names));
-  }
-
-  /**
-   * The next records of a scan.
-   *
-   * @param positions positions of the candidates
-   * @param last the last position scanned; null at the end
-   */
-  private record Chunk(List<IndexedRecord.Position> positions, IndexedRecord.@Nullable Position last) {
-
-    /** {@code next} must hold at least {@code limit} records unless the scan is at its end. */
-    static Chunk of(List<ScannedPosition> next, int limit) {
-      List<ScannedPosition> scanned = next.subList(0, Math.min(limit, next.size()));
-      return new Chunk(scanned.stream().filter(ScannedPosition::candidate).map(ScannedPosition::position).toList(),
-          scanned.size() < limit ? null : scanned.getLast().position);
-    }
-  }
-
-  /** @param candidate whether its entry may match */
-  private record ScannedPosition(IndexedRecord.Position position, boolean candidate) {}
-
-  private Chunk scanByTime(SecondaryIndex secondaryIndex, AuditFilter filter, IndexedRecord.@Nullable Position after,
-      int limit) {
-    List<ScannedPosition> scanned = new ArrayList<>();
-    // Several entries may have records in the same time bucket; they are sorted together.
-    List<ScannedPosition> bucket = new ArrayList<>();
-    long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
-    rows.scan(secondaryIndex.prefix(), secondaryIndex.startKey(newest), (key, row) -> {
-      List<IndexedRecord.Position> positions = SecondaryIndex.positions(key, row);
-      if (!bucket.isEmpty()
-          && SecondaryIndex.timeBucket(bucket.getFirst().position.time()) != SecondaryIndex
-              .timeBucket(positions.getFirst().time())) {
-        flushTimeBucket(bucket, scanned);
-      }
-      boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), SecondaryIndex.tenant(row));
-      for (IndexedRecord.Position position : positions) {
-        if (position.time() <= newest && position.time() >= filter.since()
-            && (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after, position) < 0)) {
-          bucket.add(new ScannedPosition(position, candidate));
-        }
-      }
-      return scanned.size() < limit
-          && SecondaryIndex.timeBucket(positions.getFirst().time()) >= SecondaryIndex.timeBucket(filter.since());
-    });
-    flushTimeBucket(bucket, scanned);
-    return Chunk.of(scanned, limit);
-  }
-
-  private static void flushTimeBucket(List<ScannedPosition> bucket, List<ScannedPosition> scanned) {
-    bucket.sort(Comparator.comparing(ScannedPosition::position, IndexedRecord.Position.NEWEST_FIRST));
-    scanned.addAll(bucket);
-    bucket.clear();
-  }
-
-  private Chunk scanByPosition(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
-    List<ScannedPosition> scanned = new ArrayList<>();
-    byte[] all = {RecordBlock.TABLE};
-    byte[] begin = after != null
-        ? RecordBlock.key(after)
-        : filter.to() > 0 ? RecordBlock.prefix(filter.to()) : all;
-    rows.scan(all, begin, (key, row) -> {
-      for (IndexedRecord.Position position : RecordBlock.positions(key, row)) {
-        if (position.sequence() < filter.from()) {
-          return false;
-        }
-        if (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after.withoutTime(), position) < 0) {
-          scanned
-              .add(new ScannedPosition(position, filter.matchesEntry(position.sequence(), SecondaryIndex.tenant(row))));
-        }
-      }
-      return scanned.size() < limit;
-    });
-    return Chunk.of(scanned, limit);
-  }
-
-  /** The records that can be decrypted, in the order of {@code positions}; a tenant's keys may be gone. */
-  private List<IndexedRecord> records(List<IndexedRecord.Position> positions) {
-    Map<ByteBuffer, Set<Integer>> blocks = new LinkedHashMap<>();
-    for (IndexedRecord.Position position : positions) {
-      blocks.computeIfAbsent(ByteBuffer.wrap(RecordBlock.key(position)), _ -> new HashSet<>()).add(position.ordinal());
-    }
-    Iterator<byte @Nullable []> stored = rows.getAll(blocks.keySet().stream().map(ByteBuffer::array).toList())
-        .iterator();
-    Map<IndexedRecord.Position, IndexedRecord> found = new HashMap<>();
-    blocks.forEach((key, ordinals) -> {
-      byte[] row = stored.next();
-      if (row != null) {
-        decrypt(key.array(), row, ordinals::contains)
-            .forEach(record -> found.put(record.position().withoutTime(), record));
-      }
-    });
-    return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.withoutTime()))).toList();
-  }
-
-  private List<IndexedRecord> decrypt(byte[] key, byte[] row, IntPredicate ordinals) {
-    Optional<RowCipher> cipher = ciphers.computeIfAbsent(SecondaryIndex.tenant(row),
-        number -> unsealedState.keys().of(number).map(TenantKeys::indexRowCipher));
-    if (cipher.isEmpty()) {
-      return List.of();
-    }
-    try {
-      return RecordBlock.decrypt(key, row, cipher.get(), ordinals);
-    } catch (DecryptionException e) {
-      throw new IllegalStateException("cannot decrypt a row of the audit index: " + e.getMessage(), e);
-    }
+    OptionalLong indexed = index.newestOverflowTime(filter);
+    return indexed.isPresent()
+        ? indexed
+        : summary.all(SummaryTable.OVERFLOWS).stream().filter(each -> each.overlaps(filter))
+            .map(SecretUseSummary::newestRecord)
+            .filter(overflow -> overflow.position().sequence() >= filter.from() && index.mayCount(overflow, filter))
+            .mapToLong(overflow -> overflow.position().time()).max();
   }
 
   /** A page of secret uses; {@code next} is the cursor for further uses to add to these, null at the end. */
@@ -308,48 +148,81 @@ public final class IndexReader {
    */
   public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     if (after == null && !filter.path().isEmpty()) {
-      List<SecretUseSummary> all = usesOf(filter.path()).stream()
-          .filter(use -> use.newestRecord().position().time() >= filter.since())
-          .filter(use -> filter.until() == 0 || use.firstTime() < filter.until()).toList();
-      if (all.stream().allMatch(use -> use.firstTime() >= filter.since()
-          && (filter.until() == 0 || use.newestRecord().position().time() < filter.until()))) {
+      List<SecretUseSummary> all = usesOf(filter.path()).stream().filter(use -> use.overlaps(filter)).toList();
+      if (all.stream().allMatch(use -> use.isWithin(filter))) {
         return new Uses(all, null);
       }
     }
-    record Kind(String path, String actor, String presenter, boolean read, long version) {}
-    Map<Kind, SecretUseSummary> counted = new HashMap<>();
-    IndexedRecord.Position next = scan(filter, after, limit, record -> {
+    Map<SecretUseSummary.Key, SecretUseSummary> counted = new HashMap<>();
+    Consumer<SecretUseSummary> count = use -> counted.merge(use.key(), use, SecretUseSummary::plus);
+    Predicate<IndexedRecord> visitor = record -> {
       if (record.isSecretUse()) {
-        AccessRecord access = record.access();
-        counted.merge(new Kind(access.path(), access.actor(), "", record.isRead(), access.version()),
-            new SecretUseSummary(record, access.count(), access.time()), SecretUseSummary::plus);
-        if (!access.presenter().isEmpty()) {
-          counted.merge(new Kind(access.path(), access.actor(), access.presenter(), record.isRead(), access.version()),
-              new SecretUseSummary(record, access.count(), access.time(), true), SecretUseSummary::plus);
-        }
+        SecretUseSummary.of(record).forEach(count);
       }
       return counted.size() < MAX_USES;
-    });
+    };
+    IndexedRecord.Position next;
+    if (after != null && after.time() == IN_SUMMARY) {
+      next = countSummarized(filter, new Summary.Cursor(after.ordinal(), after.sequence()), count);
+    } else {
+      boolean skipsSegments = needsSummary(filter);
+      next = skipsSegments ? index.scan(filter, after, limit, visitor) : scan(filter, after, limit, visitor);
+      // Asked again, because segments may have been deleted during the scan.
+      if (next == null && (skipsSegments || needsSummary(filter))) {
+        next = countSummarized(filter, Summary.Cursor.START, count);
+      }
+    }
     return new Uses(List.copyOf(counted.values()), next);
+  }
+
+  /** Whether the time range is unbounded, or includes removed records that the summary still counts. */
+  private boolean needsSummary(AuditFilter filter) {
+    StorageState storage = log.storage();
+    return (filter.since() == 0 && filter.until() == 0)
+        || (storage.trimmedUpTo() > 0 && filter.since() <= storage.trimmedTime())
+        || (storage.enabled() && log.state().tenants().keySet().stream().map(log::retention)
+            .anyMatch(retention -> retention.summaryRemovedUpTo() < retention.accessRemovedUpTo()
+                && filter.since() <= log.latestTimeOf(retention.accessRemovedUpTo())));
+  }
+
+  private IndexedRecord.@Nullable Position countSummarized(AuditFilter filter, Summary.Cursor from,
+      Consumer<SecretUseSummary> count) {
+    Consumer<SecretUseSummary> countIfSelected = use -> {
+      if (use.overlaps(filter) && (filter.actor().isEmpty() || filter.actor().equals(use.identity()))) {
+        hasEstimatedUses |= !use.isWithin(filter);
+        count.accept(use);
+      }
+    };
+    if (!filter.path().isEmpty()) {
+      summary.usesOf(filter.path()).forEach(countIfSelected);
+      return null;
+    }
+    return summary.scanUses(filter.tenant(), from, MAX_USES, countIfSelected)
+        .map(next -> new IndexedRecord.Position(IN_SUMMARY, next.path(), next.tenant())).orElse(null);
   }
 
   /** All-time uses of the secret at a path, by identity and version. */
   public List<SecretUseSummary> usesOf(String path) {
-    return uses(Totals.usesPrefix(names.blind(SecondaryIndex.PATH, path)));
+    List<SecretUseSummary> indexed = index.usesOf(path, position -> summary.usesOf(path).stream()
+        .map(SecretUseSummary::newestRecord).filter(record -> record.position().equals(position)).findFirst());
+    Map<SecretUseSummary.Key, SecretUseSummary> uses = new LinkedHashMap<>();
+    Stream.concat(indexed.stream(), summary.usesOf(path).stream())
+        .forEach(use -> uses.merge(use.key(), use, SecretUseSummary::plus));
+    return List.copyOf(uses.values());
   }
 
   /** All nodes that records have ever named. */
   public List<String> nodes() {
-    List<String> nodes = new ArrayList<>();
-    byte[] prefix = {Totals.NODES_TABLE};
-    rows.scan(prefix, prefix, (key, _) -> nodes.add(new String(key, 1, key.length - 1, StandardCharsets.US_ASCII)));
-    return nodes;
+    return Stream.concat(index.nodes().stream(),
+        summary.all(SummaryTable.NODES).stream().map(each -> each.newestRecord().node())).distinct().toList();
   }
 
   /** The newest record of each identity seen in a tenant. */
   public List<IndexedRecord> newestRecordPerIdentity(int tenant) {
-    return uses(Totals.identityKey(tenant)).stream().map(SecretUseSummary::newestRecord)
-        .toList();
+    Map<String, IndexedRecord> newest = new LinkedHashMap<>();
+    newestFirst(index.newestRecordPerIdentity(tenant), summary.identities(tenant).stream())
+        .forEach(record -> newest.putIfAbsent(record.access().actor(), record));
+    return List.copyOf(newest.values());
   }
 
   /**
@@ -357,24 +230,6 @@ public final class IndexReader {
    * used in records.
    */
   public long lastGrantTime(int owner, String rule) {
-    byte[] row = rows.get(Totals.grantKey(names.blindPolicy(owner, rule)));
-    return row == null ? 0 : Totals.decode(row).newestPosition().time();
-  }
-
-  private List<SecretUseSummary> uses(byte[] prefix) {
-    record Row(Totals totals, boolean presented) {}
-    List<Row> found = new ArrayList<>();
-    rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresenterUseKey(key))));
-    Map<IndexedRecord.Position, IndexedRecord> newest = new HashMap<>();
-    records(found.stream().map(row -> row.totals.newestPosition()).toList())
-        .forEach(record -> newest.put(record.position(), record));
-    List<SecretUseSummary> uses = new ArrayList<>();
-    for (Row row : found) {
-      IndexedRecord record = newest.get(row.totals.newestPosition());
-      if (record != null) {
-        uses.add(new SecretUseSummary(record, row.totals.count(), row.totals.firstTime(), row.presented));
-      }
-    }
-    return uses;
+    return Math.max(index.lastGrantTime(owner, rule), summary.lastGrantTime(owner, rule));
   }
 }

@@ -1,6 +1,8 @@
 package io.spike.store.index;
 
 import io.spike.store.audit.AccessRecord;
+import io.spike.store.log.LogStore;
+import io.spike.store.metadata.TokenExpiry;
 import java.util.Comparator;
 
 /**
@@ -79,6 +81,17 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
 
   IndexedRecord withPolicyOwner(int owner) {
     return new IndexedRecord(position, tenant, node, access, targetTenant, owner);
+  }
+
+  /** Whether a segment has this record in place of the index, once the log is packed up to this sequence. */
+  boolean isPacked(LogStore log, long packedUpTo) {
+    return position.sequence <= packedUpTo
+        && (!node.isEmpty() || isTokenChange() || log.entryBytes(position.sequence).isEmpty());
+  }
+
+  private boolean isTokenChange() {
+    return tenant == 0 && TokenExpiry.isRecordName(access.path())
+        && access.operation().equals(OperationNames.TOKEN_CHANGE);
   }
 
   /** Whether a policy allowed it, rather than a role. */

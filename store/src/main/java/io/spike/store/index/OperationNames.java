@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  */
 public final class OperationNames {
 
+  /** A token was renewed or revoked. */
+  static final String TOKEN_CHANGE = "token change";
+
   private OperationNames() {}
 
   /** The operation name of an entry whose descriptor holds {@code path}. */
@@ -36,10 +39,11 @@ public final class OperationNames {
 
   public static Set<String> all() {
     Set<String> names = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
-        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change",
+        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", TOKEN_CHANGE,
         "mount change"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
-        && kind != EntryKind.ACCESS_RECORDED && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
+        && kind != EntryKind.ACCESS_RECORDED && kind != EntryKind.ACCESS_BATCH
+        && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
     return names;
   }
@@ -63,7 +67,7 @@ public final class OperationNames {
     return switch (name) {
       case MetadataFields.TENANT_DEFAULTS -> "tenant terms";
       case MountTable.RECORD_NAME -> "mount change";
-      default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";
+      default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : TOKEN_CHANGE;
     };
   }
 
@@ -79,7 +83,7 @@ public final class OperationNames {
       case EPOCH_STARTED -> "backup restore";
       case TENANT_CREATED -> "tenant create";
       case CIPHER_KEY_IMPORTED -> "cipher key import";
-      case TENANT_CHANGED, RETENTION_CHANGED -> "tenant update";
+      case TENANT_CHANGED, RETENTION_CHANGED, RETENTION_CHANGED_KEEPING_SUMMARY -> "tenant update";
       case TENANT_ERASED -> "tenant erase";
       case TENANT_KEYS_MOVED -> "tenant hold-key";
       case SCOPE_LIMITED -> "tenant part update";
@@ -96,7 +100,7 @@ public final class OperationNames {
       case SHARDS_DISTRIBUTED, FEATURE_LEVEL_RAISED, KEYS_REWRAPPED, ROOT_ROTATION_CLOSED, PAYLOADS_ENCRYPTED_ANEW,
           TENANT_KEY_RETIRED, TENANT_KEYS_ERASED, TENANT_PAYLOADS_ERASED, TENANT_ERASURE_CERTIFIED, SECRET_PRUNED,
           ACCESS_DENIED, ACCESS_DENIED_BY_NODE, ACCESS_RECORDED, RECORDS_REMOVED, CHECKPOINTED, STATE_ROOT_RECORDED,
-          NODE_ERASED, SCOPE_COUNTED ->
+          NODE_ERASED, SCOPE_COUNTED, ACCESS_BATCH, STORAGE_CONFIGURED, LOG_COMPACTED ->
         kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }

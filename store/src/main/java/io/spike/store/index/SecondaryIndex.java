@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.store.segment.Section;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,8 @@ import java.util.List;
 /**
  * A secondary index of the audit records that share an attribute, such as a caller or path, newest first. Each row
  * lists the positions of one log entry's records in one time bucket of an eighth of a second: {@code u8 table ‖ u64 id
- * ‖ ~u64 bucket ‖ ~u64 sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}.
+ * ‖ ~u64 bucket ‖ ~u64 sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}. A row has one tenant, so the
+ * key ends with {@code u16 section} for all but an entry's first section.
  *
  * @param table the attribute
  * @param id its blinded value
@@ -70,8 +72,10 @@ record SecondaryIndex(byte table, long id) {
 
   /** The key of the row for the record at this position. */
   byte[] key(IndexedRecord.Position position) {
-    return ByteBuffer.allocate(1 + 8 + 8 + 8).put(table).putLong(id).putLong(~timeBucket(position.time()))
-        .putLong(~position.sequence()).array();
+    int section = position.ordinal() / Section.ORDINALS;
+    ByteBuffer key = ByteBuffer.allocate(1 + 8 + 8 + 8 + (section == 0 ? 0 : 2)).put(table).putLong(id)
+        .putLong(~timeBucket(position.time())).putLong(~position.sequence());
+    return (section == 0 ? key : key.putShort((short) section)).array();
   }
 
   static long timeBucket(long time) {

@@ -1,7 +1,5 @@
 package io.spike.store.log;
 
-import io.spike.store.entry.PayloadInfo;
-import io.spike.store.entry.Usage;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
@@ -12,18 +10,21 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
+import io.spike.store.entry.Usage;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
-import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Revision;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.Tenant;
@@ -126,7 +127,7 @@ final class Applier {
     int mark = deduplication.mark();
     int firstApplied = appliedEntries.size();
     // A rejected command stages nothing, so only a multi-command proposal needs a transaction that can be discarded.
-    Transaction transaction = proposal.commands().size() == 1 ? batch : new Transaction(batch::get);
+    Transaction transaction = proposal.commands().size() == 1 ? batch : new Transaction(batch::get, batch::scan);
     List<Long> versions = new ArrayList<>();
     for (int ordinal = 0; ordinal < proposal.commands().size(); ordinal++) {
       EncryptedCommand command = proposal.commands().get(ordinal);
@@ -256,7 +257,7 @@ final class Applier {
     if (record == null) {
       return null;
     }
-    Outcome.Accepted earlier = DeduplicationWindow.decodeOutcome(record, sequence -> entry(batch, sequence));
+    Outcome.Accepted earlier = DeduplicationWindow.decodeOutcome(record, batch);
     byte[] storedFingerprint = batch.get(Family.PAYLOADS, RowKeys.payload(earlier.sequence(), PayloadType.REQUEST));
     EncryptedPayload newFingerprint = proposal.commands().getFirst().payload(PayloadType.REQUEST).orElseThrow();
     return storedFingerprint != null && hasSameContent(storedFingerprint, newFingerprint.stored())
@@ -323,6 +324,7 @@ final class Applier {
         command.command().reencryptedPayloads(), transaction,
         deduplication);
     effects.changes().forEach(transaction::stage);
+    accepted.rows().forEach(transaction::stage);
     transaction.stage(Change.put(Family.ENTRIES, RowKeys.entry(sequence), stored));
     MerkleTreeWriter.appendLeaf(transaction, sequence, effects.leaf()).forEach(transaction::stage);
     state = effects.state();

@@ -7,6 +7,7 @@ import io.spike.store.proposal.Refusal;
 import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class BackupRestore {
   }
 
   private Optional<Refusal> store(@Nullable RestoreProgress progress, LogChunk chunk) throws IOException {
-    Transaction changes = new Transaction(rows::get);
+    Transaction changes = new Transaction(rows::get, rows::scan);
     if (!RestoreProgress.stage(progress, chunk, changes)) {
       return Optional.of(new Refusal.Malformed());
     }

@@ -10,11 +10,19 @@ import io.spike.store.files.DamagedException;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.merkle.MerkleTree.Node;
 import io.spike.store.merkle.TreeHash;
+import io.spike.store.proto.SegmentInfo;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.SegmentCodec;
+import io.spike.store.segment.SegmentKeys;
+import io.spike.store.segment.Tile;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +42,8 @@ public final class ChunkVerifier {
     return node == null || node.index() != index ? null : node.hash();
   });
   private byte @Nullable [] backupId;
+  private final List<String> archivedSegments = new ArrayList<>();
+  private @Nullable Tile tile;
   private long chunkCount;
   private long entryCount;
   private @Nullable Cluster cluster;
@@ -69,16 +79,47 @@ public final class ChunkVerifier {
       cluster = Cluster.decode(value);
     } else if (row.family() == Family.HEADS && Arrays.equals(row.key(), CHECKPOINT_KEY)) {
       checkpointState = CheckpointState.decode(value);
-    } else if (row.family() == Family.ENTRIES) {
-      if (!Arrays.equals(row.key(), RowKeys.entry(entryCount + 1))) {
-        throw new IllegalArgumentException("entry " + (entryCount + 1) + " is missing");
+    } else if (row.family() == Family.PAYLOADS && SegmentKeys.table(row.key()) == SegmentKeys.INFO) {
+      SegmentInfo segment = SegmentCodec.parse(SegmentInfo.parser(), value);
+      if (segment.hasArchived() && !segment.getExpired()) {
+        archivedSegments.add(segment.getArchived().getName());
       }
-      tree.append(entryCount, TreeHash.leaf(value)).forEach(node -> frontier.put(node.level(), node));
-      entryCount++;
-      if (entryCount == checkpointState.treeSize()) {
-        requireSigned();
+    } else if (row.family() == Family.MERKLE) {
+      Tile next = Tile.decode(value);
+      requireNext(next.first());
+      next.subtrees().forEach(this::append);
+      tile = next;
+    } else if (row.family() == Family.ENTRIES) {
+      long sequence = row.key().length == Long.BYTES ? ByteBuffer.wrap(row.key()).getLong() : 0;
+      if (tile == null || sequence > tile.last()) {
+        requireNext(sequence);
+        append(new Node(0, entryCount, TreeHash.leaf(value)));
+      } else if (!Arrays.equals(tile.hash(0, sequence - 1), TreeHash.leaf(value))) {
+        throw new IllegalArgumentException("entry " + sequence + " does not match its hash");
       }
     }
+  }
+
+  private void requireNext(long sequence) {
+    if (sequence != entryCount + 1) {
+      throw new IllegalArgumentException("entry " + (entryCount + 1) + " is missing");
+    }
+  }
+
+  private void append(Node subtree) {
+    if (entryCount < checkpointState.treeSize() && checkpointState.treeSize() < subtree.end()) {
+      throw new IllegalArgumentException("the hashes of the signed checkpoint are missing");
+    }
+    tree.append(subtree).forEach(node -> frontier.put(node.level(), node));
+    entryCount = subtree.end();
+    if (entryCount == checkpointState.treeSize()) {
+      requireSigned();
+    }
+  }
+
+  /** The names of the archive objects that the backup refers to. */
+  public List<String> archivedSegments() {
+    return List.copyOf(archivedSegments);
   }
 
   /** The log's own checkpoint, stored in the heads, covers the entries up to here. */

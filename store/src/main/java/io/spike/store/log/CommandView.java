@@ -1,21 +1,28 @@
 package io.spike.store.log;
 
 import io.spike.store.codec.EntryCodec;
-import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.rocks.Rows;
+import io.spike.store.segment.SegmentCatalog;
+import io.spike.store.segment.Tile;
+import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,5 +107,34 @@ record CommandView(LogState state, Transaction transaction, Proposal proposal, E
   @Override
   public MerkleTree tree() {
     return MerkleTreeWriter.tree(transaction);
+  }
+
+  @Override
+  public List<Entry> entries(long first, long last, int max) {
+    return transaction.entries(first, last, max).stream().map(EntryCodec::decode).toList();
+  }
+
+  @Override
+  public OptionalLong packedRangeEndTime(long sequence) {
+    return new SegmentCatalog(transaction).tile(sequence).filter(tile -> tile.last() == sequence).stream()
+        .mapToLong(Tile::time).findFirst();
+  }
+
+  @Override
+  public OptionalInt keyEpoch(int number) {
+    Tenant tenant = state.tenants().get(number);
+    return tenant == null || tenant.state() == Tenant.State.ERASED
+        ? OptionalInt.empty()
+        : OptionalInt.of(tenant.keyEpoch());
+  }
+
+  @Override
+  public boolean hasCompactedDataUnder(int tenant, int keyEpoch) {
+    return new SegmentCatalog(transaction).hasDataUnder(tenant, keyEpoch);
+  }
+
+  @Override
+  public Rows rows() {
+    return transaction;
   }
 }

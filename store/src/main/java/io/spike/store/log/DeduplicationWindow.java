@@ -1,14 +1,17 @@
 package io.spike.store.log;
 
+import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Header;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.rocks.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -133,12 +136,16 @@ final class DeduplicationWindow {
   }
 
   /** The outcome of the request that a {@link #encodeRecord} stands for, as a retry receives it. */
-  static Outcome.Accepted decodeOutcome(byte[] record, LongFunction<Header> entries) {
+  static Outcome.Accepted decodeOutcome(byte[] record, Rows rows) {
     ByteBuffer in = ByteBuffer.wrap(record);
     long sequence = in.getLong();
-    List<Header> headers = LongStream.range(sequence, sequence + Short.toUnsignedInt(in.getShort())).mapToObj(entries)
+    // A denial may be packed before its request ID expires. It has no version.
+    List<Optional<Header>> headers = LongStream.range(sequence, sequence + Short.toUnsignedInt(in.getShort()))
+        .mapToObj(at -> Optional.ofNullable(rows.get(Family.ENTRIES, RowKeys.entry(at))).map(EntryCodec::header))
         .toList();
-    return new Outcome.Accepted(headers.getFirst().clusterEpoch(), sequence, in.getLong(),
-        headers.stream().map(Header::version).toList(), true);
+    Header first = headers.getFirst()
+        .orElseGet(() -> EntryCodec.header(rows.entries(sequence, Long.MAX_VALUE, 1).getFirst()));
+    return new Outcome.Accepted(first.clusterEpoch(), sequence, in.getLong(),
+        headers.stream().map(header -> header.map(Header::version).orElse(0L)).toList(), true);
   }
 }

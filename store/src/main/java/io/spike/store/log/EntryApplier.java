@@ -1,22 +1,23 @@
 package io.spike.store.log;
 
-import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Usage;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.Payload;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
+import io.spike.store.entry.Usage;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import io.spike.store.tenant.Tenant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -234,8 +235,9 @@ final class EntryApplier implements MutableState {
 
   @Override
   public void removePayloads(int tenant, long first, long last) {
-    for (long sequence = first; sequence <= last; sequence++) {
-      Header entryHeader = entry(sequence);
+    for (byte[] stored : rows.entries(first, last, Integer.MAX_VALUE)) {
+      Header entryHeader = EntryCodec.header(stored);
+      long sequence = entryHeader.sequence();
       if (entryHeader.tenant() == tenant) {
         for (PayloadInfo info : entryHeader.payloads()) {
           if (info.type() != PayloadType.KEYS) {
@@ -248,6 +250,10 @@ final class EntryApplier implements MutableState {
 
   @Override
   public void replacePayload(PayloadKey payload, int epoch) {
+    if (rows.get(Family.ENTRIES, RowKeys.entry(payload.sequence())) == null) {
+      // In a replay, the entry may have been packed since.
+      return;
+    }
     PayloadInfo info = entry(payload.sequence()).payload(payload.type()).orElseThrow();
     byte[] stored = replacements.hasNext() ? replacements.next() : REMOVED;
     changes.add(Change.put(Family.PAYLOADS, RowKeys.payload(payload.sequence(), payload.type()), stored,

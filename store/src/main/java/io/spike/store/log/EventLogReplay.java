@@ -1,21 +1,28 @@
 package io.spike.store.log;
 
+import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.Subject;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
 /**
  * Rebuilds the state by replaying the event log from its first entry, to verify a backup or reconstruct an earlier
  * state. It reads no encrypted payload, so it yields the same state root (hash of the state) regardless of what has
- * been erased. A head is the stored current state of one object, such as a secret. Not thread-safe; use once.
+ * been erased. In a compacted log it yields the heads of permanent objects, but not the state root.
+ * A head is the stored current state of one object, such as a secret. Not thread-safe; use once.
  */
 public final class EventLogReplay {
 
@@ -24,6 +31,7 @@ public final class EventLogReplay {
 
   private final LogStore log;
   private final Database heads;
+  private final boolean compacted;
   private final Set<Family> keptFamilies;
   private final DeduplicationWindow deduplication = new DeduplicationWindow(this::scanRequests);
   private LogState state = LogState.EMPTY;
@@ -33,6 +41,7 @@ public final class EventLogReplay {
   private EventLogReplay(LogStore log, Database heads, Set<Family> keptFamilies) {
     this.log = log;
     this.heads = heads;
+    this.compacted = log.storage().packedUpTo() > 0;
     this.keptFamilies = keptFamilies;
   }
 
@@ -58,11 +67,41 @@ public final class EventLogReplay {
    */
   static LogState replay(LogStore log, long upTo, Database scratch, Set<Family> keptFamilies) throws IOException {
     EventLogReplay replay = new EventLogReplay(log, scratch, keptFamilies);
-    while (replay.state.sequence() < upTo) {
-      long first = replay.state.sequence() + 1;
-      replay.replayAll(log.entryBytes(first, Math.min(upTo, first + BATCH - 1)));
+    List<byte[]> next;
+    while (!(next = log.entryBytes(replay.state.sequence() + 1, upTo, BATCH)).isEmpty()) {
+      replay.replayAll(next);
     }
-    return replay.state;
+    LogState state = replay.state;
+    return state.sequence() == upTo
+        ? state
+        : state.withNextEntry(upTo, log.latestTimeOf(upTo), state.root(), state.keyRowCount());
+  }
+
+  /**
+   * Whether a replay of the whole log gives its stored state. Packed entries cannot be replayed, so a compacted log is
+   * compared by the heads that they do not affect.
+   *
+   * @param log must not change meanwhile
+   */
+  public static boolean reproducesState(LogStore log, Path scratch) throws IOException {
+    try (Database heads = Database.open(scratch)) {
+      LogState replayed = replay(log, log.state().sequence(), heads, Set.of(Family.HEADS));
+      return log.storage().packedUpTo() == 0
+          ? Arrays.equals(replayed.root(), log.state().root())
+          : Arrays.equals(hashPermanentHeads(heads::scan), hashPermanentHeads(log.rows::scan));
+    }
+  }
+
+  private static byte[] hashPermanentHeads(DeduplicationWindow.Scan rows) {
+    MessageDigest digest = Crypto.sha256();
+    rows.scan(Family.HEADS, new byte[0], new byte[0], (key, value) -> {
+      Subject subject = Subject.of(key[Integer.BYTES]);
+      if (subject != Subject.AUDIT && subject != Subject.LOG) {
+        digest.update(Crypto.sha256(key, value));
+      }
+      return true;
+    });
+    return digest.digest();
   }
 
   private void replayAll(List<byte[]> stored) throws IOException {
@@ -93,8 +132,12 @@ public final class EventLogReplay {
     // Entries need no copy: the log has them.
     Transaction changes = new Transaction(new Prefetch((family, key) -> family == Family.ENTRIES
         ? log.entryBytes(ByteBuffer.wrap(key).getLong()).orElse(null)
-        : heads.get(family, key), heads::getAll, headKeys), heads::scan);
+        : heads.get(family, key), heads::getAll, headKeys), this::scan);
     for (int i = 0; i < entries.size(); i++) {
+      if (compacted && entries.get(i).event() instanceof LogEvent event) {
+        state = state.withNextEntry(entries.get(i).header().sequence() - 1, state.logTime(),
+            event.recordedStateRoot().orElse(state.root()), state.keyRowCount());
+      }
       EntryApplier.EntryEffects effects = EntryApplier.evolve(state, entries.get(i), stored.get(i), List.of(),
           List.of(), changes, deduplication);
       // Replaying later entries needs only the heads.
@@ -104,22 +147,24 @@ public final class EventLogReplay {
     heads.write(changes.changes());
   }
 
+  private void scan(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
+    if (family == Family.ENTRIES) {
+      log.rows.scan(family, prefix, from, row);
+    } else {
+      heads.scan(family, prefix, from, row);
+    }
+  }
+
   /**
    * Derives the deduplication window's rows by age from the requests' entries, since the replay does not write them.
    */
   private void scanRequests(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
     long next = from.length == 1 ? 1 : RowKeys.sequenceOfAgeKey(from) + 1;
-    while (next <= lastWrittenSequence) {
-      long last = Math.min(lastWrittenSequence, next + DeduplicationWindow.FETCH_SIZE - 1);
-      for (byte[] stored : log.entryBytes(next, last)) {
-        Header header = EntryCodec.decode(stored).header();
-        byte[] request = RowKeys.request(header.tenant(), header.actor(), header.request());
-        if (!header.kind().isControl() && header.ordinal() == 0
-            && !row.visit(RowKeys.requestByAge(header.logTime(), header.sequence()), request)) {
-          return;
-        }
-      }
-      next = last + 1;
-    }
+    log.rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(next), (_, stored) -> {
+      Header header = EntryCodec.header(stored);
+      return header.sequence() <= lastWrittenSequence && (header.kind().isControl() || header.ordinal() != 0
+          || row.visit(RowKeys.requestByAge(header.logTime(), header.sequence()),
+              RowKeys.request(header.tenant(), header.actor(), header.request())));
+    });
   }
 }

@@ -3,6 +3,7 @@ package io.spike.store.log;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.Rows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Methods that need the database throw {@link IllegalStateException} while none is open.
  */
-final class GuardedDatabase {
+final class GuardedDatabase implements Rows {
 
   /** Seconds that a rewrite waits for an open snapshot before closing it. */
   private static final long MAX_SNAPSHOT_SECONDS = 120;
@@ -95,7 +96,8 @@ final class GuardedDatabase {
     }
   }
 
-  byte @Nullable [] get(Family family, byte[] key) {
+  @Override
+  public byte @Nullable [] get(Family family, byte[] key) {
     lock.readLock().lock();
     try {
       return requireOpen().get(family, key);
@@ -112,7 +114,8 @@ final class GuardedDatabase {
     return read(rows -> rows.has(family, key));
   }
 
-  void scan(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
+  @Override
+  public void scan(Family family, byte[] prefix, byte[] from, Database.RowVisitor row) {
     lock.readLock().lock();
     try {
       requireOpen().scan(family, prefix, from, row);
@@ -168,6 +171,10 @@ final class GuardedDatabase {
       requireOpen().compact(Family.PAYLOADS);
       requireOpen().compact(Family.KEYS);
     });
+  }
+
+  void compact(Family family, byte[] from, byte[] to) throws IOException {
+    withReadLock(() -> requireOpen().compact(family, from, to));
   }
 
   private void awaitSnapshotClosed() throws IOException {

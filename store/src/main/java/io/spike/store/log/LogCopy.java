@@ -1,10 +1,15 @@
 package io.spike.store.log;
 
+import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.SegmentKeys;
+import io.spike.store.segment.SegmentTruncation;
+import io.spike.store.segment.Tile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,6 +18,9 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A point-in-time copy of a log, to be written to a backup as {@link LogChunk}s. Like the log, it holds only ciphertext
@@ -24,8 +32,10 @@ public final class LogCopy implements AutoCloseable {
    * Heads (the stored current state of objects) first, so that a reader has the checkpoint before the entries that it
    * covers.
    */
-  private static final List<Family> FAMILIES = List.of(Family.HEADS, Family.KEYS, Family.REQUESTS, Family.PAYLOADS,
-      Family.ENTRIES);
+  private static final List<Family> FAMILIES = List.of(Family.HEADS, Family.KEYS, Family.REQUESTS, Family.PAYLOADS);
+  /** In a compacted log, these also change the segments and summaries of earlier entries. */
+  private static final Set<EntryKind> IRREVERSIBLE_IF_COMPACTED = EnumSet.of(EntryKind.TENANT_KEY_ROTATED,
+      EntryKind.TENANT_ERASED);
   /**
    * Kinds that irreversibly change or remove the keys or ciphertext of earlier entries. Destroying single values is not
    * among them: readers expect that a value may be missing.
@@ -34,8 +44,6 @@ public final class LogCopy implements AutoCloseable {
       EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_MOVED,
       EntryKind.TENANT_KEYS_ERASED, EntryKind.TENANT_PAYLOADS_ERASED);
-  /** Maximum bytes of rows in a chunk, unless a single row is larger. */
-  private static final int MAX_CHUNK_BYTES = 1 << 20;
 
   private final LogState state;
   private final Rows rows;
@@ -74,33 +82,64 @@ public final class LogCopy implements AutoCloseable {
     if (sequence < 1 || sequence > end) {
       throw new IllegalArgumentException("entry " + sequence + " is not in the backup, which has entries 1 to " + end);
     }
-    Header header = log.requireEntry(sequence).header();
-    // Include a proposal's entries either all or not at all.
-    long last = header.ordinal() == header.commandCount() - 1 ? sequence : sequence - header.ordinal() - 1;
-    for (long next = end; next > last; next--) {
-      EntryKind kind = log.requireEntry(next).header().kind();
-      if (IRREVERSIBLE_KINDS.contains(kind)) {
-        throw new IllegalArgumentException("entry " + next + " (" + kind.label()
-            + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
-            + "to an earlier position; use an older backup");
-      }
-    }
+    long last = lastRestorable(log, sequence);
+    requireReversible(log, last);
     Database past = Database.open(scratch);
     try {
       LogState pastState = EventLogReplay.replay(log, last, past, EnumSet.of(Family.HEADS, Family.REQUESTS));
       if (pastState.cluster() == null || !pastState.cluster().shardsDistributed()) {
         throw new IllegalArgumentException("entry " + sequence + " predates the end of cluster initialization");
       }
+      if (log.storage().packedUpTo() > 0 || log.storage().pendingBytes() > 0) {
+        new SegmentTruncation(log.segments(), last, pastState.tenants().keySet()).copyTo(past);
+      }
       return new LogCopy(pastState, (family, from, row) -> {
-        switch (family) {
-          case HEADS, REQUESTS -> past.scan(family, new byte[0], from, row);
-          default -> log.rows.scan(family, new byte[0], from,
-              (key, value) -> ByteBuffer.wrap(key).getLong() <= last && row.visit(key, value));
+        boolean[] stopped = {false};
+        if (family == Family.KEYS || family == Family.PAYLOADS || family == Family.ENTRIES) {
+          log.rows.scan(family, new byte[0], from, (key, value) -> {
+            if (Long.compareUnsigned(ByteBuffer.wrap(Arrays.copyOf(key, Long.BYTES)).getLong(), last) > 0) {
+              return false;
+            }
+            stopped[0] = !row.visit(key, value);
+            return !stopped[0];
+          });
+        }
+        if (!stopped[0]) {
+          past.scan(family, new byte[0], from, row);
         }
       }, past);
     } catch (IOException | RuntimeException e) {
       past.close();
       throw e;
+    }
+  }
+
+  /** Includes a proposal's entries either all or not at all, and ends where the tree's hashes are still known. */
+  private static long lastRestorable(LogStore log, long sequence) {
+    Header header = log.entryAtOrAfter(sequence).header();
+    if (header.sequence() > sequence) {
+      Tile tile = log.segments().tile(sequence).orElseThrow();
+      return tile.upTo(sequence).map(Tile::last).orElse(tile.first() - 1);
+    }
+    return header.ordinal() == header.commandCount() - 1 ? sequence : sequence - header.ordinal() - 1;
+  }
+
+  private static void requireReversible(LogStore log, long last) {
+    boolean compacted = log.storage().packedUpTo() > 0;
+    AtomicReference<@Nullable Header> newest = new AtomicReference<>();
+    log.rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(last + 1), (_, stored) -> {
+      Header header = EntryCodec.header(stored);
+      if (IRREVERSIBLE_KINDS.contains(header.kind())
+          || (compacted && IRREVERSIBLE_IF_COMPACTED.contains(header.kind()))) {
+        newest.set(header);
+      }
+      return true;
+    });
+    Header found = newest.get();
+    if (found != null) {
+      throw new IllegalArgumentException("entry " + found.sequence() + " (" + found.kind().label()
+          + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
+          + "to an earlier position; use an older backup");
     }
   }
 
@@ -116,24 +155,46 @@ public final class LogCopy implements AutoCloseable {
    * @throws java.io.UncheckedIOException if the store cannot be read
    */
   public void writeChunks(byte[] backupId, Sink sink) throws IOException {
-    long number = 0;
+    ChunkWriter chunks = new ChunkWriter(backupId, sink);
     for (Family family : FAMILIES) {
-      byte[] from = {};
-      for (List<Change> batch = nextRows(family, from); !batch.isEmpty(); batch = nextRows(family, from)) {
-        sink.accept(new LogChunk(backupId, number++, batch, new byte[0]));
-        byte[] last = batch.getLast().key();
-        from = Arrays.copyOf(last, last.length + 1);
-      }
+      forEachRow(family, new byte[0], _ -> true, chunks::add);
+      chunks.flush();
     }
-    sink.accept(new LogChunk(backupId, number, List.of(), state.encode()));
+    // Each tile precedes the entries that remain in its range, so that a reader can check them without holding either.
+    long[] next = {1};
+    forEachRow(Family.MERKLE, SegmentKeys.prefix(SegmentKeys.TILE), _ -> true, tile -> {
+      long last = SegmentKeys.fields(tile.key()).getLong();
+      chunks.add(tile);
+      forEachRow(Family.ENTRIES, RowKeys.entry(next[0]), key -> ByteBuffer.wrap(key).getLong() <= last, chunks::add);
+      next[0] = last + 1;
+    });
+    forEachRow(Family.ENTRIES, RowKeys.entry(next[0]), _ -> true, chunks::add);
+    chunks.finish(state);
   }
 
-  private List<Change> nextRows(Family family, byte[] from) {
+  @FunctionalInterface
+  private interface RowSink {
+    void accept(Change row) throws IOException;
+  }
+
+  /** Reads in batches, so that a slow sink does not hold the database. */
+  private void forEachRow(Family family, byte[] from, Predicate<byte[]> isInRange, RowSink sink) throws IOException {
+    List<Change> batch = nextRows(family, from, isInRange);
+    while (!batch.isEmpty()) {
+      for (Change row : batch) {
+        sink.accept(row);
+      }
+      byte[] last = batch.getLast().key();
+      batch = nextRows(family, Arrays.copyOf(last, last.length + 1), isInRange);
+    }
+  }
+
+  private List<Change> nextRows(Family family, byte[] from, Predicate<byte[]> isInRange) {
     List<Change> batch = new ArrayList<>();
     long[] bytes = new long[1];
     rows.scan(family, from, (key, value) -> {
       bytes[0] += key.length + value.length;
-      if (!batch.isEmpty() && bytes[0] > MAX_CHUNK_BYTES) {
+      if (!isInRange.test(key) || (!batch.isEmpty() && bytes[0] > ChunkWriter.MAX_BYTES)) {
         return false;
       }
       batch.add(Change.put(family, key, value));

@@ -1,25 +1,30 @@
 package io.spike.store.log;
 
-import io.spike.store.entry.Usage;
-import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.CheckpointState;
-import io.spike.store.policy.Policy;
-import io.spike.store.proposal.Outcome;
-import io.spike.store.scope.ScopeHead;
-import io.spike.store.secret.Secret;
-import io.spike.store.node.NodeErasure;
+import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
+import io.spike.store.entry.Usage;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.merkle.MerkleTree;
+import io.spike.store.node.NodeErasure;
+import io.spike.store.policy.Policy;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.ForwardCursor;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.scope.ScopeHead;
+import io.spike.store.secret.Secret;
+import io.spike.store.segment.SegmentCatalog;
+import io.spike.store.segment.StorageState;
+import io.spike.store.segment.TiledNodes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +49,7 @@ public abstract class LogReads {
     this.rows = rows;
   }
 
-  /** The entry at {@code sequence}; empty beyond the end of the log. */
+  /** The entry at {@code sequence}; empty beyond the end of the log, and if it was packed into a segment. */
   public Optional<Entry> entry(long sequence) {
     return entryBytes(sequence).map(EntryCodec::decode);
   }
@@ -58,7 +63,7 @@ public abstract class LogReads {
   /** The outcome of a request; empty if it wrote nothing, or the log no longer remembers it. */
   public Optional<Outcome.Accepted> outcomeOf(int tenant, BlindedName actor, BlindedName request) {
     return Optional.ofNullable(rows.get(Family.REQUESTS, RowKeys.request(tenant, actor, request)))
-        .map(record -> DeduplicationWindow.decodeOutcome(record, sequence -> requireEntry(sequence).header()));
+        .map(record -> DeduplicationWindow.decodeOutcome(record, rows));
   }
 
   /** The bytes of the entry at {@code sequence}, as they are hashed. */
@@ -66,27 +71,52 @@ public abstract class LogReads {
     return Optional.ofNullable(rows.get(Family.ENTRIES, RowKeys.entry(sequence)));
   }
 
-  /** The bytes of the entries from {@code first} to {@code last}, which exist, in order. */
-  List<byte[]> entryBytes(long first, long last) {
-    List<byte[]> entries = new ArrayList<>();
-    rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(first), (key, value) -> {
-      long next = first + entries.size();
-      boolean present = ByteBuffer.wrap(key).getLong() == next;
-      if (present) {
-        entries.add(value);
+  /**
+   * Up to {@code max} entries from {@code first} to {@code last} in order, without those that were packed; payloads are
+   * read lazily.
+   *
+   * @param last a sequence that the log has reached
+   */
+  public List<StoredEntry> readEntries(long first, long last, int max) {
+    return entryBytes(first, last, max).stream()
+        .<StoredEntry>map(bytes -> new LazyEntry(this, EntryCodec.decode(bytes))).toList();
+  }
+
+  /** Throws {@link IllegalStateException} for a gap that packing does not explain. */
+  List<byte[]> entryBytes(long first, long last, int max) {
+    List<byte[]> entries = rows.entries(first, last, max);
+    long end = entries.size() < max ? last : EntryCodec.header(entries.getLast()).sequence();
+    if (entries.size() <= end - first) {
+      long expected = Math.max(first, storage().packedUpTo() + 1);
+      for (byte[] entry : entries) {
+        expected += EntryCodec.header(entry).sequence() == expected ? 1 : 0;
       }
-      return present && next < last;
-    });
-    if (first + entries.size() <= last) {
-      throw new IllegalStateException("entry " + (first + entries.size()) + " is missing from the log");
+      if (expected <= end) {
+        throw new IllegalStateException("entry " + expected + " is missing from the log");
+      }
     }
     return entries;
   }
 
-  /** The entries from {@code first} to {@code last}, which must exist, in order; payloads are read lazily. */
-  public List<StoredEntry> readEntries(long first, long last) {
-    return entryBytes(first, last).stream().<StoredEntry>map(bytes -> new LazyEntry(this, EntryCodec.decode(bytes)))
-        .toList();
+  /** The entry at a sequence that the log has reached or, if it was packed, the next one that was not. */
+  public Entry entryAtOrAfter(long sequence) {
+    return EntryCodec.decode(bytesAtOrAfter(sequence));
+  }
+
+  byte[] bytesAtOrAfter(long sequence) {
+    return entryBytes(sequence).orElseGet(() -> entryBytes(sequence, Long.MAX_VALUE, 1).getFirst());
+  }
+
+  /** An entry's log time; for a packed entry an upper bound, at most the end of its segment. */
+  public long latestTimeOf(long sequence) {
+    return entryBytes(sequence).map(EntryCodec::logTime).orElseGet(() -> Math
+        .min(EntryCodec.logTime(bytesAtOrAfter(sequence)), segments().tile(sequence).orElseThrow().time()));
+  }
+
+  /** The cluster epoch of a sequence that the log has reached, packed or not. */
+  public long clusterEpochOf(long sequence) {
+    Header next = EntryCodec.header(bytesAtOrAfter(sequence));
+    return next.clusterEpoch() - (next.sequence() > sequence && next.kind() == EntryKind.EPOCH_STARTED ? 1 : 0);
   }
 
   private record LazyEntry(LogReads log, Entry entry) implements StoredEntry {
@@ -105,7 +135,16 @@ public abstract class LogReads {
 
   /** The Merkle tree over all entries of {@link LogStore#state()}; entry n is leaf n - 1. Usable while the log grows. */
   public MerkleTree tree() {
-    return new MerkleTree((level, index) -> rows.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
+    return new MerkleTree(new TiledNodes(rows));
+  }
+
+  /** The settings and progress of log compaction. */
+  public StorageState storage() {
+    return segments().state();
+  }
+
+  public SegmentCatalog segments() {
+    return new SegmentCatalog(rows);
   }
 
   /** The head of the log's own stream, with the newest checkpoint. */

@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.NewerLogException;
-import io.spike.store.codec.EntryCodec;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.ScrubRange;
@@ -14,11 +13,14 @@ import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proto.Batch;
+import io.spike.store.proto.SegmentInfo;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
-import io.spike.store.rocks.DiskStep;
 import io.spike.store.rocks.DiskFaultHook;
+import io.spike.store.rocks.DiskStep;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.SegmentKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -71,6 +73,7 @@ public final class LogStore extends LogReads implements Replica {
   /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
   private volatile LogState pendingState = LogState.EMPTY;
   private volatile long lastRemovalIndex = -1;
+  private volatile long reclaimedUpTo;
   private volatile Consumer<DamagedException> damageListener = _ -> {};
 
   private LogStore(Path directory, int maxFeatureLevel, DiskFaultHook faultHook) {
@@ -222,13 +225,13 @@ public final class LogStore extends LogReads implements Replica {
     long first = 1;
     for (long last = currentState.sequence(); first < last;) {
       long middle = (first + last) >>> 1;
-      if (EntryCodec.header(requireStored(middle)).clusterEpoch() < currentState.position().clusterEpoch()) {
+      if (clusterEpochOf(middle) < currentState.position().clusterEpoch()) {
         first = middle + 1;
       } else {
         last = middle;
       }
     }
-    return Optional.of(HexFormat.of().formatHex(TreeHash.leaf(requireStored(first))));
+    return Optional.of(HexFormat.of().formatHex(TreeHash.leaf(bytesAtOrAfter(first))));
   }
 
   @Override
@@ -293,7 +296,7 @@ public final class LogStore extends LogReads implements Replica {
       applyListeners.forEach(ApplyListener::beforeStateReplaced);
       resetCaches(restored.sequence());
       deduplication.beginBatch();
-      Transaction changes = new Transaction(rows::get);
+      Transaction changes = new Transaction(rows::get, rows::scan);
       Applier applier = new Applier(maxFeatureLevel, restored, leaderTime, deduplication, changes);
       applier.beginEpoch(request);
       LogState next = applier.state().withRaftPosition(at);
@@ -359,6 +362,21 @@ public final class LogStore extends LogReads implements Replica {
     rows.purgeRemoved();
   }
 
+  /** Rewrites the files from which compaction has deleted rows since the last call. One thread at a time. */
+  public void reclaimSpace() throws IOException {
+    long packedUpTo = storage().packedUpTo();
+    if (packedUpTo > reclaimedUpTo) {
+      for (Family family : List.of(Family.ENTRIES, Family.PAYLOADS, Family.MERKLE)) {
+        rows.compact(family, RowKeys.entry(reclaimedUpTo), RowKeys.entry(packedUpTo + 1));
+      }
+      rows.compact(Family.PAYLOADS, SegmentKeys.sections(reclaimedUpTo), SegmentKeys.sections(packedUpTo + 1));
+      reclaimedUpTo = packedUpTo;
+    }
+    long firstLocal = segments().findSegment(storage().trimmedUpTo(), segment -> !segment.hasArchived())
+        .map(SegmentInfo::getFirst).orElse(packedUpTo);
+    rows.compact(Family.PAYLOADS, SegmentKeys.entries(0), SegmentKeys.entries(firstLocal));
+  }
+
   private void write(Transaction transaction) throws IOException {
     List<Change> changes = transaction.changes();
     rows.write(changes);
@@ -418,22 +436,14 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * The newest sequence whose entry's log time is at most {@code instant}; 0 when there is none.
+   * The newest sequence whose entry's log time is at most {@code instant}; 0 when there is none. Among packed
+   * entries the result may be too early, but only packed entries lie in between.
    *
    * @param instant nanoseconds since 1970
    * @param maxSequence a sequence that exists, or 0: later entries do not count
    */
   public long sequenceAt(long instant, long maxSequence) {
-    return entryTimes.find(instant, maxSequence, this::logTime);
-  }
-
-  private long logTime(long sequence) {
-    return EntryCodec.logTime(requireStored(sequence));
-  }
-
-  private byte[] requireStored(long sequence) {
-    return entryBytes(sequence)
-        .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
+    return entryTimes.find(instant, maxSequence, this::latestTimeOf);
   }
 
   /**

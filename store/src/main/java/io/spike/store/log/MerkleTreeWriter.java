@@ -6,6 +6,8 @@ import io.spike.store.merkle.TreeHash;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.TiledNodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,7 @@ final class MerkleTreeWriter {
   private MerkleTreeWriter() {}
 
   static MerkleTree tree(Transaction rows) {
-    return new MerkleTree((level, index) -> rows.get(Family.MERKLE, RowKeys.merkleNode(level, index)));
+    return new MerkleTree(new TiledNodes(rows));
   }
 
   /** Stages the nodes that the entry at {@code sequence} completes. */
@@ -47,7 +49,7 @@ final class MerkleTreeWriter {
     LOG.info("adding {} entries to the Merkle tree (one-time migration)", sequence);
     long done = 0;
     while (done < sequence) {
-      Transaction changes = new Transaction(database::get);
+      Transaction changes = new Transaction(database::get, database::scan);
       for (long end = Math.min(sequence, done + BATCH); done < end; done++) {
         byte[] stored = database.get(Family.ENTRIES, RowKeys.entry(done + 1));
         if (stored == null) {

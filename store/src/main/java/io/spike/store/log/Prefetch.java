@@ -4,6 +4,7 @@ import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Revision;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

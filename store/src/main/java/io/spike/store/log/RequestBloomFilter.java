@@ -2,6 +2,7 @@ package io.spike.store.log;
 
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

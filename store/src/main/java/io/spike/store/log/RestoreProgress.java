@@ -1,10 +1,15 @@
 package io.spike.store.log;
 
 import io.spike.store.entry.BlindedName;
+import io.spike.store.merkle.MerkleTree;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.SegmentKeys;
+import io.spike.store.segment.Tile;
+import io.spike.store.segment.TiledNodes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -62,23 +67,55 @@ record RestoreProgress(byte[] backupId, long nextChunk, long lastSequence) {
    */
   static boolean stage(@Nullable RestoreProgress progress, LogChunk chunk, Transaction changes) {
     long lastSequence = progress == null ? 0 : progress.lastSequence;
+    TiledNodes nodes = new TiledNodes(changes);
     for (Change row : chunk.rows()) {
-      if (row.family() == Family.META || row.family() == Family.MERKLE) {
+      byte[] value = row.value();
+      if (row.family() == Family.META || value == null) {
         return false;
       }
       changes.stage(row);
-      if (row.family() == Family.ENTRIES) {
-        byte[] stored = row.value();
-        lastSequence++;
-        if (stored == null || !Arrays.equals(row.key(), RowKeys.entry(lastSequence))) {
+      if (row.family() == Family.MERKLE) {
+        lastSequence = stageTile(row.key(), value, lastSequence, changes);
+        if (lastSequence == 0) {
           return false;
         }
-        MerkleTreeWriter.appendLeaf(changes, lastSequence, TreeHash.leaf(stored)).forEach(changes::stage);
+      } else if (row.family() == Family.ENTRIES) {
+        long sequence = row.key().length == Long.BYTES ? ByteBuffer.wrap(row.key()).getLong() : 0;
+        byte[] leaf = TreeHash.leaf(value);
+        if (sequence == lastSequence + 1) {
+          MerkleTreeWriter.appendLeaf(changes, ++lastSequence, leaf).forEach(changes::stage);
+        } else if (sequence > 0 && sequence <= lastSequence && Arrays.equals(nodes.get(0, sequence - 1), leaf)) {
+          changes.stage(Change.put(Family.MERKLE, RowKeys.merkleNode(0, sequence - 1), leaf));
+        } else {
+          return false;
+        }
       }
     }
     changes.stage(Change.put(Family.META, RowKeys.RESTORE_PROGRESS,
         new RestoreProgress(chunk.backupId(), chunk.number() + 1, lastSequence).encode()));
     return true;
+  }
+
+  /** Returns the tile's last sequence; 0 if it is malformed or does not continue the tree. */
+  private static long stageTile(byte[] key, byte[] value, long lastSequence, Transaction changes) {
+    Tile tile;
+    try {
+      tile = Tile.decode(value);
+    } catch (IllegalArgumentException _) {
+      return 0;
+    }
+    if (tile.first() != lastSequence + 1 || !Arrays.equals(key, SegmentKeys.tile(tile.last()))) {
+      return 0;
+    }
+    Transaction allNodes = new Transaction(changes::get, changes::scan);
+    MerkleTree tree = MerkleTreeWriter.tree(allNodes);
+    for (MerkleTree.Node subtree : tile.subtrees()) {
+      for (MerkleTree.Node node : tree.append(subtree)) {
+        Change put = Change.put(Family.MERKLE, RowKeys.merkleNode(node.level(), node.index()), node.hash());
+        (tile.replaces(node.level(), node.index()) ? allNodes : changes).stage(put);
+      }
+    }
+    return tile.last();
   }
 
   /** The request ID of the entry that completes the restore; the same on all nodes. */

@@ -4,6 +4,7 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import io.spike.store.tenant.Tenant;
 import java.util.HashMap;
 import java.util.Map;

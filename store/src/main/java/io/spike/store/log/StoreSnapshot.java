@@ -1,8 +1,9 @@
 package io.spike.store.log;
 
 import io.spike.store.rocks.Database;
-import io.spike.store.rocks.Family;
 import io.spike.store.rocks.DatabaseSnapshot;
+import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;

@@ -1,12 +1,13 @@
 package io.spike.store.log;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.RowKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,9 @@
 package io.spike.store.merkle;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +40,26 @@ public final class MerkleTree {
    * @param hash 32 bytes, not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Node(int level, long index, byte[] hash) {}
+  public record Node(int level, long index, byte[] hash) {
+
+    /** The size of the tree that ends with this node. */
+    public long end() {
+      return (index + 1) << level;
+    }
+  }
 
   public MerkleTree(Nodes nodes) {
     this.nodes = nodes;
+  }
+
+  /** An in-memory tree over these leaf hashes. */
+  public static MerkleTree of(List<byte[]> leaves) {
+    Map<Long, byte[]> nodes = new HashMap<>();
+    MerkleTree tree = new MerkleTree((level, index) -> nodes.get(((long) level << 32) | index));
+    for (int i = 0; i < leaves.size(); i++) {
+      tree.append(i, leaves.get(i)).forEach(node -> nodes.put(((long) node.level << 32) | node.index, node.hash));
+    }
+    return tree;
   }
 
   /**
@@ -51,11 +69,16 @@ public final class MerkleTree {
    * @param leaf {@link TreeHash#leaf} of the entry
    */
   public List<Node> append(long index, byte[] leaf) {
+    return append(new Node(0, index, leaf));
+  }
+
+  /** The same for a whole subtree that starts at the tree's end. */
+  public List<Node> append(Node subtree) {
     List<Node> complete = new ArrayList<>();
-    byte[] hash = leaf;
-    int level = 0;
-    complete.add(new Node(level, index, hash));
-    for (long at = index; (at & 1) == 1; at >>= 1) {
+    byte[] hash = subtree.hash;
+    int level = subtree.level;
+    complete.add(subtree);
+    for (long at = subtree.index; (at & 1) == 1; at >>= 1) {
       hash = TreeHash.node(node(level, at - 1), hash);
       level++;
       complete.add(new Node(level, at >> 1, hash));
@@ -176,7 +199,8 @@ public final class MerkleTree {
     return Long.highestOneBit(size - 1);
   }
 
-  private byte[] node(int level, long index) {
+  /** The hash of a complete subtree. */
+  public byte[] node(int level, long index) {
     byte[] hash = nodes.get(level, index);
     if (hash == null) {
       throw new IllegalStateException("node " + index + " of level " + level + " is missing from the Merkle tree");

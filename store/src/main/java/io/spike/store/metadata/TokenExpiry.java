@@ -17,6 +17,10 @@ public record TokenExpiry(long expiresAt) {
     return TOKEN_PREFIX + hash;
   }
 
+  public static boolean isRecordName(String name) {
+    return name.startsWith(TOKEN_PREFIX);
+  }
+
   /** The record's text: protobuf. */
   public byte[] encode() {
     return io.spike.store.proto.TokenTerm.newBuilder().setUntil(expiresAt).build().toByteArray();

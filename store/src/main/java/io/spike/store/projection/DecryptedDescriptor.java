@@ -1,7 +1,7 @@
 package io.spike.store.projection;
 
-import io.spike.store.proto.Descriptor;
 import io.spike.store.crypto.Payload;
+import io.spike.store.proto.Descriptor;
 
 /**
  * An entry's decrypted descriptor (who, what, why), with the data to verify it against the header's commitment. Absent
@@ -21,7 +21,7 @@ import io.spike.store.crypto.Payload;
 public record DecryptedDescriptor(byte[] salt, byte[] content, String actor, String path, String policy, String reason,
     String clientAddress, String operation, String presenter, String login) {
 
-  static DecryptedDescriptor of(Payload.SaltedContent salted, Descriptor message) {
+  public static DecryptedDescriptor of(Payload.SaltedContent salted, Descriptor message) {
     return new DecryptedDescriptor(salted.salt(), salted.content(), message.getActor(), message.getPath(),
         message.getPolicy(), message.getReason(), message.getClientAddress(), message.getOperation(),
         message.getPresenter(), message.getLogin());

@@ -1,9 +1,10 @@
 package io.spike.store.projection;
 
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.BlindedName;
+import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
@@ -11,8 +12,8 @@ import io.spike.store.entry.Usage;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
-import io.spike.store.metadata.MetadataHead;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MetadataHead;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
@@ -191,8 +192,13 @@ public final class MetadataUsage extends SynchronousProjection {
     }
 
     private void count(BlindedName stream) {
-      long sequence = MetadataHead.decode(log.metadataHead(tenant, stream).orElseThrow());
-      Header header = log.requireEntry(sequence).header();
+      Optional<Entry> entry = log.metadataHead(tenant, stream).map(MetadataHead::decode).flatMap(log::entry);
+      if (entry.isEmpty()) {
+        // The record of an expired token was removed.
+        return;
+      }
+      Header header = entry.get().header();
+      long sequence = header.sequence();
       try {
         Optional<String> path = MetadataFields
             .secretPath(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());

@@ -103,7 +103,7 @@ final class ProjectionFeed implements AutoCloseable {
       long position = projection.position();
       long newest = log.state().sequence();
       List<StoredEntry> next = position < newest
-          ? log.readEntries(position + 1, Math.min(newest, position + MAX_BATCH_SIZE))
+          ? log.readEntries(position + 1, newest, MAX_BATCH_SIZE)
           : List.of();
       // Checked after reading, since the log may be replaced at any time.
       if (rebuildsRequested.get() != rebuildsDone || !matchesCurrentLog()) {
@@ -131,7 +131,8 @@ final class ProjectionFeed implements AutoCloseable {
   private boolean matchesCurrentLog() {
     Entry known = lastDelivered;
     return known == null || log.entryBytes(known.header().sequence())
-        .filter(stored -> Arrays.equals(stored, EntryCodec.encode(known))).isPresent();
+        .map(stored -> Arrays.equals(stored, EntryCodec.encode(known)))
+        .orElseGet(() -> known.header().sequence() <= log.storage().packedUpTo());
   }
 
   private void restart() {

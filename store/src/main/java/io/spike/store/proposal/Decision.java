@@ -1,6 +1,8 @@
 package io.spike.store.proposal;
 
 import io.spike.store.entry.Event;
+import io.spike.store.rocks.Change;
+import java.util.List;
 
 /** Whether the replicated state machine accepts a command, with the resulting event, or rejects it. */
 public sealed interface Decision {
@@ -10,8 +12,13 @@ public sealed interface Decision {
    *
    * @param version the version written, 0 for none
    * @param generation the stream's generation, 0 if it has none
+   * @param rows changes that the event alone does not determine; they are outside the state root
    */
-  record Accepted(Event event, long version, long generation) implements Decision {}
+  record Accepted(Event event, long version, long generation, List<Change> rows) implements Decision {
+    public Accepted(Event event, long version, long generation) {
+      this(event, version, generation, List.of());
+    }
+  }
 
   /** An expected rejection. */
   record Refused(Refusal refusal) implements Decision {}

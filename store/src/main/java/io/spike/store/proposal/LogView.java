@@ -6,8 +6,11 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.Subject;
 import io.spike.store.merkle.MerkleTree;
+import io.spike.store.rocks.Rows;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,4 +61,19 @@ public interface LogView {
 
   /** The highest feature level that this version knows. */
   int newestLevel();
+
+  /** Up to {@code max} entries from {@code first} to {@code last}, without those that were packed. */
+  List<Entry> entries(long first, long last, int max);
+
+  /** The log time at which a packed range ends; empty unless one ends exactly at {@code sequence}. */
+  OptionalLong packedRangeEndTime(long sequence);
+
+  /** A tenant's current key epoch; empty if it is unknown or erased. */
+  OptionalInt keyEpoch(int tenant);
+
+  /** Whether sections, segments or the summary may still hold data under this key epoch of a tenant. */
+  boolean hasCompactedDataUnder(int tenant, int keyEpoch);
+
+  /** The stored rows, for commands that change more than heads. */
+  Rows rows();
 }

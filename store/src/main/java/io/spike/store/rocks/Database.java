@@ -341,11 +341,16 @@ public final class Database implements AutoCloseable {
 
   /** Compacts a column family to the bottom level, so that its files hold no deleted or overwritten data. */
   public void compact(Family family) throws IOException {
+    compact(family, null, null);
+  }
+
+  /** The same for a range of keys; null is unbounded. */
+  public void compact(Family family, byte @Nullable [] from, byte @Nullable [] to) throws IOException {
     faultHook.onStep(DiskStep.BEFORE_COMPACTION);
     try (CompactRangeOptions options = new CompactRangeOptions()
         .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
         .setExclusiveManualCompaction(false)) {
-      db.compactRange(handle(family), null, null, options);
+      db.compactRange(handle(family), from, to, options);
     } catch (RocksDBException e) {
       throw report(failure("cannot be compacted", directory, e));
     }

@@ -181,9 +181,13 @@ public final class IndexDatabase implements AutoCloseable {
    * view.
    */
   public void scan(byte[] prefix, byte[] from, ScanVisitor visitor) {
+    scanRange(from, successor(prefix), visitor);
+  }
+
+  /** The same from {@code from} to before {@code end}; null for no end. */
+  public void scanRange(byte[] from, byte @Nullable [] end, ScanVisitor visitor) {
     execute("cannot be read", db -> {
       // Without the bound, an iterator would step over all tombstones after the prefix to find the next live row.
-      byte[] end = successor(prefix);
       try (Slice bound = end == null ? null : new Slice(end);
           ReadOptions read = bound == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
           RocksIterator rows = db.newIterator(read)) {

@@ -24,7 +24,8 @@ public final class ErasureDecider {
       case TenantEvent.TenantKeysErased e -> decideKeyRemoval(e, log);
       case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.lifecycle().clearedUpTo()
           ? Decision.accept(e, e.upTo() <= tenant.lifecycle().erasureSequence()
-              && e.upTo() - tenant.lifecycle().clearedUpTo() <= MAX_ENTRIES)
+              && !log.hasCompactedDataUnder(tenant.number(), tenant.keyEpoch())
+              && log.entries(tenant.lifecycle().clearedUpTo() + 1, e.upTo(), MAX_ENTRIES + 1).size() <= MAX_ENTRIES)
           : Decision.refuse(new Refusal.NothingNew());
       case TenantEvent.TenantErasureCertified e -> tenant.lifecycle().certificateSequence() != 0
           ? Decision.refuse(new Refusal.NothingNew())

@@ -3,10 +3,11 @@ package io.spike.store.tenant;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
+import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
@@ -73,18 +74,19 @@ public final class TenantKeyDecider {
         || command.upTo() <= tenant.reencryptedUpTo()) {
       return Decision.refuse(new Refusal.NothingNew());
     }
-    if (command.upTo() > tenant.rotationSequence() || command.upTo() - tenant.reencryptedUpTo() > MAX_ENTRIES) {
+    List<Entry> entries = log.entries(tenant.reencryptedUpTo() + 1, command.upTo(), MAX_ENTRIES + 1);
+    if (command.upTo() > tenant.rotationSequence() || entries.size() > MAX_ENTRIES) {
       return Decision.refuse(new Refusal.Malformed());
     }
     List<PayloadKey> expected = new ArrayList<>();
     List<Integer> sizes = new ArrayList<>();
-    for (long sequence = tenant.reencryptedUpTo() + 1; sequence <= command.upTo(); sequence++) {
-      Header header = log.entry(sequence).orElseThrow().header();
+    for (Entry entry : entries) {
+      Header header = entry.header();
       if (header.tenant() != tenant.number()) {
         continue;
       }
       for (PayloadInfo info : header.payloads()) {
-        PayloadKey payload = new PayloadKey(sequence, info.type());
+        PayloadKey payload = new PayloadKey(header.sequence(), info.type());
         if (isEncrypted(info.type())
             && log.payload(payload).filter(stored -> Payload.epoch(stored) != command.epoch()).isPresent()) {
           expected.add(payload);
@@ -111,7 +113,8 @@ public final class TenantKeyDecider {
   /** Removes an old tenant key once it encrypts nothing; the command carries the other keys of its row. */
   static Decision retire(Tenant tenant, TenantEvent.TenantKeyRetired event, LogView log) {
     // A rotation of the root key counts rows of wrapped keys.
-    if (Cluster.of(log).rotation() != null || tenant.isReencrypting()) {
+    if (Cluster.of(log).rotation() != null || tenant.isReencrypting()
+        || log.hasCompactedDataUnder(tenant.number(), event.epoch())) {
       return Decision.refuse(new Refusal.NotReady());
     }
     List<WrappedKey> keys = log.keys(event.entry()).orElse(List.of());

@@ -1,8 +1,7 @@
 package io.spike.store.codec;
 
-import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantSetting;
-import java.util.Map;
+import static io.spike.store.proposal.ProtoFields.wrap;
+
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.checkpoint.LogCommand;
@@ -12,25 +11,40 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Usage;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerEvent;
-import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataEvent;
+import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.proposal.Command;
+import io.spike.store.proto.CompactLog;
+import io.spike.store.proto.SectionList;
+import io.spike.store.proto.SegmentRow;
+import io.spike.store.proto.StoredSection;
+import io.spike.store.proto.TenantEpoch;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
+import io.spike.store.segment.AccessBatch;
+import io.spike.store.segment.CompactCommand;
+import io.spike.store.segment.CompactionStep;
+import io.spike.store.segment.LogCompacted;
+import io.spike.store.segment.RecordBatch;
+import io.spike.store.segment.Section;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -90,6 +104,10 @@ final class Examples {
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
       case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
+      case RETENTION_CHANGED_KEEPING_SUMMARY -> new AuditEvent.RetentionChanged(0x0102, 0x0304, true);
+      case STORAGE_CONFIGURED -> new StorageConfigured(0x0506, true);
+      case ACCESS_BATCH -> new AccessBatch(filled(32, 7), "nexus-3");
+      case LOG_COMPACTED -> new LogCompacted(CompactionStep.TRIM, 5, 0x0607, filled(32, 8));
       case STATE_ROOT_RECORDED -> new LogEvent.StateRootRecorded(0x1314, filled(32, 8),
           Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
       case NODE_ERASED -> new NodeEvent.NodeErased("nexus-1", 8);
@@ -147,6 +165,16 @@ final class Examples {
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
       case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
+      case RETENTION_CHANGED_KEEPING_SUMMARY -> new AuditEvent.RetentionChanged(0x0102, 0x0304, true);
+      case STORAGE_CONFIGURED -> new StorageConfigured(0x0506, true);
+      case ACCESS_BATCH -> new RecordBatch(SectionList.newBuilder().setNode("nexus-3")
+          .addSections(StoredSection.newBuilder()
+              .setSection(wrap(new Section(1, 2, 3, 4, 5, filled(32, 6)).encode())).setRecords(wrap(filled(3, 7))))
+          .build());
+      case LOG_COMPACTED -> new CompactCommand(CompactLog.newBuilder().setStep(1).setRevision(2).setFirst(3).setLast(4)
+          .addRows(SegmentRow.newBuilder().setKey(wrap(filled(2, 5))).setValue(wrap(filled(3, 6))))
+          .addEpochs(TenantEpoch.newBuilder().setTenant(7).setEpoch(8)).addTokens(9).setSignature(wrap(filled(64, 10)))
+          .build());
       case STATE_ROOT_RECORDED -> new LogCommand.RecordStateRoot(Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
       case NODE_ERASED -> new NodeEvent.NodeErased("nexus-1", 8);
       case SCOPE_LIMITED -> new ScopeEvent.ScopeLimited(0x0304, TenantSettings.of(TenantSetting.MAX_SECRETS, 0x0506));

@@ -13,15 +13,15 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogChunk;
@@ -35,18 +35,23 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
-import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proposal.EncryptionContext;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
+import io.spike.store.proposal.ProposalEncrypter;
 import io.spike.store.proto.Batch;
+import io.spike.store.proto.CompactLog;
 import io.spike.store.proto.Descriptor;
+import io.spike.store.proto.SectionList;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretCommand;
+import io.spike.store.segment.CompactCommand;
+import io.spike.store.segment.RecordBatch;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.TenantCommand;
 import java.io.IOException;
 import java.util.Arrays;
@@ -67,7 +72,7 @@ class GoldenProposalsTest {
   private static final List<Class<? extends Command>> COMMAND_TYPES = List.of(ClusterEvent.class, TenantCommand.class,
       SecretCommand.class, PolicyCommand.class, AuditEvent.class, LogCommand.class, NodeEvent.class,
       MetadataCommand.class, IssuerCommand.class,
-      ScopeEvent.class);
+      ScopeEvent.class, RecordBatch.class, StorageConfigured.class, CompactCommand.class);
 
   @ParameterizedTest
   @EnumSource(EntryKind.class)
@@ -76,6 +81,7 @@ class GoldenProposalsTest {
     byte[] golden = golden("proposal-" + kind.code());
     assertThat(hex(proposal.encode())).as("proposal-%s.hex", kind.code()).isEqualTo(hex(golden));
     assertThat(ProposalReader.decode(ByteString.copyFrom(golden)).orElseThrow()).usingRecursiveComparison()
+        .withEqualsForType(Object::equals, SectionList.class).withEqualsForType(Object::equals, CompactLog.class)
         .isEqualTo(proposal);
   }
 

@@ -255,7 +255,7 @@ class AuditIndexTest {
   }
 
   private void catchUp() {
-    index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence()));
+    index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence(), Integer.MAX_VALUE));
   }
 
   private boolean isOnDisk(IndexDatabase.Row row) throws IOException {
@@ -455,7 +455,7 @@ class AuditIndexTest {
     index = f.store.auditIndex(directory.resolve("audit"));
     while (index.position() < f.store.state().sequence()) {
       try {
-        index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence()));
+        index.apply(f.store.log().readEntries(index.position() + 1, f.store.state().sequence(), Integer.MAX_VALUE));
       } catch (UncheckedIOException e) {
         assertThat(index.isDamaged()).isTrue();
       }

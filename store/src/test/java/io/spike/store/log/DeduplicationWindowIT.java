@@ -2,6 +2,7 @@ package io.spike.store.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.rocks.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -12,8 +12,8 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -63,6 +63,7 @@ class HostileEntriesIT {
       EntryKind.TENANT_KEYS_ERASED, "no tenant is erased",
       EntryKind.TENANT_PAYLOADS_ERASED, "no tenant is erased",
       EntryKind.TENANT_ERASURE_CERTIFIED, "no tenant is erased",
+      EntryKind.LOG_COMPACTED, "it needs the log key's signature",
       EntryKind.CHECKPOINTED, "it needs the log key's signature on the current tree");
   private static final Set<EntryKind> ACCEPTED = EnumSet.noneOf(EntryKind.class);
 

@@ -1,12 +1,12 @@
 package io.spike.store.log;
 
-import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantSetting;
-import java.util.Map;
+import static io.spike.store.proposal.ProtoFields.wrap;
+
 import com.google.protobuf.ByteString;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionState;
+import io.spike.store.audit.StorageSettings;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.checkpoint.StateRootHead;
@@ -14,52 +14,62 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Usage;
 import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.SkippedEntries;
+import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.proposal.Command;
+import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
-import io.spike.store.proposal.Proposal;
+import io.spike.store.proto.CompactLog;
 import io.spike.store.proto.Descriptor;
+import io.spike.store.proto.SectionList;
+import io.spike.store.proto.StoredSection;
 import io.spike.store.proto.Value;
-import io.spike.store.secret.Secret.Version;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.Secret;
+import io.spike.store.secret.Secret.Version;
 import io.spike.store.secret.SecretCommand;
-import io.spike.store.tenant.TenantKeyDecider;
+import io.spike.store.segment.CompactCommand;
+import io.spike.store.segment.RecordBatch;
+import io.spike.store.segment.Section;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantKeyDecider;
+import io.spike.store.tenant.TenantSetting;
+import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -184,6 +194,16 @@ final class HostileProposals implements AutoCloseable {
           random.nextBoolean() ? Long.MAX_VALUE : 9, bytes(32));
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(random.nextInt(4) - 1, random.nextInt(4) - 1);
       case RECORDS_REMOVED -> removal();
+      case RETENTION_CHANGED_KEEPING_SUMMARY -> new AuditEvent.RetentionChanged(random.nextInt(4) - 1, 1, true);
+      case STORAGE_CONFIGURED -> new StorageConfigured(random.nextInt(3) - 1, random.nextBoolean());
+      case ACCESS_BATCH -> new RecordBatch(SectionList.newBuilder().setNode("node-1")
+          .addSections(StoredSection.newBuilder()
+              .setSection(
+                  wrap(new Section(target, 1 + random.nextInt(9), 1 + random.nextInt(5), 9, 0, bytes(32)).encode()))
+              .setRecords(wrap(ByteBuffer.wrap(bytes(64)).putInt(tenant().keyEpoch()).array())))
+          .build());
+      case LOG_COMPACTED -> new CompactCommand(CompactLog.newBuilder().setStep(random.nextInt(9)).setFirst(1)
+          .setLast(random.nextLong()).addAllTokens(numbers()).setSignature(wrap(bytes(64))).build());
       case CHECKPOINTED -> new LogEvent.Checkpointed("spike/" + "0".repeat(32) + "/1\n1\n" + "A".repeat(43) + "=\n");
       case STATE_ROOT_RECORDED -> new LogCommand.RecordStateRoot(random.nextBoolean()
           ? Optional.empty()
@@ -322,7 +342,8 @@ final class HostileProposals implements AutoCloseable {
   private BlindedName stream(Command command, TenantKeys of, String name) {
     return switch (command) {
       case LogCommand.RecordStateRoot _ -> StateRootHead.STREAM;
-      case ClusterEvent _,LogCommand _ -> BlindedName.NONE;
+      case ClusterEvent _,LogCommand _,RecordBatch _ -> BlindedName.NONE;
+      case StorageConfigured _,CompactCommand _ -> StorageSettings.STREAM;
       case NodeEvent.NodeErased c -> NodeErasure.stream(c.node());
       case AuditEvent.AccessRecorded c -> NodeErasure.stream(c.node());
       case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionState.STREAM;

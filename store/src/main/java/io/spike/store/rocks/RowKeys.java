@@ -1,4 +1,4 @@
-package io.spike.store.log;
+package io.spike.store.rocks;
 
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.PayloadType;
@@ -9,62 +9,62 @@ import java.nio.ByteBuffer;
  * Builds the RocksDB row keys of the replicated column families, as specified in docs/verify.md. Big-endian, so that
  * byte order is numeric order.
  */
-final class RowKeys {
+public final class RowKeys {
 
   /** The {@code meta} row that holds the log state. */
-  static final byte[] STATE = {'s', 't', 'a', 't', 'e'};
+  public static final byte[] STATE = {'s', 't', 'a', 't', 'e'};
   /** The {@code meta} row that exists while a backup is being restored into an empty log. */
-  static final byte[] RESTORE_PROGRESS = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
+  public static final byte[] RESTORE_PROGRESS = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
   /** First byte of deduplication rows keyed by request ID. */
-  static final byte BY_REQUEST = 0;
+  public static final byte BY_REQUEST = 0;
   /** First byte of deduplication rows keyed by age. */
-  static final byte BY_AGE = 1;
+  public static final byte BY_AGE = 1;
 
   private RowKeys() {}
 
-  static byte[] entry(long sequence) {
+  public static byte[] entry(long sequence) {
     return ByteBuffer.allocate(8).putLong(sequence).array();
   }
 
   /**
    * Keyed by the last leaf below the node, so that keys ascend as nodes are written and compaction need not merge them.
    */
-  static byte[] merkleNode(int level, long index) {
+  public static byte[] merkleNode(int level, long index) {
     return ByteBuffer.allocate(9).putLong((index + 1 << level) - 1).put((byte) level).array();
   }
 
   /** The level in a key made by {@link #merkleNode}. */
-  static int merkleLevel(byte[] node) {
+  public static int merkleLevel(byte[] node) {
     return node[8];
   }
 
-  static byte[] payload(long sequence, PayloadType type) {
+  public static byte[] payload(long sequence, PayloadType type) {
     return ByteBuffer.allocate(9).putLong(sequence).put((byte) type.code()).array();
   }
 
-  static byte[] head(int tenant, Subject subject, BlindedName stream) {
+  public static byte[] head(int tenant, Subject subject, BlindedName stream) {
     ByteBuffer key = ByteBuffer.allocate(4 + 1 + BlindedName.BYTES).putInt(tenant).put((byte) subject.code());
     stream.write(key);
     return key.array();
   }
 
-  static byte[] headPrefix(int tenant, Subject subject) {
+  public static byte[] headPrefix(int tenant, Subject subject) {
     return ByteBuffer.allocate(5).putInt(tenant).put((byte) subject.code()).array();
   }
 
-  static byte[] request(int tenant, BlindedName actor, BlindedName request) {
+  public static byte[] request(int tenant, BlindedName actor, BlindedName request) {
     ByteBuffer key = ByteBuffer.allocate(1 + 4 + 2 * BlindedName.BYTES).put(BY_REQUEST).putInt(tenant);
     actor.write(key);
     request.write(key);
     return key.array();
   }
 
-  static byte[] requestByAge(long logTime, long sequence) {
+  public static byte[] requestByAge(long logTime, long sequence) {
     return ByteBuffer.allocate(17).put(BY_AGE).putLong(logTime).putLong(sequence).array();
   }
 
   /** The sequence in a key made by {@link #requestByAge}. */
-  static long sequenceOfAgeKey(byte[] age) {
+  public static long sequenceOfAgeKey(byte[] age) {
     return ByteBuffer.wrap(age).getLong(1 + Long.BYTES);
   }
 }

@@ -1,0 +1,93 @@
+package io.spike.store.compaction;
+
+import static io.spike.store.proposal.ProtoFields.wrap;
+
+import io.spike.store.history.ArchiveUnavailableException;
+import io.spike.store.proto.ArchivedRows;
+import io.spike.store.proto.SegmentInfo;
+import io.spike.store.segment.CompactionStep;
+import io.spike.store.segment.SegmentKeys;
+import io.spike.store.segment.StorageState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Meets the size limit by archiving or deleting the oldest segments, and deletes archive objects that have expired. */
+final class Evictor {
+
+  private final CompactionContext context;
+  private volatile @Nullable String problem;
+  /** The revision at which no expired object was left. */
+  private long cleanRevision;
+
+  Evictor(CompactionContext context) {
+    this.context = context;
+  }
+
+  Optional<String> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  /** Returns false if the archive failed. */
+  boolean run() throws Exception {
+    long from = 0;
+    for (StorageState storage = context.log().storage(); storage.isOverLimit(); storage = context.log().storage()) {
+      Step step = new Step(context, storage.archives() ? CompactionStep.ARCHIVE : CompactionStep.TRIM);
+      Set<Long> pinned = context.catalog().unsummarized().values().stream().flatMap(List::stream)
+          .collect(Collectors.toSet());
+      SegmentInfo oldest = context.catalog()
+          .findSegment(from, segment -> !segment.hasArchived() && !pinned.contains(segment.getFirst())).orElse(null);
+      if (oldest == null) {
+        problem = "the audit size limit is exceeded by segments with records of sealed tenants; unseal or erase them";
+        return true;
+      }
+      from = oldest.getFirst();
+      try {
+        evict(step.range(from, oldest.getLast()), oldest, storage.archives());
+      } catch (ArchiveUnavailableException e) {
+        problem = "the audit size limit is exceeded: " + e.getMessage();
+        return false;
+      }
+    }
+    problem = null;
+    return true;
+  }
+
+  private void evict(Step step, SegmentInfo segment, boolean archives) throws Exception {
+    long first = segment.getFirst();
+    step.deleteLocalCopy(first);
+    if (archives) {
+      ArchivedRows.Builder rows = ArchivedRows.newBuilder();
+      context.catalog().scan(SegmentKeys.entries(first), SegmentKeys.entries(first), (key, value) -> {
+        rows.addRowsBuilder().setKey(wrap(key)).setValue(wrap(value));
+        return true;
+      });
+      step.put(SegmentKeys.info(first), segment.toBuilder()
+          .setArchived(context.auditLog().archive().upload(segment, rows.build())).build().toByteArray());
+    } else {
+      step.delete(SegmentKeys.info(first));
+      step.delete(SegmentKeys.blockTable(first));
+    }
+    step.submit();
+  }
+
+  void deleteExpiredObjects() throws Exception {
+    long revision = context.log().storage().revision();
+    if (revision == cleanRevision) {
+      return;
+    }
+    try {
+      for (SegmentInfo segment : context.catalog().segments(SegmentInfo::getExpired)) {
+        Step step = new Step(context, CompactionStep.REWRITE).range(segment.getFirst(), segment.getLast());
+        context.auditLog().archive().delete(segment.getArchived());
+        step.delete(SegmentKeys.info(segment.getFirst()));
+        step.submit();
+      }
+      cleanRevision = revision;
+    } catch (ArchiveUnavailableException e) {
+      problem = e.getMessage();
+    }
+  }
+}

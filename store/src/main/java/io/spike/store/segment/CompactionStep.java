@@ -1,0 +1,37 @@
+package io.spike.store.segment;
+
+import java.util.stream.Stream;
+
+/** The steps of log compaction. Codes are part of the storage format. */
+public enum CompactionStep {
+  /** Moves the next range of audit entries into a segment. */
+  PACK(1),
+  /** Deletes the local copy of a segment that is in the archive. */
+  ARCHIVE(2),
+  /** Deletes a segment to meet the size limit. */
+  TRIM(3),
+  /** Deletes data that is past its retention period. */
+  EXPIRE(4),
+  /** Re-encrypts, repacks or erases a tenant's data. */
+  REWRITE(5),
+  /** Removes the entries of expired token records. */
+  REMOVE_TOKENS(6),
+  /** Makes all nodes erase expired data from their files. */
+  PURGE(7);
+
+  private final int code;
+
+  CompactionStep(int code) {
+    this.code = code;
+  }
+
+  public int code() {
+    return code;
+  }
+
+  /** Throws {@link IllegalArgumentException} for an unknown code. */
+  public static CompactionStep of(int code) {
+    return Stream.of(values()).filter(step -> step.code == code).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("compaction step " + code + " is unknown"));
+  }
+}
