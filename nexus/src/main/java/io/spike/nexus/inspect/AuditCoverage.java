@@ -178,8 +178,8 @@ final class AuditCoverage {
   private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter, boolean summarySuffices) {
     RetentionState retention = store.log().retention(tenant);
     long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category))
-        .mapToLong(kind -> summarySuffices ? retention.summaryRemovedUpTo(kind) : retention.removedUpTo(kind)).max()
-        .orElse(0);
+        .mapToLong(kind -> summarySuffices ? retention.summaryRemovedUpTo(kind) : retention.removedUpTo(kind))
+        .reduce(store.log().segments().expiredBeforeRestore(tenant), Math::max);
     return newest == 0 || !reachesBackTo(newest, filter)
         ? Optional.empty()
         : Optional.of(new AuditGap(AuditGap.RECORDS_EXPIRED, tenantName(tenant), "retention removed records of "

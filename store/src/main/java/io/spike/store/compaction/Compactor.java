@@ -58,11 +58,12 @@ public final class Compactor {
       long now = context.log().state().logTime();
       long signedUpTo = context.log().checkpointState().treeSize();
       long required = Math.max(packAtLeastUpTo, rewriter.mustPackUpTo());
-      rewriter.repackUnsealedTenants(packer);
       boolean archiveWorks = evictor.run();
       while (packer.packNext(signedUpTo, required)) {
         archiveWorks = archiveWorks && evictor.run();
       }
+      // After the size limit, so that a failure here cannot fill the disk.
+      rewriter.repackUnsealedTenants(packer);
       rewriter.run();
       if (mayExpire) {
         expirer.runIfDue(now);

@@ -8,7 +8,9 @@ import io.spike.store.proto.SegmentInfo;
 import io.spike.store.segment.CompactionStep;
 import io.spike.store.segment.SegmentKeys;
 import io.spike.store.segment.StorageState;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Evictor {
 
   private final CompactionContext context;
+  private final Map<Long, Long> pinnedBytes = new HashMap<>();
   private volatile @Nullable String problem;
   /** The revision at which no expired object was left. */
   private long cleanRevision;
@@ -39,7 +42,8 @@ final class Evictor {
           .collect(Collectors.toSet());
       SegmentInfo oldest = context.catalog()
           .findSegment(from, segment -> !segment.hasArchived() && !pinned.contains(segment.getFirst())).orElse(null);
-      if (oldest == null) {
+      // Deleting every new segment to make up for pinned ones would leave no tenant any history.
+      if (oldest == null || (!storage.archives() && storage.localBytes() - bytesOf(pinned) <= storage.sizeLimit())) {
         problem = "the audit size limit is exceeded by segments with records of sealed tenants; unseal or erase them";
         return true;
       }
@@ -55,17 +59,30 @@ final class Evictor {
     return true;
   }
 
+  /** Approximate, because sizes are cached while blocks may expire. */
+  private long bytesOf(Set<Long> pinned) {
+    pinnedBytes.keySet().retainAll(pinned);
+    return pinned.stream().mapToLong(first -> pinnedBytes.computeIfAbsent(first,
+        _ -> localRows(first).getRowsList().stream().mapToLong(row -> row.getKey().size() + row.getValue().size())
+            .sum()))
+        .sum();
+  }
+
+  private ArchivedRows localRows(long segment) {
+    ArchivedRows.Builder rows = ArchivedRows.newBuilder();
+    context.catalog().scan(SegmentKeys.entries(segment), SegmentKeys.entries(segment), (key, value) -> {
+      rows.addRowsBuilder().setKey(wrap(key)).setValue(wrap(value));
+      return true;
+    });
+    return rows.build();
+  }
+
   private void evict(Step step, SegmentInfo segment, boolean archives) throws Exception {
     long first = segment.getFirst();
     step.deleteLocalCopy(first);
     if (archives) {
-      ArchivedRows.Builder rows = ArchivedRows.newBuilder();
-      context.catalog().scan(SegmentKeys.entries(first), SegmentKeys.entries(first), (key, value) -> {
-        rows.addRowsBuilder().setKey(wrap(key)).setValue(wrap(value));
-        return true;
-      });
       step.put(SegmentKeys.info(first), segment.toBuilder()
-          .setArchived(context.auditLog().archive().upload(segment, rows.build())).build().toByteArray());
+          .setArchived(context.auditLog().archive().upload(segment, localRows(first))).build().toByteArray());
     } else {
       step.delete(SegmentKeys.info(first));
       step.delete(SegmentKeys.blockTable(first));

@@ -117,6 +117,8 @@ final class Packer {
           .addAllSections(wrap(logged.sections().stream().map(Section::encode).toList()));
       for (int tenant : logged.tenants()) {
         writer.add(logged, tenant);
+        logged.progress(tenant)
+            .ifPresent(progress -> step.put(SegmentKeys.lastPacked(tenant, logged.node()), progress.encode()));
       }
     }
     step.put(SegmentKeys.entries(first), SegmentCodec.compress(entries.build().toByteArray()));

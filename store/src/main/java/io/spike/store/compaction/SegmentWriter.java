@@ -34,10 +34,10 @@ import java.util.Set;
 final class SegmentWriter {
 
   /**
-   * A block without keys gains its summary rows later, in one step. They take up to four times the space of the records,
-   * so it counts that much.
+   * A block without keys gains its summary rows later, in one step. Each record can add several rows that
+   * repeat it, so the block counts this many times.
    */
-  private static final int UNSUMMARIZED_FACTOR = 4;
+  private static final int UNSUMMARIZED_FACTOR = 12;
 
   private final CompactionContext context;
   private final Step step;

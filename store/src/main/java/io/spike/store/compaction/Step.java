@@ -49,8 +49,8 @@ final class Step {
   }
 
   void put(byte[] key, byte[] value) {
-    rows.put(wrap(key), wrap(value));
-    bytes += key.length + value.length;
+    ByteString replaced = rows.put(wrap(key), wrap(value));
+    bytes += value.length + (replaced == null ? key.length : -replaced.size());
   }
 
   void delete(byte[] key) {

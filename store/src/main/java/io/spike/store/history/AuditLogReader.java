@@ -1,5 +1,6 @@
 package io.spike.store.history;
 
+import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogStore;
@@ -9,6 +10,7 @@ import io.spike.store.merkle.TreeHash;
 import io.spike.store.proto.BlockItem;
 import io.spike.store.proto.SegmentInfo;
 import io.spike.store.segment.Section;
+import io.spike.store.segment.SegmentKeys;
 import io.spike.store.segment.TiledNodes;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -112,13 +114,10 @@ public final class AuditLogReader {
     if (previous == 0) {
       return event.first() - 1;
     }
-    // Indexing and packing must not wait for the archive. Without the previous entry, no gap can be shown.
-    return log.entry(previous).map(source::load)
-        .or(() -> segment(previous).filter(segment -> !segment.info().hasArchived())
-            .map(segment -> segment.entries().get(previous)))
-        .map(before -> event.first() - 1
-            - before.section(tenant).filter(section -> section.start() == event.start()).map(Section::last).orElse(0L))
-        .orElse(0L);
+    AccessRecordProgress before = log.entry(previous).map(source::load).flatMap(entry -> entry.progress(tenant))
+        .orElseGet(() -> AccessRecordProgress
+            .decodeOrEmpty(log.segments().row(SegmentKeys.lastPacked(tenant, event.node())).orElse(null)));
+    return Math.max(0, event.first() - 1 - (before.processStart() == event.start() ? before.highestNumber() : 0));
   }
 
   private Optional<Segment> segment(long sequence) {

@@ -1,6 +1,7 @@
 package io.spike.store.history;
 
 import io.spike.store.audit.AccessFrame;
+import io.spike.store.audit.AccessRecordProgress;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.AuditEnvelope;
@@ -79,6 +80,20 @@ public final class LoggedEntry {
       return Optional.of(new Section(tenant, event.start(), event.first(), event.last(), 0, event.root()));
     }
     return sections.stream().filter(section -> section.tenant() == tenant).findFirst();
+  }
+
+  /** The node whose access records this entry has; empty for other kinds. */
+  public String node() {
+    return switch (entry.event()) {
+      case AccessBatch batch -> batch.node();
+      case AuditEvent.AccessRecorded recorded -> recorded.node();
+      default -> "";
+    };
+  }
+
+  /** How far that node's records of a tenant go with this entry. */
+  public Optional<AccessRecordProgress> progress(int tenant) {
+    return section(tenant).map(section -> new AccessRecordProgress(header.sequence(), section.start(), section.last()));
   }
 
   public boolean hasRecords(int tenant) {

@@ -1,5 +1,7 @@
 package io.spike.store.index;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
@@ -24,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private static final byte[] POSITION_KEY = {'z'};
   /** Holds the u64 sequence up to which packed records have left the index. */
   private static final byte[] PACKED_KEY = {'z', 'p'};
+  /** Identifies the log once the entry at the index's position is packed. */
+  private static final byte[] HISTORY_KEY = {'z', 'h'};
 
   private final IndexDatabase rows;
   private final AuditLog auditLog;
@@ -157,10 +162,15 @@ public final class AuditIndex implements Projection, AutoCloseable {
       return;
     }
     if (!logVerified && position > 0
-        && log.entry(position).filter(entry -> entry.header().logTime() == positionLogTime).isEmpty()) {
+        && log.entry(position).map(entry -> entry.header().logTime() != positionLogTime)
+            .orElseGet(
+                () -> position > log.storage().packedUpTo() || !Arrays.equals(rows.get(HISTORY_KEY), historyId()))) {
       LOG.info("the audit index belongs to a different log; rebuilding it");
       rebuild(log.state());
       return;
+    }
+    if (!logVerified || position == 0) {
+      rows.write(List.of(new IndexDatabase.Row(HISTORY_KEY, historyId())));
     }
     logVerified = true;
     AuditRecordExtractor records = new AuditRecordExtractor(auditLog, unsealedState, owners);
@@ -189,6 +199,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
     if (entries.size() < BATCH_SIZE) {
       linger();
     }
+  }
+
+  private byte[] historyId() {
+    return log.historyId().orElse("").getBytes(US_ASCII);
   }
 
   /** Waits for more entries to accumulate, unless a reader is waiting: batching is much cheaper. */

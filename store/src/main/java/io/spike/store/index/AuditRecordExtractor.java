@@ -16,7 +16,6 @@ import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.projection.UnsealedState;
-import io.spike.store.segment.AccessBatch;
 import io.spike.store.segment.Section;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
@@ -93,9 +92,7 @@ public final class AuditRecordExtractor {
   private List<IndexedRecord> accessRecords(LoggedEntry entry, Section section, int firstOrdinal)
       throws DecryptionException {
     int tenant = section.tenant();
-    String node = entry.entry().event() instanceof AccessBatch batch
-        ? batch.node()
-        : ((AuditEvent.AccessRecorded) entry.entry().event()).node();
+    String node = entry.node();
     List<byte[]> encoded = entry.decryptFrame(tenant).map(AccessFrame::records).orElse(List.of());
     List<IndexedRecord> records = new ArrayList<>(encoded.size());
     for (int i = 0; i < encoded.size(); i++) {

@@ -146,9 +146,11 @@ final class IndexBatch {
       boolean isEmpty = summarized
           ? known.count() <= removedTotals.count() && newest <= lastRemoved
           : newest == removedTotals.newestPosition().sequence();
+      // A record that reached the log late may be older than those that are packed.
+      long removedUntil = summarized ? 0 : removedTotals.newestPosition().time();
       rows.add(isEmpty
           ? IndexDatabase.Row.deletion(key)
-          : new IndexDatabase.Row(key, known.without(removedTotals, removedTotals.newestPosition().time()).encode()));
+          : new IndexDatabase.Row(key, known.without(removedTotals, removedUntil).encode()));
     }
   }
 

@@ -206,9 +206,14 @@ public final class IndexReader {
     List<SecretUseSummary> indexed = index.usesOf(path, position -> summary.usesOf(path).stream()
         .map(SecretUseSummary::newestRecord).filter(record -> record.position().equals(position)).findFirst());
     Map<SecretUseSummary.Key, SecretUseSummary> uses = new LinkedHashMap<>();
-    Stream.concat(indexed.stream(), summary.usesOf(path).stream())
+    Stream.concat(indexed.stream().map(this::withoutExpiredTime), summary.usesOf(path).stream())
         .forEach(use -> uses.merge(use.key(), use, SecretUseSummary::plus));
     return List.copyOf(uses.values());
+  }
+
+  /** The index keeps the time of a first read after it is packed, and does not see it expire. */
+  private SecretUseSummary withoutExpiredTime(SecretUseSummary use) {
+    return use.newestRecord().isRead() ? use.without(0, summary.expiredUntil(use.newestRecord().tenant())) : use;
   }
 
   /** All nodes that records have ever named. */

@@ -37,6 +37,7 @@ public final class Summary {
   private final UnsealedState unsealedState;
   private final Map<Integer, RetentionState> retention = new HashMap<>();
   private final Map<Grant, Long> grantTimes = new HashMap<>();
+  private final Map<Integer, Long> expiryTimes = new HashMap<>();
   private long grantsRevision;
 
   private record Grant(int owner, String rule) {}
@@ -119,6 +120,14 @@ public final class Summary {
           .merge(new Grant(record.policyOwner(), record.access().policy()), record.position().time(), Math::max));
     }
     return grantTimes.getOrDefault(new Grant(owner, rule), 0L);
+  }
+
+  /** The time up to which a tenant's packed reads have expired; 0 if none have. */
+  long expiredUntil(int tenant) {
+    return expiryTimes.computeIfAbsent(tenant, _ -> {
+      long sequence = log.retention(tenant).summaryRemovedUpTo();
+      return sequence == 0 || !log.storage().enabled() ? 0 : log.latestTimeOf(sequence);
+    });
   }
 
   private List<SecretUseSummary> read(byte[] prefix) {

@@ -99,7 +99,7 @@ final class CompactionDecider {
 
   private static boolean isWritable(byte[] key, byte[] value) {
     return switch (SegmentKeys.table(key)) {
-      case SegmentKeys.DATA, SegmentKeys.INFO, SegmentKeys.BLOCK_TABLE, SegmentKeys.SUMMARY ->
+      case SegmentKeys.DATA, SegmentKeys.INFO, SegmentKeys.BLOCK_TABLE, SegmentKeys.LAST_PACKED, SegmentKeys.SUMMARY ->
         key.length >= 2 + 8 && key.length < ScrubRange.MAX_KEY;
       case SegmentKeys.UNSUMMARIZED -> key.length == 2 + 8 + 4;
       case SegmentKeys.OLDEST_EPOCH -> key.length == 2 + 4 && value.length == 4;

@@ -107,4 +107,9 @@ public record SegmentCatalog(Rows rows) {
     return row(SegmentKeys.oldestEpoch(tenant)).map(row -> ByteBuffer.wrap(row).getInt()).orElse(1) <= keyEpoch
         && state().enabled();
   }
+
+  /** The sequence up to which a tenant's records are gone although its retention head does not say so; usually 0. */
+  public long expiredBeforeRestore(int tenant) {
+    return row(SegmentKeys.expiredBeforeRestore(tenant)).map(row -> ByteBuffer.wrap(row).getLong()).orElse(0L);
+  }
 }

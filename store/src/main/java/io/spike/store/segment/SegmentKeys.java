@@ -1,6 +1,7 @@
 package io.spike.store.segment;
 
 import io.spike.store.entry.BlindedName;
+import io.spike.store.node.NodeErasure;
 import io.spike.store.proto.BlockInfo;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
@@ -16,10 +17,12 @@ public final class SegmentKeys {
   public static final byte TILE = 'h';
   public static final byte OLDEST_EPOCH = 'k';
   public static final byte INFO = 'm';
+  public static final byte LAST_PACKED = 'n';
   public static final byte UNSUMMARIZED = 'r';
   public static final byte SECTIONS = 's';
   public static final byte BLOCK_TABLE = 't';
   public static final byte SUMMARY = 'u';
+  public static final byte EXPIRED_BEFORE_RESTORE = 'x';
   private static final byte MARKER = (byte) 0xff;
 
   private SegmentKeys() {}
@@ -76,6 +79,16 @@ public final class SegmentKeys {
   /** Holds the oldest key epoch that the tenant's compacted data may use. */
   public static byte[] oldestEpoch(int tenant) {
     return key(OLDEST_EPOCH, 4).putInt(tenant).array();
+  }
+
+  /** Holds the {@link AccessRecordProgress} of a node's newest packed records, so that a gap after them is found. */
+  public static byte[] lastPacked(int tenant, String node) {
+    return key(LAST_PACKED, 4 + BlindedName.BYTES).putInt(tenant).put(NodeErasure.stream(node).bytes()).array();
+  }
+
+  /** Holds the u64 sequence up to which a tenant's records expired in a part of the log that a restore left out. */
+  public static byte[] expiredBeforeRestore(int tenant) {
+    return key(EXPIRED_BEFORE_RESTORE, 4).putInt(tenant).array();
   }
 
   /** The prefix of one kind of summary row, in all tenants. */

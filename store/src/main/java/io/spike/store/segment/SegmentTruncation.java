@@ -1,5 +1,6 @@
 package io.spike.store.segment;
 
+import io.spike.store.audit.RetentionState;
 import io.spike.store.audit.StorageSettings;
 import io.spike.store.entry.Subject;
 import io.spike.store.proto.BlockTable;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Copies the rows of compaction for a log that is cut off after an entry. The summary cannot be rolled back without
@@ -42,11 +44,27 @@ public record SegmentTruncation(SegmentCatalog source, long last, Set<Integer> t
       });
     }
     target.write(List.of(Change.put(Family.PAYLOADS, SegmentKeys.prefix(SegmentKeys.PROGRESS), progress.array())));
+    tenants.forEach(tenant -> markLaterExpiry(tenant, target));
     byte[] settings = RowKeys.head(0, Subject.LOG, StorageSettings.STREAM);
     if (state.packedUpTo() > 0 && target.get(Family.HEADS, settings) == null) {
       // Compaction was turned on later, but has packed these entries too.
       target
           .write(List.of(Change.put(Family.HEADS, settings, new StorageSettings(true, 0, state.archives()).encode())));
+    }
+  }
+
+  /** The restored log lacks the entry that removed these records, but its results must still be marked incomplete. */
+  private void markLaterExpiry(int tenant, Database target) {
+    byte[] key = RowKeys.head(tenant, Subject.AUDIT, RetentionState.STREAM);
+    RetentionState then = RetentionState.decodeOrEmpty(target.get(Family.HEADS, key));
+    RetentionState now = RetentionState.decodeOrEmpty(source.rows().get(Family.HEADS, key));
+    long upTo = Stream.of(RetentionState.RecordKind.values())
+        .filter(kind -> now.removedUpTo(kind) > then.removedUpTo(kind)
+            || now.summaryRemovedUpTo(kind) > then.summaryRemovedUpTo(kind))
+        .mapToLong(now::removedUpTo).reduce(source.expiredBeforeRestore(tenant), Math::max);
+    if (upTo > 0) {
+      write(target, Change.put(Family.PAYLOADS, SegmentKeys.expiredBeforeRestore(tenant),
+          ByteBuffer.allocate(8).putLong(Math.min(last, upTo)).array()));
     }
   }
 
@@ -61,7 +79,9 @@ public record SegmentTruncation(SegmentCatalog source, long last, Set<Integer> t
   private boolean isKept(byte[] key) {
     ByteBuffer fields = SegmentKeys.fields(key);
     return switch (SegmentKeys.table(key)) {
-      case SegmentKeys.PROGRESS, SegmentKeys.OLDEST_EPOCH -> false;
+      case SegmentKeys.PROGRESS, SegmentKeys.OLDEST_EPOCH, SegmentKeys.LAST_PACKED,
+          SegmentKeys.EXPIRED_BEFORE_RESTORE ->
+        false;
       case SegmentKeys.SUMMARY -> tenants.contains(SegmentKeys.tenantOfSummary(key));
       default -> fields.getLong() <= last && (!fields.hasRemaining() || tenants.contains(fields.getInt()));
     };

@@ -2,11 +2,16 @@ package io.spike.store.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.Backups;
+import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
+import io.spike.store.backup.BackupFile;
 import io.spike.store.index.AuditFilter;
+import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.log.EventLogReplay;
+import io.spike.store.log.LogCopy;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proto.CompactLog;
@@ -15,6 +20,8 @@ import io.spike.store.segment.SegmentKeys;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +208,7 @@ class CompactorTest {
     assertThat(c.reader().isUnavailable(c.acme)).isFalse();
     assertThat(c.whoRead()).isEqualTo(Map.of("ann", 1L));
     assertThat(c.reader().usesOf(CompactedStore.CREDS)).extracting(SecretUseSummary::count).containsExactly(1L, 1L);
+    c.compact();
     assertThat(c.store.log().storage().localBytes()).isZero();
   }
 
@@ -266,6 +275,86 @@ class CompactorTest {
     assertThat(c.store.metadata().find(0, "token/renewed")).isPresent();
     assertThat(c.store.metadata().find(0, "secret/db")).isPresent();
     assertThat(c.query(CompactedStore.filter(null, "", "token/renewed", ""), 9)).hasSize(2);
+  }
+
+  @Test
+  void longLogIsPackedInSeveralSegments() throws Exception {
+    // Far enough that the second byte of a tile's sequence is no valid level of the tree.
+    for (int batch = 0; batch < 17; batch++) {
+      c.fixture.apply(Stream
+          .generate(() -> c.store.accessRecords().buildBatchProposal("nexus-1", List.of(c.readIn(c.acme, "ann", 0))))
+          .limit(1000).toArray(byte[][]::new));
+    }
+    c.compact();
+    assertThat(c.store.log().storage().packedUpTo()).isGreaterThan(17_000);
+    assertThat(c.whoRead()).isEqualTo(Map.of("ann", 17_000L));
+  }
+
+  @Test
+  void sealedTenantDoesNotCostOthersTheirNewRecords() throws Exception {
+    c.configure(5000, false);
+    IntStream.range(0, 50).forEach(_ -> c.read("ann"));
+    c.setSealed(true);
+    c.compact();
+    c.flush(c.readIn(c.globex, "bob", 0));
+    c.compact();
+    assertThat(c.store.log().storage().isOverLimit()).isTrue();
+    assertThat(c.recordedReaders(c.globex)).contains("bob");
+  }
+
+  @Test
+  void gapAfterTrimmedRecordsIsKept() throws Exception {
+    c.configure(1, false);
+    c.read("ann");
+    c.compact();
+    c.fixture.accept(c.store.accessRecords().buildProposal(c.acme, CompactedStore.NODE, "nexus-1", 1, 5,
+        c.readIn(c.acme, "ann", 0).records()));
+    c.compact();
+    List<String> gaps = new ArrayList<>();
+    c.reader().forEachGap(0, gap -> gaps.add(gap.access().path()));
+    assertThat(gaps).containsExactly("answers 2 to 4 of nexus-1");
+  }
+
+  @Test
+  void lateRecordKeepsItsTimeWhenNewerOneIsPacked() throws Exception {
+    c.read("ann");
+    c.checkpoint();
+    long early = c.fixture.clock - Duration.ofHours(1).toNanos();
+    c.flush(c.readIn(c.acme, "ann", Duration.ofHours(1).toNanos()));
+    c.reader();
+    c.compactor.packAll();
+    assertThat(c.reader().usesOf(CompactedStore.CREDS)).extracting(SecretUseSummary::firstTime).containsExactly(early);
+    assertThat(c.whoRead()).isEqualTo(Map.of("ann", 2L));
+  }
+
+  @Test
+  void indexResumesFromPackedPosition() throws Exception {
+    c.read("ann");
+    for (int start = 0; start < 2; start++) {
+      try (AuditIndex index = c.store.auditIndex(directory.resolve("restarted"))) {
+        index.apply(c.store.log().readEntries(index.position() + 1, c.store.state().sequence(), 100));
+        assertThat(index.rebuildCount()).isZero();
+      }
+      c.compact();
+    }
+  }
+
+  @Test
+  void restoreToBeforeExpiryRemembersIt() throws Exception {
+    c.write(c.acme, "acme", new AuditEvent.RetentionChanged(1, 1));
+    long read = c.read("ann");
+    c.compact();
+    c.advance(Duration.ofDays(2));
+    c.read("bob");
+    c.compact();
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (LogCopy copy = LogCopy.asOf(c.store.log(), read, directory.resolve("past"));
+        EventStore restored = EventStore.open(directory.resolve("restored"))) {
+      BackupFile.write(copy, Optional.empty(), file);
+      Backups.restore(restored.replica(), new ByteArrayInputStream(file.toByteArray()));
+      assertThat(restored.log().segments().expiredBeforeRestore(c.acme)).isEqualTo(read);
+      assertThat(restored.log().segments().expiredBeforeRestore(c.globex)).isZero();
+    }
   }
 
   private void rotate() {
