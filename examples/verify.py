@@ -5,7 +5,7 @@ Usage: verify.py KEY|@FILE [--witness KEY|@FILE] [--removed] BUNDLE...
 
   KEY        the log's public key, from `spike audit key`
   --witness  also require a cosignature by this witness key
-  --removed  accept entries whose records the log provably removed
+  --removed  accept records and entries that the log provably removed
 
 Prints one line per file. Exit codes: 0 all proofs are valid, 1 missing key or file, 8 a proof is invalid, 9 a query result
 cannot be fully recomputed. Needs Python 3.8 or newer and only the standard library.
@@ -18,7 +18,8 @@ KINDS = {1: "Initialized", 2: "ShardsDistributed", 3: "FeatureLevelRaised", 4: "
          25: "TenantPayloadsErased", 26: "TenantErasureCertified", 27: "TenantKeysMoved",
          32: "SecretWritten", 33: "SecretDeleted", 34: "SecretUndeleted", 35: "SecretDestroyed",
          36: "SecretImported", 37: "SecretPruned", 38: "SecretDestroyed", 39: "NoteWritten", 48: "PolicyWritten", 49: "PolicyDeleted", 64: "AccessDenied",
-         65: "AccessDenied", 66: "AccessRecorded", 76: "RetentionChanged", 77: "RecordsRemoved", 80: "Checkpointed", 81: "StateRootRecorded", 96: "NodeErased",
+         65: "AccessDenied", 66: "AccessRecorded", 67: "AccessBatch", 76: "RetentionChanged", 77: "RecordsRemoved", 78: "RetentionChanged",
+         79: "StorageConfigured", 80: "Checkpointed", 81: "StateRootRecorded", 82: "LogCompacted", 96: "NodeErased",
          112: "ScopeLimited", 113: "ScopeCounted", 128: "IssuerWritten", 129: "IssuerDeleted"}
 BUNDLE = {"format", "logKey", "checkpoint", "sequence", "entry", "inclusion", "parts", "record"}
 SPAN = {"format", "logKey", "checkpoint", "first", "beside", "entries"}
@@ -213,7 +214,7 @@ def verify(data, key):
     """Verify a file. Return a summary and whether the result is incomplete."""
     name, key_hash, public = key
     bundle = json.loads(data.decode("utf-8"), object_pairs_hook=once)
-    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-span/1", "spike-audit-span/2"):
+    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-span/1", "spike-audit-span/2", "spike-audit-span/3"):
         return verify_span(bundle, key), False
     if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-findings/1", "spike-audit-findings/2"):
         return verify_findings(bundle, key)
@@ -247,22 +248,46 @@ def tree_root(leaves, begin, end, beside):
     cut = bisect.bisect_left(leaves, (middle,))
     return sha256(b"\1", tree_root(leaves[:cut], begin, middle, beside), tree_root(leaves[cut:], middle, end, beside))
 
-def answers(stored, one):
-    """Return an AccessRecorded entry's records as (actor, operation, path, policy). Fail if any is missing."""
-    facts = facts_of(stored)
-    first, last, seed, found, leaves = *struct.unpack_from(">QQ", facts, 8), unbase64(one["seed"]), [], []
-    for number, text in enumerate(one["answers"], first):
-        record = unbase64(text)
+Section = collections.namedtuple("Section", "index tenant start first last missing root node seed records")
+
+def sections_of(one, data):
+    """Return the disclosed sections of an AccessBatch, or an AccessRecorded as one section."""
+    (tenant, _, kind), facts = struct.unpack_from(">IBH", data, 28), facts_of(data)
+    if kind == 66:
+        return [Section(0, tenant, *struct.unpack_from(">QQQ", facts), None, facts[24:56], facts[58:], one["seed"], one["answers"])]
+    return [Section(each["index"], *struct.unpack(">IQQQQ32s", unbase64(each["section"])), facts[34:], each["seed"], each["records"])
+            for each in (one["batch"]["sections"] if kind == 67 else [])]
+
+def verify_batch(one, data, tenant):
+    """Verify that an AccessBatch discloses exactly the tenant's section, or all sections if tenant is None."""
+    batch = one["batch"]
+    need(set(batch) == {"size", "beside", "sections"} and all(set(each) == {"index", "section", "seed", "records"} for each in batch["sections"]),
+         "a batch has other fields")
+    leaves = [(each["index"], sha256(b"\0", unbase64(each["section"]))) for each in batch["sections"]]
+    bounds, beside = [-1] + [index for index, _ in leaves] + [batch["size"], 1025], [unbase64(each) for each in batch["beside"]]
+    need(leaves and all(map(whole, bounds)) and all(a < b for a, b in zip(bounds, bounds[1:]))
+         and tree_root(leaves, 0, batch["size"], beside) == facts_of(data)[:32] and not beside, "a section is missing, or was changed")
+    need(len(leaves) == batch["size"] if tenant is None else [each.tenant for each in sections_of(one, data)] == [tenant],
+         "a batch does not disclose the sections that the proof claims to cover")
+
+def verify_records(section):
+    """Fail if any access record of a section is missing, changed or malformed."""
+    seed, leaves = unbase64(section.seed), []
+    for number, record in enumerate(map(unbase64, section.records), section.first):
         salt = sha256(b"spike/v1/record", seed, struct.pack(">Q", number))
         leaves.append(sha256(b"\0", sha256(b"\2\2", salt, struct.pack(">I", len(record)), record)))
-        found.append(descriptor(record)[:4])
-    need(len(leaves) == last - first + 1 and tree_root(list(enumerate(leaves)), 0, len(leaves), []) == facts[24:56], "an answer is missing, or was changed")
-    return found
+        descriptor(record)
+    need(len(leaves) == section.last - section.first + 1 and tree_root(list(enumerate(leaves)), 0, len(leaves), []) == section.root,
+         "an answer is missing, or was changed")
+
+def has_batches(proof):
+    return any("batch" in one for one in proof["entries"])
 
 class Told:
     """Collects the records of verified log entries, in order."""
 
-    def __init__(self, texts):
+    def __init__(self, texts, tenant):
+        self.tenant = tenant
         self.texts, self.answers, self.missing, self.closed, self.known = texts, 0, 0, 0, {}
         self.erased, self.removed, self.lacking = set(), {}, {}
 
@@ -276,25 +301,29 @@ class Told:
             self.removed[place] = max(self.removed.get(place, 0), int.from_bytes(facts[-8:], "big"))
 
     def add(self, one, data):
-        need(set(one) == {"entry", "parts", "seed", "answers"}, "an entry has other fields")
         sequence, record, commitments = entry(data)
+        batch = {"batch"} if record["kind"] == "AccessBatch" else set()
+        need(set(one) == {"entry", "parts", "seed", "answers"} | batch, "an entry has other fields")
         told, policy = record["kind"] == "AccessRecorded", self.texts and record["kind"] == "PolicyWritten"
         opened(one["parts"], commitments, policy)
         need(told or not one["answers"], "an entry that tells of no answers has some")
-        self.answers += len(answers(data, one)) if one["answers"] else 0
-        no_parts, no_answers = 1 in commitments and not one["parts"] or policy and len(one["parts"]) < 2, told and not one["answers"]
-        self.closed += no_parts or no_answers
+        if batch:
+            verify_batch(one, data, self.tenant)
+        sections = sections_of(one, data)
+        no_parts = 1 in commitments and not one["parts"] or policy and len(one["parts"]) < 2
+        self.closed += no_parts or not all(section.records for section in sections)
         self.proven(data)
         if no_parts:
             self.lacking[record["tenant"], 2 if record["kind"] == "AccessDenied" else 0] = sequence
-        if no_answers:
-            self.lacking[record["tenant"], 1] = sequence
-        if told:
-            facts = facts_of(data)
-            (start, begin, end), node = struct.unpack_from(">QQQ", facts), (record["tenant"], facts[58:])
-            before = self.known.get(node, (start, begin - 1 if any(data[20:28]) else 0))
-            self.missing += begin - 1 - (before[1] if before[0] == start else 0)
-            self.known[node] = start, end
+        for section in sections:
+            if section.records:
+                verify_records(section)
+            else:
+                self.lacking[section.tenant, 1] = sequence
+            self.answers += len(section.records)
+            start, last = self.known.get((section.tenant, section.node), (section.start, section.first - 1 if any(data[20:28]) else 0))
+            self.missing += section.missing if batch else section.first - 1 - (last if start == section.start else 0)
+            self.known[section.tenant, section.node] = section.start, section.last
 
     def end(self):
         for place, sequence in self.lacking.items():
@@ -305,15 +334,17 @@ class Told:
 
 def verify_span(span, key):
     name, key_hash, public = key
-    form = "spike-audit-span/2" if span.get("support") else "spike-audit-span/1"
-    need(set(span) - {"support"} == SPAN and span["format"] == form and span["logKey"] == name + "+" + key_hash.hex(), "the span is not one of this log")
+    tenant = span.get("tenant", 0)
+    need(whole(tenant) and (not tenant or has_batches(span)), "the span names a tenant but has no batches")
+    form = "spike-audit-span/3" if has_batches(span) else "spike-audit-span/2" if span.get("support") else "spike-audit-span/1"
+    need(set(span) - {"support", "tenant"} == SPAN and span["format"] == form and span["logKey"] == name + "+" + key_hash.hex(), "the span is not one of this log")
     root, size = checkpoint(span["checkpoint"], key)
     first, stored = span["first"], [unbase64(one["entry"]) for one in span["entries"]]
     need(whole(first) and first >= 1 and stored and first + len(stored) - 1 <= size, "the checkpoint does not cover the span")
     beside = [unbase64(each) for each in span["beside"]]
     leaves = [(index, sha256(b"\0", each)) for index, each in enumerate(stored, first - 1)]
     need(tree_root(leaves, 0, size, beside) == root and not beside, "an entry is missing, or was changed")
-    told = Told(False)
+    told = Told(False, tenant or None)
     for one in span.get("support", []):
         need(set(one) == {"entry", "inclusion", "parts"}, "a supporting entry has other fields")
         data, path = unbase64(one["entry"]), [unbase64(sibling) for sibling in one["inclusion"]]
@@ -324,7 +355,8 @@ def verify_span(span, key):
     for sequence, (one, data) in enumerate(zip(span["entries"], stored), first):
         need(entry(data)[0] == sequence, "an entry is of another sequence")
         told.add(one, data)
-    return "entries %d to %d of %s, all of them, with %s" % (first, first + len(stored) - 1, name, told.end())
+    scope = "; covers only the records of tenant %d" % tenant if tenant else ""
+    return "entries %d to %d of %s, all of them, with %s%s" % (first, first + len(stored) - 1, name, told.end(), scope)
 
 # ---- findings
 
@@ -332,7 +364,7 @@ OPERATIONS = {1: "bootstrap verify", 4: "operator seal", 5: "operator unseal", 6
               12: "backup restore", 16: "tenant create", 17: "operator rotate", 18: "cipher key import", 19: "payloads encrypted anew",
               21: "operator rotate", 22: "tenant update", 23: "tenant erase", 32: "secret put", 33: "secret delete", 34: "secret undelete",
               35: "secret destroy", 36: "secret import", 38: "secret destroy", 48: "policy put", 49: "policy delete", 76: "tenant update",
-              112: "tenant part update", 128: "issuer put", 129: "issuer delete"}
+              78: "tenant update", 112: "tenant part update", 128: "issuer put", 129: "issuer delete"}
 SETTINGS = {1: ("resume", "suspend"), 2: ("unseal", "seal"), 3: ("open", "close"), 8: ("break-glass", "break-glass")}
 FLAG = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) "
 FLAGS = {False: re.compile(FLAG + r"(?:'((?:[^']|'\\'')*)'|([0-9T:.Z-]+))(?: |\Z)"),
@@ -358,19 +390,19 @@ def records_of(one):
     data = unbase64(one["entry"])
     (sequence, _, commitments), facts = entry(data), facts_of(data)
     tenant, subject, kind = struct.unpack_from(">IBH", data, 28)
-    target = lambda operation, path: tenant_of(path) if tenant == 0 and operation.startswith("secret ") else ""
-    if kind == 66:
-        for ordinal, answer in enumerate(map(unbase64, one["answers"])):
+    target = lambda tenant, operation, path: tenant_of(path) if tenant == 0 and operation.startswith("secret ") else ""
+    for section in sections_of(one, data):
+        for ordinal, answer in enumerate(map(unbase64, section.records), section.index * 32768):
             if answer:
                 (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
                 time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
-                yield Record((sequence, ordinal), tenant, target(operation, path), actor, operation, path, False, policy,
-                             fields.get(8, b"").decode(), facts[58:].decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode())
-    elif one["parts"] and subject not in (7, 8):
+                yield Record((sequence, ordinal), section.tenant, target(section.tenant, operation, path), actor, operation, path, False, policy,
+                             fields.get(8, b"").decode(), section.node.decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode())
+    if one["parts"] and kind not in (66, 67) and subject not in (7, 8):
         actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
         presenter, login = (descriptor_field(one["parts"], field) for field in (7, 8))
         if kind in (64, 65):
-            yield Record((sequence, 0), tenant, target(operation, path), actor, operation, path, True, policy, "denied",
+            yield Record((sequence, 0), tenant, target(tenant, operation, path), actor, operation, path, True, policy, "denied",
                          facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter, login)
             return
         operation, inner = operation_of(kind, facts, path), subject in (3, 5)
@@ -444,6 +476,8 @@ def verify_findings(findings, key):
     need(len(listed) == len(findings["found"]), "a record is said to be found twice")
     records = [record for one in span["entries"] for record in records_of(one)]
     names, undecided = tenant_names(span, records), []
+    need(not span.get("tenant") or tenant_names(span, []).get(span["tenant"]) == query["tenant"],
+         "the span covers only one tenant, but the query is not limited to it")
     unproven = query.names() - set(names.values()) | {"?"}
     for record in records:
         matches = [query.selects(record, name) for name in ([names[record.tenant]] if record.tenant in names else unproven)]
@@ -462,19 +496,22 @@ def verify_findings(findings, key):
 def verify_history(pages, key):
     """Verify a tenant's history, streaming one page per line. Return a summary and the signed tree head."""
     name, key_hash, public = key
-    told, next_one, count, head = Told(True), 1, 0, None
+    next_one, count, all_removed, head = 1, 0, 0, None
     for line in pages:
         page = json.loads(line.decode("utf-8"), object_pairs_hook=once)
-        need(set(page) == HISTORY and page["format"] == "spike-audit-history/1" and page["logKey"] == name + "+" + key_hash.hex(), "the history is not one of this log")
+        removed = page.get("removed", 0)
+        form = "spike-audit-history/2" if removed or has_batches(page) else "spike-audit-history/1"
+        need(set(page) - {"removed"} == HISTORY and page["format"] == form and page["logKey"] == name + "+" + key_hash.hex(), "the history is not one of this log")
         if head is None:
             head, tenant, (root, size) = page["checkpoint"], page["tenant"], checkpoint(page["checkpoint"], key)
+            told = Told(True, tenant)
         first, last = page["first"], page["last"]
-        need(page["checkpoint"] == head and page["tenant"] == tenant and all(map(whole, (tenant, first, last))) and first == next_one and first <= last <= size,
+        need(page["checkpoint"] == head and page["tenant"] == tenant and all(map(whole, (tenant, first, last, removed))) and first == next_one and first <= last <= size,
              "a page is missing, or is not of this history")
         stored = [unbase64(one["entry"]) for one in page["entries"]]
         places = [entry(data)[0] for data in stored]
         need(all(a < b for a, b in zip([first - 1] + places, places + [last + 1])), "an entry is not where it belongs")
-        signed = b"spike/v1/history" + root + struct.pack(">IQQ%dQ" % len(places), tenant, first, last, *places)
+        signed = b"spike/v1/history" + root + struct.pack(">IQQ%dQ" % len(places), tenant, first, last, *places) + (struct.pack(">QQ", 0, removed) if removed else b"")
         signature = unbase64(page["signature"])
         need(len(signature) == 64 and ed25519(public, signed, signature), "an entry is missing, or is not the tenant's")
         beside = [unbase64(each) for each in page["beside"]]
@@ -482,9 +519,11 @@ def verify_history(pages, key):
         need(tree_root(leaves, 0, size, beside) == root and not beside, "an entry was changed")
         for one, data in zip(page["entries"], stored):
             told.add(one, data)
-        next_one, count = last + 1, count + len(stored)
+        next_one, count, all_removed = last + 1, count + len(stored), all_removed + removed
     need(head and next_one == size + 1, "the history ends before its signed head does")
-    return "all %d entries of tenant %d of %s up to %d, with %s" % (count, tenant, name, size, told.end()), head
+    removal = "%d log entries were removed, which may have held reads and denials of this tenant" % all_removed
+    need(not all_removed or "--removed" in sys.argv, removal + "; use --removed to accept this")
+    return "all %d entries of tenant %d of %s up to %d, with %s%s" % (count, tenant, name, size, told.end(), "; " + removal if all_removed else ""), head
 
 def main(arguments):
     arguments = [each for each in arguments if each != "--removed"]
@@ -500,7 +539,7 @@ def main(arguments):
     for name in arguments[1:]:
         try:
             with open(name, "rb") as file:
-                if b"spike-audit-history/1" in file.peek(100)[:100]:
+                if b"spike-audit-history/" in file.peek(100)[:100]:
                     (proven, head), incomplete = verify_history(file, key), False
                 else:
                     data = file.read()

@@ -47,7 +47,7 @@ export const api = {
   /** A proof of an entry, as the text of a file. Only a span discloses access records. */
   async prove(sequence: number): Promise<string> {
     const bundle = await send("/v1/audit/prove", JSON.stringify({ sequence }));
-    if (JSON.parse(bundle).record.kind !== "AccessRecorded") return bundle;
+    if (!["AccessRecorded", "AccessBatch"].includes(JSON.parse(bundle).record.kind)) return bundle;
     return send("/v1/audit/span", JSON.stringify({ first: sequence, last: sequence, support: true }));
   },
 

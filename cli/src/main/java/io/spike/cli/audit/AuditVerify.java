@@ -3,8 +3,6 @@ package io.spike.cli.audit;
 import io.spike.api.AuditBundle.AuditRecord;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditFindings.Found;
-import io.spike.api.AuditHistory;
-import io.spike.api.AuditSpan;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
 import io.spike.cli.line.Command;
@@ -35,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class AuditVerify implements Verb {
 
   private static final String ACCEPT_REMOVED = "--removed";
+  /** Format names without their version, which the verifiers check. */
+  private static final String ANY_HISTORY = "spike-audit-history/";
+  private static final String ANY_SPAN = "spike-audit-span/";
 
   @Override
   public Command command() {
@@ -43,7 +44,7 @@ public final class AuditVerify implements Verb {
         "Works offline with only the log's public key, and prints the verified contents.",
         "Exits with 8 if the proof is invalid or the given witness has not signed it." + "\n\nExample:"
             + "\n  spike audit verify entry.json --log-key @log.key")
-        .with(Flag.toggle("accept entries whose records were provably removed by retention or tenant erasure",
+        .with(Flag.toggle("accept records that were provably removed by retention, the size limit or tenant erasure",
             ACCEPT_REMOVED))));
   }
 
@@ -54,12 +55,12 @@ public final class AuditVerify implements Verb {
     Witness witness = ProofFiles.witness(parsed);
     PrintStream out = console.out();
     try {
-      if (ProofFiles.fileHasFormat(AuditHistory.FORMAT, file)) {
+      if (ProofFiles.fileHasFormat(ANY_HISTORY, file)) {
         verifyHistory(file, key, witness, parsed, out);
         return ExitCode.OK;
       }
       byte[] proof = ProofFiles.read(file);
-      if (ProofFiles.hasFormat(AuditHistory.FORMAT, proof))
+      if (ProofFiles.hasFormat(ANY_HISTORY, proof))
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
       boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, proof);
@@ -79,8 +80,7 @@ public final class AuditVerify implements Verb {
           // Older versions could not put the names of tenants into the file.
           return isLegacyFormat ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
-      } else if (ProofFiles.hasFormat(AuditSpan.FORMAT, proof)
-          || ProofFiles.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, proof)) {
+      } else if (ProofFiles.hasFormat(ANY_SPAN, proof)) {
         SpanVerifier.Proven span = SpanVerifier.verify(proof, key);
         requireNoRemovals("span", span.closed(), parsed);
         String cosignature = verifyCosignature(witness, span.head());
@@ -122,12 +122,18 @@ public final class AuditVerify implements Verb {
       throws CommandException, UnprovenException {
     HistoryVerifier.Proven proven = verifyHistory(file, key, _ -> {});
     requireNoRemovals("history", proven.closed(), parsed);
+    if (proven.removed() > 0 && !parsed.has(ACCEPT_REMOVED))
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: retention or the size limit removed "
+          + proven.removed() + " log entries, which may have held reads and denials of this tenant. Use "
+          + ACCEPT_REMOVED + " to accept this.");
     String cosignature = verifyCosignature(witness, proven.head());
     printLine(out, "Log", proven.log());
     printLine(out, "Tenant",
         "number " + proven.tenant() + ", all " + proven.entries() + " entries, under a signed checkpoint of "
             + proven.size() + " entries");
     printRemoved(out, proven.closed());
+    if (proven.removed() > 0)
+      printLine(out, "Removed", proven.removed() + " other log entries, which may have held its reads and denials");
     verifyHistory(file, key, each -> print(out, each, _ -> ""));
     printLine(out, "Witness", cosignature);
   }
@@ -142,6 +148,8 @@ public final class AuditVerify implements Verb {
     printLine(out, "Log", span.log());
     printLine(out, "Entries",
         span.first() + " to " + span.last() + ", complete, under a signed checkpoint of " + span.size() + " entries");
+    if (span.tenant() != 0)
+      printLine(out, "Tenant", "number " + span.tenant() + " only; the proof does not cover other tenants' records");
     printRemoved(out, span.closed());
     span.records().forEach(each -> print(out, each, marks));
   }

@@ -17,6 +17,7 @@ import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an audit query's results to a file, with a Merkle proof of the whole log range that the query covers (a span),
@@ -57,7 +58,7 @@ final class QueryProofWriter {
     if (last > page.last()) {
       // The range now includes entries that arrived during the search, whose records the search missed.
       records.clear();
-      audit.query(endingAt(query, last), records::add);
+      audit.query(narrow(query, query.tenant(), last), records::add);
     }
     long begin = first;
     long end = last;
@@ -66,7 +67,7 @@ final class QueryProofWriter {
     List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
     byte[] proofJson = AuditCodecs.FINDINGS
-        .encode(new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(query, end), found, span));
+        .encode(new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(limitToTenant(query, span), end), found, span));
     int undecidedCount = verifyProof(proofJson, client, query).undecided().size();
     ProofFiles.write(file, proofJson, console);
     if (undecidedCount > 0)
@@ -79,8 +80,17 @@ final class QueryProofWriter {
     return records;
   }
 
-  private static AuditQuery endingAt(AuditQuery query, long last) {
-    return new AuditQuery(query.tenant(), query.actor(), query.path(), query.prefix(), query.operation(),
+  /** The server confines the queries of a tenant's pilot or auditor implicitly; a proof must state it. */
+  private static AuditQuery limitToTenant(AuditQuery query, AuditSpan span) throws CommandException {
+    try {
+      return FindingsVerifier.findOnlyTenant(span).map(tenant -> narrow(query, tenant, query.to())).orElse(query);
+    } catch (UnprovenException e) {
+      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: " + e.getMessage() + ".");
+    }
+  }
+
+  private static AuditQuery narrow(AuditQuery query, @Nullable String tenant, long last) {
+    return new AuditQuery(tenant, query.actor(), query.path(), query.prefix(), query.operation(),
         query.outcome(), query.policy(), query.request(), query.node(), query.since(), query.until(), query.from(),
         last, "", 0, "", query.login());
   }

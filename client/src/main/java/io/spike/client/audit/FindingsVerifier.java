@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -64,6 +65,11 @@ public final class FindingsVerifier {
     ProvenQuery query = ProvenQuery.parse(decoded.query(), isLegacyFormat);
     List<AuditSpan.Entry> entries = decoded.span().entries();
     query.requireCoveredBy(StoredEntry.read(entries.getFirst().entry()), StoredEntry.read(entries.getLast().entry()));
+    Optional<String> onlyTenant = findOnlyTenant(decoded.span());
+    if (span.tenant() != 0 && onlyTenant.filter(query::isLimitedTo).isEmpty()) {
+      throw new UnprovenException(
+          "the proof has only the records of tenant number " + span.tenant() + ", but the query is not limited to it");
+    }
     Set<Found> listed = new HashSet<>();
     for (Found found : decoded.found()) {
       if (!listed.add(found)) {
@@ -71,6 +77,11 @@ public final class FindingsVerifier {
       }
     }
     return new Proven(decoded.query(), Set.copyOf(listed), span, checkListedRecords(query, decoded.span(), listed));
+  }
+
+  /** The name of the tenant that a span is limited to, which a query over it must select. Does not verify the span. */
+  public static Optional<String> findOnlyTenant(AuditSpan span) throws UnprovenException {
+    return span.tenant() == 0 ? Optional.empty() : Optional.ofNullable(tenantNames(span, List.of()).get(span.tenant()));
   }
 
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */

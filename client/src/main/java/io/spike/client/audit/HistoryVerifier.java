@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -45,8 +46,15 @@ public final class HistoryVerifier {
    * @param tenant the tenant's number in the log
    * @param entries the number of the tenant's entries
    * @param closed the number of entries whose content the log has removed
+   * @param removed the number of entries that compaction has removed, any of which may have been the tenant's
    */
-  public record Proven(String log, String head, long size, long tenant, long entries, long closed) {}
+  public record Proven(String log, String head, long size, long tenant, long entries, long closed, long removed) {
+
+    /** Creates a result without removed entries. */
+    public Proven(String log, String head, long size, long tenant, long entries, long closed) {
+      this(log, head, size, tenant, entries, closed, 0);
+    }
+  }
 
   /**
    * Verifies a history and returns what it proves.
@@ -58,19 +66,20 @@ public final class HistoryVerifier {
   public static Proven verify(InputStream history, VerifierKey key, Consumer<Numbered> each)
       throws IOException, UnprovenException {
     AuditHistory firstPage = readPage(history).orElseThrow(() -> new UnprovenException("the history is empty"));
-    if (!firstPage.format().equals(AuditHistory.FORMAT) || !firstPage.logKey().equals(key.id())) {
+    if (!hasExpectedFormat(firstPage) || !firstPage.logKey().equals(key.id())) {
       throw new UnprovenException("the history does not belong to log " + key.name());
     }
     if (firstPage.tenant() < 0 || firstPage.tenant() > MAX_TENANT_NUMBER) {
       throw new UnprovenException("the history has an invalid tenant number: " + firstPage.tenant());
     }
     TreeHead head = TreeHead.of(firstPage.checkpoint(), key);
-    EntryContentVerifier contentVerifier = new EntryContentVerifier(true);
+    EntryContentVerifier contentVerifier = new EntryContentVerifier(true, OptionalLong.of(firstPage.tenant()));
     long nextSequence = 1;
     long entries = 0;
+long removed = 0;
     for (Optional<AuditHistory> read = Optional.of(firstPage); read.isPresent(); read = readPage(history)) {
       AuditHistory page = read.get();
-      if (!page.format().equals(firstPage.format()) || !page.logKey().equals(firstPage.logKey())
+      if (!hasExpectedFormat(page) || !page.logKey().equals(firstPage.logKey())
           || !page.checkpoint().equals(firstPage.checkpoint()) || page.tenant() != firstPage.tenant()
           || page.first() != nextSequence || page.last() < nextSequence || page.last() > head.size()) {
         throw new UnprovenException("a page of the history is missing or belongs to another history");
@@ -78,20 +87,25 @@ public final class HistoryVerifier {
       verify(page, head, key, contentVerifier);
       contentVerifier.drainRecords().forEach(each);
       entries += page.entries().size();
+removed += page.removed();
       nextSequence = page.last() + 1;
     }
     if (nextSequence <= head.size()) {
       throw new UnprovenException("the history is truncated: it ends before its checkpoint");
     }
     return new Proven(key.name(), firstPage.checkpoint(), head.size(), firstPage.tenant(), entries,
-        contentVerifier.verifiedRemovedCount());
+        contentVerifier.verifiedRemovedCount(), removed);
+  }
+
+  private static boolean hasExpectedFormat(AuditHistory page) {
+    return page.format().equals(AuditHistory.formatFor(page.entries(), page.removed()));
   }
 
   private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryContentVerifier contentVerifier)
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
     ByteBuffer signedBytes = ByteBuffer
-        .allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
+        .allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * ((page.removed() == 0 ? 2 : 4) + page.entries().size()))
         .put(SIGNATURE_LABEL).put(head.root()).putInt((int) page.tenant()).putLong(page.first()).putLong(page.last());
     List<StoredEntry> all = new ArrayList<>();
     long previousSequence = page.first() - 1;
@@ -104,6 +118,9 @@ public final class HistoryVerifier {
       leaves.put(previousSequence - 1, Sha256.of(new byte[]{0}, entry.entry()));
       signedBytes.putLong(previousSequence);
       all.add(stored);
+    }
+    if (page.removed() != 0) {
+      signedBytes.putLong(0).putLong(page.removed());
     }
     // beside() holds the hashes of the subtrees that contain none of these entries.
     Deque<byte[]> siblings = new ArrayDeque<>(page.beside());

@@ -119,6 +119,10 @@ public final class ProvenQuery {
     }
   }
 
+  boolean isLimitedTo(String tenant) {
+    return tenant.equals(flags.get("tenant"));
+  }
+
   /** The tenant names that the query mentions. If the proof lacks a tenant's name, only these can change the result. */
   Set<String> tenantNames() {
     Set<String> names = new HashSet<>(List.of(flag("tenant"), SpanRecord.tenantOf(flag("path")),

@@ -41,8 +41,8 @@ final class RemovalTracker {
     }
   }
 
-  void markMissing(StoredEntry entry, int contentKind) {
-    lastMissingSequence.merge(new RecordKey(entry.tenant(), contentKind), entry.sequence(), Math::max);
+  void markMissing(long tenant, long sequence, int contentKind) {
+    lastMissingSequence.merge(new RecordKey(tenant, contentKind), sequence, Math::max);
   }
 
   /** Throws unless proven entries account for all missing content. */

@@ -1,7 +1,5 @@
 package io.spike.client.audit;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
 import java.nio.ByteBuffer;
@@ -48,8 +46,13 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
   /** The records of one entry. */
   static List<SpanRecord> of(AuditSpan.Entry entry) throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry.entry());
-    if (stored.kind() == EntryContentVerifier.ACCESS_RECORDED) {
-      return accessRecords(entry, stored);
+    List<AccessSection> sections = AccessSection.of(entry, stored);
+    if (!sections.isEmpty()) {
+      List<SpanRecord> records = new ArrayList<>();
+      for (AccessSection section : sections) {
+        records.addAll(accessRecords(section, stored.sequence()));
+      }
+      return records;
     }
     Descriptor descriptor = BundleVerifier.verifiedDescriptor(entry.parts(), stored);
     if (descriptor == null || stored.subject() == LOG_SUBJECT || stored.subject() == NODE_SUBJECT) {
@@ -58,18 +61,17 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     return List.of(isDenial(stored) ? fromDenial(stored, descriptor) : fromChange(stored, descriptor));
   }
 
-  private static List<SpanRecord> accessRecords(AuditSpan.Entry entry, StoredEntry stored) throws UnprovenException {
-    String node = readNodeName(stored.eventData().position(3 * 8 + 32));
+  private static List<SpanRecord> accessRecords(AccessSection section, long sequence) throws UnprovenException {
     List<SpanRecord> records = new ArrayList<>();
-    for (int i = 0; i < entry.answers().size(); i++) {
-      if (entry.answers().get(i).length > 0) {
-        ProtobufFields fields = ProtobufFields.read(entry.answers().get(i));
+    for (int i = 0; i < section.records().size(); i++) {
+      if (section.records().get(i).length > 0) {
+        ProtobufFields fields = ProtobufFields.read(section.records().get(i));
         long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
-        records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
-            targetTenantOf(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3),
+        records.add(new SpanRecord(new Found(sequence, section.ordinal(i)), section.tenant(),
+            targetTenantOf(section.tenant(), fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3),
             false,
             fields.text(4),
-            fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
+            fields.text(8), section.node(), fields.text(6).isEmpty() ? null : fields.text(6),
             lastRequestTime == 0 ? fields.numbers().getOrDefault(7L, 0L) : lastRequestTime, fields.text(12),
             fields.text(13)));
       }
@@ -81,9 +83,9 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     ByteBuffer eventData = stored.eventData().position(4 + 8);
     long lastRequestTime = eventData.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        targetTenantOf(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
+        targetTenantOf(stored.tenant(), descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
-        "denied", stored.kind() == DENIED ? "" : readNodeName(eventData),
+        "denied", stored.kind() == DENIED ? "" : stored.nodeNameAt(eventData.position()),
         descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime,
         descriptor.presenter(), descriptor.login());
   }
@@ -103,14 +105,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         descriptor.presenter(), descriptor.login());
   }
 
-  private static String targetTenantOf(StoredEntry stored, String operation, String path) {
-    return stored.tenant() == 0 && operation.startsWith("secret ") ? tenantOf(path) : "";
-  }
-
-  private static String readNodeName(ByteBuffer eventData) {
-    byte[] name = new byte[eventData.getShort()];
-    eventData.get(name);
-    return new String(name, US_ASCII);
+  private static String targetTenantOf(long tenant, String operation, String path) {
+    return tenant == 0 && operation.startsWith("secret ") ? tenantOf(path) : "";
   }
 
   /** The path as commands take it, if its tenant has this name. */

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,16 +30,23 @@ public final class SpanVerifier {
    * @param last the sequence number of the last entry
    * @param records each entry followed by its access records in order, including any gap before them
    * @param closed the number of entries whose content the log has removed
+   * @param tenant the number of the only tenant whose access records it covers; 0 if it covers all
    */
   public record Proven(String log, String head, long size, long first, long last, List<Numbered> records,
-      long closed) {}
+      long closed, long tenant) {
+
+    /** Creates a result that covers all tenants. */
+    public Proven(String log, String head, long size, long first, long last, List<Numbered> records, long closed) {
+      this(log, head, size, first, last, records, closed, 0);
+    }
+  }
 
   /**
    * A record and its place in the log. For an access record, the reason is the error, if any.
    *
    * @param sequence the sequence number of its entry
-   * @param ordinal its index among the entry's access records, from 0; for the entry itself, -1 if it has access
-   *     records and 0 otherwise
+   * @param ordinal its index among the entry's access records, from 0, plus 32768 for each earlier section of a batch;
+   *     for the entry itself, -1 if it has access records and 0 otherwise
    * @param policyText the readable text of the policy that the entry wrote; empty for other entries and in spans
    * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
    */
@@ -67,9 +75,12 @@ public final class SpanVerifier {
   }
 
   static Proven verify(AuditSpan decoded, VerifierKey key) throws UnprovenException {
-    String format = decoded.support().isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT;
+    String format = AuditSpan.formatFor(decoded.entries(), decoded.support());
     if (!decoded.format().equals(format) || !decoded.logKey().equals(key.id())) {
       throw new UnprovenException("the span does not belong to log " + key.name());
+    }
+    if (decoded.tenant() != 0 && !AuditSpan.hasBatches(decoded.entries())) {
+      throw new UnprovenException("the span names a tenant but has no batches");
     }
     TreeHead head = TreeHead.of(decoded.checkpoint(), key);
     long first = decoded.first();
@@ -87,7 +98,8 @@ public final class SpanVerifier {
     if (!siblings.isEmpty() || !Arrays.equals(root, head.root())) {
       throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
-    EntryContentVerifier contentVerifier = new EntryContentVerifier(false);
+    EntryContentVerifier contentVerifier = new EntryContentVerifier(false,
+ decoded.tenant() == 0 ? OptionalLong.empty() : OptionalLong.of(decoded.tenant()));
     // Supporting entries are outside the range: they prove a removal of records, or the name of a tenant.
     for (AuditSpan.Support support : decoded.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
@@ -106,6 +118,6 @@ public final class SpanVerifier {
       contentVerifier.add(entry, stored);
     }
     return new Proven(key.name(), decoded.checkpoint(), head.size(), first, last, contentVerifier.drainRecords(),
-        contentVerifier.verifiedRemovedCount());
+        contentVerifier.verifiedRemovedCount(), decoded.tenant());
   }
 }

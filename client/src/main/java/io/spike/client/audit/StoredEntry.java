@@ -1,5 +1,7 @@
 package io.spike.client.audit;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -28,6 +30,14 @@ record StoredEntry(long sequence, long previousSequence, long tenant, int kind, 
   ByteBuffer eventData() {
     int start = Short.toUnsignedInt(storedBytes.getShort(2)) + 4;
     return storedBytes.slice(start, storedBytes.limit() - start);
+  }
+
+  /** The node name at this offset of the event data. */
+  String nodeNameAt(int offset) {
+    ByteBuffer eventData = eventData().position(offset);
+    byte[] name = new byte[eventData.getShort()];
+    eventData.get(name);
+    return new String(name, US_ASCII);
   }
 
   static StoredEntry read(byte[] bytes) throws UnprovenException {
