@@ -20,7 +20,8 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json(strict = "a history")
 public record AuditHistory(String format, String logKey, String checkpoint, @JsonField(absent = "-1") long tenant,
-    long first, long last, List<byte[]> beside, List<AuditSpan.Entry> entries, byte[] signature, @OmitEmpty long removed) {
+    long first, long last, List<byte[]> beside, List<AuditSpan.Entry> entries, byte[] signature,
+    @OmitEmpty long removed) {
 
   /** The format of a page that compaction has not affected. */
   public static final String FORMAT = "spike-audit-history/1";

@@ -49,7 +49,9 @@ public enum ErrorCode {
   /** The secret's {@code notBefore} is in the future. */
   SECRET_NOT_YET_VALID(403),
   /** The secret's {@code expirationDate} has passed. */
-  SECRET_EXPIRED(403);
+  SECRET_EXPIRED(403),
+  /** Audit retention or the size limit has removed the log entry. */
+  ENTRY_REMOVED(410);
 
   private static final Map<String, ErrorCode> BY_WIRE = new HashMap<>();
 

@@ -6,7 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event log entry, for inspection; docs/verify.md explains the fields.
+ * One event log entry, for inspection; docs/verify.md explains the fields. An AccessBatch is listed as one
+ * AccessRecorded per tenant, all with the same position. A range of removed entries is listed as one EntriesRemoved with
+ * the position of the last.
  *
  * @param position the cluster epoch and sequence number
  * @param time the log time
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param accesses its access records, which only one kind of entry has; empty if they cannot be decrypted
  * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or
  *     {@link #DAMAGED}; empty if nothing is missing, and from nodes of earlier versions
+ * @param removedEntries the number of entries that an EntriesRemoved stands for; otherwise 0
  */
 @Json(first = {"position", "time", "tenant", "tenantName", "kind", "version", "facts", "descriptor"})
 public record LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
@@ -37,13 +40,17 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
     String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
     @OmitEmpty List<Access> accesses,
     @OmitEmpty @JsonField(oneOf = {
-        "sealed", "erased", "removed", "damaged"}) String withheld) {
+        "sealed", "erased", "removed", "damaged"}) String withheld,
+    @OmitEmpty long removedEntries) {
+
+  /** The kind of the item that stands for a range of removed entries. */
+  public static final String ENTRIES_REMOVED = "EntriesRemoved";
 
   /** The tenant or the node is sealed; the entry can be read once it is unsealed. */
   public static final String SEALED = "sealed";
   /** The tenant was erased. */
   public static final String ERASED = "erased";
-  /** The tenant's audit retention has expired. */
+  /** Audit retention or the size limit has removed the content. */
   public static final String REMOVED = "removed";
   /** The stored payload does not decrypt. */
   public static final String DAMAGED = "damaged";
@@ -56,6 +63,15 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
     accesses = List.copyOf(accesses);
   }
 
+  /** An entry that is still in the log. */
+  public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
+      String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
+      String facts, String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
+      List<Access> accesses, String withheld) {
+    this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
+        facts, stream, actorId, request, parts, descriptor, accesses, withheld, 0);
+  }
+
   /** An entry with nothing withheld. */
   public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
       String kind, long version, long generation, long previous, int ordinal, int count, int size, String leaf,
@@ -63,6 +79,18 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
       List<Access> accesses) {
     this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
         facts, stream, actorId, request, parts, descriptor, accesses, "");
+  }
+
+  /**
+   * The item for a range of removed entries. It is an item, and not a field of the page, so that sinks and clients of
+   * earlier versions also report the gap.
+   *
+   * @param time not before the log time of the last entry
+   */
+  public static LogEntry ofRemovedRange(long first, Position last, Instant time) {
+    return new LogEntry(last, time, time, 0, "", ENTRIES_REMOVED, 0, 0, 0, 0, 1, 0, "",
+        "entries " + first + " to " + last.sequence() + " were removed by retention or the size limit", "", "", "",
+        List.of(), null, List.of(), REMOVED, last.sequence() - first + 1);
   }
 
   /** Returns a copy with only these access records. */
@@ -77,7 +105,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
 
   private LogEntry with(List<Access> some, String reason) {
     return new LogEntry(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count,
-        size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason);
+        size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason, removedEntries);
   }
 
   /** The payload that should appear as the descriptor or the accesses but is missing. */
@@ -130,7 +158,8 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
   /**
    * An access record.
    *
-   * @param number its number among the node's records for the tenant since the node started, from 1
+   * @param number its number among the node's records for the tenant since the node started, from 1; in an
+   *     AccessBatch, plus 10^10 times the tenant's number, so that it is unique at its position
    * @param time when the request arrived, by the node's clock
    * @param actor the caller's SPIFFE ID
    * @param operation the requested operation

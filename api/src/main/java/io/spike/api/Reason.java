@@ -17,7 +17,9 @@ public enum Reason {
   /** The node is at capacity. */
   OVERLOADED,
   /** The request timed out; a write may or may not have taken effect. */
-  TIMEOUT;
+  TIMEOUT,
+  /** The request needs archived audit entries, and the node cannot read the archive. */
+  ARCHIVE_UNAVAILABLE;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -93,15 +93,20 @@ public final class TenantChunks {
    * Signs the statement that, of the entries from {@code first} to {@code last}, exactly {@code sequences} belong to
    * the tenant.
    *
-   * @param size size of the tree whose root identifies the log
+   * @param root the root of the checkpoint, which identifies the log
+   * @param removed how many entries of the range no longer exist, and may have belonged to the tenant
    * @return 64 bytes
    */
-  public byte[] signHistory(long size, int tenant, long first, long last, Collection<Long> sequences) {
+  public byte[] signHistory(byte[] root, int tenant, long first, long last, Collection<Long> sequences, long removed) {
     byte[] label = Labels.HISTORY.bytes();
-    byte[] root = log.tree().root(size);
-    ByteBuffer text = ByteBuffer.allocate(label.length + root.length + 4 + 8 * (2 + sequences.size())).put(label)
+    ByteBuffer text = ByteBuffer
+        .allocate(label.length + root.length + 4 + 8 * ((removed == 0 ? 2 : 4) + sequences.size())).put(label)
         .put(root).putInt(tenant).putLong(first).putLong(last);
     sequences.forEach(text::putLong);
+    if (removed != 0) {
+      // No entry has the sequence 0, so this cannot be read as part of the list.
+      text.putLong(0).putLong(removed);
+    }
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       return Ed25519.sign(key, text.array());
     } catch (DecryptionException e) {

@@ -31,7 +31,9 @@ public final class AuditEndpoints {
   /**
    * List log entries with their descriptors decrypted, without secret values. A page has up to 1000 entries in
    * ascending order. The listing is complete when {@code next} is above {@code newest} or the requested {@code to}.
-   * With a {@code kind} filter, a page can be empty even if more pages follow.
+   * With a {@code kind} filter, a page can be empty even if more pages follow. An AccessBatch is listed as one
+   * AccessRecorded per tenant, all in one page even if they are more than 1000, and a range of removed entries as one
+   * EntriesRemoved.
    */
   public static final Endpoint<LogRequest, LogAnswer> AUDIT_LOG = Endpoint
       .read(Routes.AUDIT_LOG, LogRequest.class, LogAnswer.class, "log read");
@@ -105,7 +107,8 @@ public final class AuditEndpoints {
 
   /**
    * Get a proof bundle for one log entry, without its secret value. Waits up to three seconds for a checkpoint that
-   * covers the entry, then returns 503 {@code lagging}. Returns 404 if the entry does not exist. The format is
+   * covers the entry, then returns 503 {@code lagging}. Returns 404 if the entry does not exist, and 410 if it was
+   * removed. The format is
    * {@code spike-audit-bundle/1}; see docs/verify.md.
    */
   public static final Endpoint<ProveRequest, AuditBundle> AUDIT_PROVE = Endpoint
@@ -114,6 +117,7 @@ public final class AuditEndpoints {
   /**
    * Get a proof that a range of log entries is complete. Waits up to three seconds for a checkpoint that covers the
    * range. With {@code support}, adds the entries that name tenants and prove removals ({@code spike-audit-span/2}).
+   * A range with an AccessBatch has the format {@code spike-audit-span/3}. Returns 410 if an entry was removed.
    * See docs/verify.md.
    */
   public static final Endpoint<SpanRequest, AuditSpan> AUDIT_SPAN = Endpoint

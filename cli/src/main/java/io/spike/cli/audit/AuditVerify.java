@@ -123,9 +123,10 @@ public final class AuditVerify implements Verb {
     HistoryVerifier.Proven proven = verifyHistory(file, key, _ -> {});
     requireNoRemovals("history", proven.closed(), parsed);
     if (proven.removed() > 0 && !parsed.has(ACCEPT_REMOVED))
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: retention or the size limit removed "
-          + proven.removed() + " log entries, which may have held reads and denials of this tenant. Use "
-          + ACCEPT_REMOVED + " to accept this.");
+      throw new CommandException(ExitCode.VERIFICATION_FAILED,
+          "Verification failed: retention or the size limit removed "
+              + proven.removed() + " log entries, which may have held reads and denials of this tenant. Use "
+              + ACCEPT_REMOVED + " to accept this.");
     String cosignature = verifyCosignature(witness, proven.head());
     printLine(out, "Log", proven.log());
     printLine(out, "Tenant",

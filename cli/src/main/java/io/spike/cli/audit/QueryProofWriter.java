@@ -67,7 +67,8 @@ final class QueryProofWriter {
     List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
     byte[] proofJson = AuditCodecs.FINDINGS
-        .encode(new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(limitToTenant(query, span), end), found, span));
+        .encode(
+            new AuditFindings(AuditFindings.FORMAT_2, ProvenQuery.text(limitToTenant(query, span), end), found, span));
     int undecidedCount = verifyProof(proofJson, client, query).undecided().size();
     ProofFiles.write(file, proofJson, console);
     if (undecidedCount > 0)

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Counts the log entries that were output without their details (such as actor and path), because their tenant is
@@ -15,6 +16,9 @@ public final class MissingDetailsCounter {
 
   private final Map<String, Gap> gaps = new LinkedHashMap<>();
   private final Consumer<String> notices;
+  private long removedEntries;
+  private long firstRemoved = Long.MAX_VALUE;
+  private long lastRemoved;
 
   /** The entries of one tenant that lack their details for one reason. */
   private record Gap(long count, Position first, Position last) {}
@@ -46,6 +50,10 @@ public final class MissingDetailsCounter {
 
   /** Counts an entry that was output, if it lacks its details. */
   public void recordOutput(LogEntry entry) {
+    if (entry.removedEntries() > 0) {
+      recordRemovedRange(entry);
+      return;
+    }
     String reason = reason(entry);
     if (reason.isEmpty())
       return;
@@ -56,9 +64,20 @@ public final class MissingDetailsCounter {
       notices.accept("entries " + what + " are output without their details, first at " + entry.position());
   }
 
+  private void recordRemovedRange(LogEntry range) {
+    notices.accept(range.facts());
+    removedEntries += range.removedEntries();
+    firstRemoved = Math.min(firstRemoved, range.position().sequence() - range.removedEntries() + 1);
+    lastRemoved = Math.max(lastRemoved, range.position().sequence());
+  }
+
   /** A one-clause summary; empty if none. */
   public String summary() {
-    return gaps.entrySet().stream().map(each -> describe(each.getKey(), each.getValue()))
+    Stream<String> removed = removedEntries == 0
+        ? Stream.empty()
+        : Stream.of("retention or the size limit removed " + removedEntries + " of the entries from " + firstRemoved
+            + " to " + lastRemoved);
+    return Stream.concat(removed, gaps.entrySet().stream().map(each -> describe(each.getKey(), each.getValue())))
         .collect(Collectors.joining("; "));
   }
 

@@ -70,6 +70,11 @@ final class SealedTenantBacklog {
   List<LogEntry> catchUp(List<LogEntry> page, long nextSequence) {
     List<LogEntry> ready = new ArrayList<>();
     for (LogEntry entry : page) {
+      // The range may have held pending entries of any tenant.
+      if (entry.removedEntries() > 0) {
+        ready.add(entry);
+        continue;
+      }
       if (!catchingUp.contains(entry.tenant()) || entry.position().sequence() < firstPendingSequence(entry.tenant()))
         continue;
       if (MissingDetailsCounter.isSealed(entry)) {

@@ -129,6 +129,10 @@ public final class OperatorLog extends ClusterVerb {
   }
 
   private static void print(PrintStream out, LogEntry entry) {
+    if (entry.removedEntries() > 0) {
+      out.println(entry.position().sequence() + "  " + entry.kind() + "  " + entry.facts());
+      return;
+    }
     out.println(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
         + "  " + fullPath(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
         + entry.leaf().substring(0, Math.min(LEAF_HASH_DIGITS, entry.leaf().length())) + "  " + actor(entry) + "  "

@@ -8,7 +8,10 @@ import io.spike.api.AuditHistory;
 import io.spike.api.AuditQuery;
 import io.spike.api.LoginPattern;
 import io.spike.api.wire.AuditCodecs;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.nexus.proof.Prover;
+import io.spike.nexus.proof.SpanBuilder;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
@@ -19,24 +22,25 @@ import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.history.AuditLogReader;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.metadata.MetadataCommand;
-import io.spike.store.metadata.MountTable;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantMutation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -292,13 +296,22 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** The proof of a span, as JSON. */
   public String span(long first, long last) {
-    Prover prover = new Prover(store);
-    return new String(AuditCodecs.SPAN.encode(prover.proveSpan(first, last, prover.findSupportingEntries(first, last))),
-        UTF_8);
+    AuditLogReader log = store.auditLog().newReader();
+    SpanBuilder span = new SpanBuilder(store, log, VisibleEntries.ALL);
+    try {
+      for (long at = first; at <= last; at++) {
+        span.add(log.entry(at).orElseThrow());
+      }
+    } catch (Failure e) {
+      throw new AssertionError(e);
+    }
+    span.addSupport();
+    return new String(AuditCodecs.SPAN.encode(span.build(store.log().checkpointState())), UTF_8);
   }
 
   public AuditBundle bundle(long sequence) {
-    return new Prover(store).prove(sequence);
+    AuditLogReader log = store.auditLog().newReader();
+    return new Prover(store).prove(log.entry(sequence).orElseThrow(), log.tree(), store.log().checkpointState());
   }
 
   public String json(long sequence) {

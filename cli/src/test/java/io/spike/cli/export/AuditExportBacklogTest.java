@@ -3,6 +3,7 @@ package io.spike.cli.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.LogEntry;
+import io.spike.api.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,20 @@ class AuditExportBacklogTest {
     SealedTenantBacklog backlog = new SealedTenantBacklog(Map.of(1L, 5L, 2L, 9L), _ -> {});
     backlog.dropCaughtUpTenants(7);
     assertThat(backlog.pending()).isEqualTo(Map.of(1L, 5L));
+  }
+
+  @Test
+  void entriesRemovedWhilePendingAreReported() {
+    SealedTenantBacklog backlog = new SealedTenantBacklog(Map.of(1L, 5L), _ -> {});
+    LogEntry removed = LogEntry.ofRemovedRange(5, new Position(1, 8), Entries.TIME);
+    MissingDetailsCounter missing = new MissingDetailsCounter(_ -> {});
+
+    backlog.recordProbe(1, List.of(removed));
+    List<LogEntry> sent = backlog.catchUp(List.of(removed, Entries.of(9, 2), Entries.of(9, 1)), 10);
+    sent.forEach(missing::recordOutput);
+
+    assertThat(sent).containsExactly(removed, Entries.of(9, 1));
+    assertThat(missing.summary()).isEqualTo("retention or the size limit removed 4 of the entries from 5 to 8");
   }
 
   private static List<LogEntry> page(List<LogEntry> log, boolean[] sealed, long from, long next) {

@@ -48,7 +48,8 @@ record AccessSection(int index, long tenant, String node, long runId, long first
 
   private static AccessSection of(AuditSpan.BatchSection section, String node) {
     ByteBuffer in = ByteBuffer.wrap(section.section());
-    return new AccessSection((int) section.index(), Integer.toUnsignedLong(in.getInt()), node, in.getLong(), in.getLong(),
+    return new AccessSection((int) section.index(), Integer.toUnsignedLong(in.getInt()), node, in.getLong(),
+        in.getLong(),
         in.getLong(), OptionalLong.of(in.getLong()), readHash(in), section.seed(), section.records());
   }
 

@@ -23,7 +23,7 @@ public final class EntryKinds {
       Map.entry(48, "PolicyWritten"), Map.entry(49, "PolicyDeleted"),
       Map.entry(64, "AccessDenied"), Map.entry(65, "AccessDenied"),
       Map.entry(66, "AccessRecorded"), Map.entry(67, "AccessBatch"),
-Map.entry(76, "RetentionChanged"), Map.entry(77, "RecordsRemoved"),
+      Map.entry(76, "RetentionChanged"), Map.entry(77, "RecordsRemoved"),
       Map.entry(78, "RetentionChanged"), Map.entry(79, "StorageConfigured"), Map.entry(80, "Checkpointed"),
       Map.entry(81, "StateRootRecorded"), Map.entry(82, "LogCompacted"),
       Map.entry(96, "NodeErased"),

@@ -23,7 +23,7 @@ final class EntryOperations {
       Map.entry(35, "secret destroy"), Map.entry(36, "secret import"), Map.entry(38, "secret destroy"),
       Map.entry(48, "policy put"), Map.entry(49, "policy delete"), Map.entry(76, TENANT_UPDATE),
       Map.entry(78, TENANT_UPDATE),
-Map.entry(112, "tenant part update"), Map.entry(128, "issuer put"), Map.entry(129, "issuer delete"));
+      Map.entry(112, "tenant part update"), Map.entry(128, "issuer put"), Map.entry(129, "issuer delete"));
 
   private EntryOperations() {}
 

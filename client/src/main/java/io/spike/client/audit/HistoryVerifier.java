@@ -76,7 +76,7 @@ public final class HistoryVerifier {
     EntryContentVerifier contentVerifier = new EntryContentVerifier(true, OptionalLong.of(firstPage.tenant()));
     long nextSequence = 1;
     long entries = 0;
-long removed = 0;
+    long removed = 0;
     for (Optional<AuditHistory> read = Optional.of(firstPage); read.isPresent(); read = readPage(history)) {
       AuditHistory page = read.get();
       if (!hasExpectedFormat(page) || !page.logKey().equals(firstPage.logKey())
@@ -87,7 +87,7 @@ long removed = 0;
       verify(page, head, key, contentVerifier);
       contentVerifier.drainRecords().forEach(each);
       entries += page.entries().size();
-removed += page.removed();
+      removed += page.removed();
       nextSequence = page.last() + 1;
     }
     if (nextSequence <= head.size()) {
@@ -105,7 +105,8 @@ removed += page.removed();
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
     ByteBuffer signedBytes = ByteBuffer
-        .allocate(SIGNATURE_LABEL.length + head.root().length + 4 + 8 * ((page.removed() == 0 ? 2 : 4) + page.entries().size()))
+        .allocate(SIGNATURE_LABEL.length + head.root().length + 4
+            + 8 * ((page.removed() == 0 ? 2 : 4) + page.entries().size()))
         .put(SIGNATURE_LABEL).put(head.root()).putInt((int) page.tenant()).putLong(page.first()).putLong(page.last());
     List<StoredEntry> all = new ArrayList<>();
     long previousSequence = page.first() - 1;

@@ -68,7 +68,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         ProtobufFields fields = ProtobufFields.read(section.records().get(i));
         long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
         records.add(new SpanRecord(new Found(sequence, section.ordinal(i)), section.tenant(),
-            targetTenantOf(section.tenant(), fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3),
+            targetTenantOf(section.tenant(), fields.text(2), fields.text(3)), fields.text(1), fields.text(2),
+            fields.text(3),
             false,
             fields.text(4),
             fields.text(8), section.node(), fields.text(6).isEmpty() ? null : fields.text(6),
@@ -83,7 +84,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     ByteBuffer eventData = stored.eventData().position(4 + 8);
     long lastRequestTime = eventData.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        targetTenantOf(stored.tenant(), descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
+        targetTenantOf(stored.tenant(), descriptor.operation(), descriptor.path()), descriptor.actor(),
+        descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
         "denied", stored.kind() == DENIED ? "" : stored.nodeNameAt(eventData.position()),
         descriptor.reason().isEmpty() ? null : descriptor.reason(), lastRequestTime,

@@ -99,7 +99,7 @@ public final class SpanVerifier {
       throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
     EntryContentVerifier contentVerifier = new EntryContentVerifier(false,
- decoded.tenant() == 0 ? OptionalLong.empty() : OptionalLong.of(decoded.tenant()));
+        decoded.tenant() == 0 ? OptionalLong.empty() : OptionalLong.of(decoded.tenant()));
     // Supporting entries are outside the range: they prove a removal of records, or the name of a tenant.
     for (AuditSpan.Support support : decoded.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());

@@ -13,6 +13,8 @@ import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.history.ArchiveUnavailableException;
+import io.spike.store.history.EntriesRemovedException;
 import io.spike.store.log.StoreClosedException;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
@@ -55,6 +57,9 @@ final class Failures {
       case TenantClosedException e -> tenantNotServing(e.state());
       case RefusedException e -> of(e.refusal(), e.scope());
       case PositionException e -> of(e);
+      case EntriesRemovedException e -> Failure.of(ErrorCode.ENTRY_REMOVED,
+          e.getMessage() + "; use a later range, or the size of a checkpoint from 'spike audit checkpoint'");
+      case ArchiveUnavailableException e -> archiveFailure(e);
       case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
       // A write may have committed before the store was closed.
       case StoreClosedException _ ->
@@ -142,6 +147,13 @@ final class Failures {
     LOG.warn("client authentication failed: {}", e.getMessage());
     return Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "the client certificate was rejected; this node's log has the "
         + "cause");
+  }
+
+  /** The cause may name the archive's location, which tenants must not learn. */
+  private static Failure archiveFailure(ArchiveUnavailableException e) {
+    LOG.warn("{}", e.getMessage());
+    return Failure.notReady(Reason.ARCHIVE_UNAVAILABLE, "the entries are in the audit archive, which this node cannot "
+        + "read; restore access to it and retry (this node's log has the cause)");
   }
 
   /** A local disk or connection error: another node may succeed, and a write may have taken effect. */

@@ -14,7 +14,6 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
-import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
@@ -125,11 +124,10 @@ public final class ChangeReport {
         if (at > last) {
           break;
         }
-        byte[] stored = EntryCodec.encode(entry);
         EntryKind kind = entry.header().kind();
         if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
             && isVisibleToCaller.test(entry)) {
-          add(entry, describer.describe(entry, stored));
+          add(entry, describer.describe(store.auditLog().load(entry)));
           coverage.gapIfUnavailable(entry.header().tenant()).ifPresent(gaps::add);
         }
       }

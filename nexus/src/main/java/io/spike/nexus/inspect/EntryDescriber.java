@@ -3,22 +3,25 @@ package io.spike.nexus.inspect;
 import io.spike.api.LogEntry;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
+import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.BlindedName;
-import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadInfo;
+import io.spike.store.history.LoggedEntry;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyEvent;
+import io.spike.store.proto.Descriptor;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
 import io.spike.store.segment.AccessBatch;
@@ -29,11 +32,11 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,8 @@ import org.slf4j.LoggerFactory;
 final class EntryDescriber {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryDescriber.class);
+  /** Sinks drop duplicates by position and record number, so the tenants that share an entry must not share numbers. */
+  private static final long RECORD_NUMBERS_PER_TENANT = 10_000_000_000L;
 
   private final EventStore store;
 
@@ -52,21 +57,39 @@ final class EntryDescriber {
     this.store = store;
   }
 
-  LogEntry describe(Entry entry, byte[] stored) {
-    int tenant = entry.header().tenant();
+  /** One item for the entry, or for each visible section of a batch. */
+  List<LogEntry> describe(LoggedEntry logged, VisibleEntries visible) {
+    if (logged.entry().event() instanceof AccessBatch batch) {
+      return logged.sections().stream().filter(visible::includes).map(section -> describe(logged, section.tenant(),
+          new AuditEvent.AccessRecorded(batch.node(), section.start(), section.first(), section.last(),
+              section.root())))
+          .toList();
+    }
+    return List.of(describe(logged));
+  }
+
+  /** For an entry that is not a batch. */
+  LogEntry describe(LoggedEntry logged) {
+    return describe(logged, logged.header().tenant(), logged.entry().event());
+  }
+
+  private LogEntry describe(LoggedEntry logged, int tenant, Event event) {
     // Checked before and after: keys that arrive in between must not make the entry look damaged.
     boolean hadKeys = hasTenantKeys(tenant);
-    LogEntry described = describeDecrypted(entry, stored);
-    return described.unopenedPart().map(part -> described.withWithheld(withheldReason(tenant, part, hadKeys)))
+    LogEntry described = describeDecrypted(logged, tenant, event);
+    if (!logged.sections().isEmpty() && described.accesses().isEmpty()) {
+      return described.withWithheld(withheldReason(tenant, logged.hasRecords(tenant), hadKeys));
+    }
+    return described.unopenedPart().map(part -> described.withWithheld(withheldReason(tenant, part.kept(), hadKeys)))
         .orElse(described);
   }
 
-  private String withheldReason(int tenant, LogEntry.Part part, boolean hadKeys) {
+  private String withheldReason(int tenant, boolean isStored, boolean hadKeys) {
     Tenant record = store.state().tenants().get(tenant);
     if (record != null && record.state() == Tenant.State.ERASED) {
       return LogEntry.ERASED;
     }
-    if (!part.kept()) {
+    if (!isStored) {
       return LogEntry.REMOVED;
     }
     return hadKeys && hasTenantKeys(tenant) ? LogEntry.DAMAGED : LogEntry.SEALED;
@@ -80,34 +103,33 @@ final class EntryDescriber {
     }
   }
 
-  private LogEntry describeDecrypted(Entry entry, byte[] stored) {
-    Header header = entry.header();
+  private LogEntry describeDecrypted(LoggedEntry logged, int tenant, Event event) {
+    Header header = logged.header();
+    byte[] stored = logged.bytes();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
-        Clocks.instant(header.leaderTime()), Integer.toUnsignedLong(header.tenant()),
-        store.sealManager().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null,
-        header.kind().label(),
+        Clocks.instant(header.leaderTime()), Integer.toUnsignedLong(tenant),
+        store.sealManager().isUnsealed() ? store.tenants().name(tenant).orElse(null) : null,
+        event.kind().label(),
         header.version(), header.generation(),
         header.previousSequence(), header.ordinal(), header.commandCount(), stored.length,
-        HexFormat.of().formatHex(TreeHash.leaf(stored)), summarize(entry.event()), hex(header.stream()),
-        hex(header.actor()), hex(header.request()), describePayloads(header), descriptor(header.sequence()),
-        accesses(entry));
+        HexFormat.of().formatHex(TreeHash.leaf(stored)), summarize(event), hex(header.stream()),
+        hex(header.actor()), hex(header.request()), describePayloads(logged), descriptor(logged),
+        event instanceof AuditEvent.AccessRecorded ? accesses(logged, tenant) : List.of());
   }
 
-  private List<LogEntry.Part> describePayloads(Header header) {
-    return header.payloads().stream().map(part -> describePayload(header.sequence(), part)).toList();
+  private static List<LogEntry.Part> describePayloads(LoggedEntry logged) {
+    return logged.header().payloads().stream()
+        .map(info -> new LogEntry.Part(info.type().code(), Integer.toUnsignedLong(info.size()),
+            HexFormat.of().formatHex(info.commitment()), logged.hasPayload(info.type())))
+        .toList();
   }
 
-  private LogEntry.Part describePayload(long sequence, PayloadInfo info) {
-    return new LogEntry.Part(info.type().code(), Integer.toUnsignedLong(info.size()),
-        HexFormat.of().formatHex(info.commitment()), store.log().hasPayload(sequence, info.type()));
-  }
-
-  private LogEntry.@Nullable Descriptor descriptor(long sequence) {
+  private LogEntry.@Nullable Descriptor descriptor(LoggedEntry logged) {
     if (!store.sealManager().isUnsealed()) {
       return null;
     }
     try {
-      return store.history().descriptor(sequence)
+      return logged.descriptor()
           .map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
               d.clientAddress(), d.operation(), d.presenter(), d.login()))
           .orElse(null);
@@ -120,16 +142,21 @@ final class EntryDescriber {
     }
   }
 
-  private List<LogEntry.Access> accesses(Entry entry) {
-    if (!(entry.event() instanceof AuditEvent.AccessRecorded event) || !hasTenantKeys(entry.header().tenant())) {
+  private List<LogEntry.Access> accesses(LoggedEntry logged, int tenant) {
+    if (!hasTenantKeys(tenant)) {
       return List.of();
     }
+    long offset = logged.sections().isEmpty() ? 0 : Integer.toUnsignedLong(tenant) * RECORD_NUMBERS_PER_TENANT;
     try {
-      List<AccessRecord> records = store.accessRecords().recordsIn(entry);
-      // Empty records are counted by an earlier aggregate.
-      return IntStream.range(0, records.size()).filter(i -> !records.get(i).actor().isEmpty())
-          .mapToObj(i -> access(event.first() + i, records.get(i))).toList();
-    } catch (IllegalStateException e) {
+      AccessFrame frame = logged.frame(tenant).orElse(null);
+      List<LogEntry.Access> accesses = new ArrayList<>();
+      for (int i = 0; frame != null && i < frame.records().size(); i++) {
+        if (!frame.isMerged(i)) {
+          accesses.add(access(offset + frame.firstNumber() + i, AccessRecord.decode(frame.records().get(i))));
+        }
+      }
+      return accesses;
+    } catch (IllegalStateException | DecryptionException e) {
       LOG.warn("{}", e.getMessage());
       return List.of();
     }

@@ -26,7 +26,7 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts) {
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts, boolean lacksHistory) {
     List<Loss> losses = new ArrayList<>();
     if (tenant.hasTenantHeldKey()) {
       losses.add(TENANT_HELD_KEY_LOSS);
@@ -36,6 +36,10 @@ final class ExportOmissions {
     }
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
       losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
+    }
+    if (lacksHistory) {
+      losses.add(new Loss("older reads and denials", "audit retention or the size limit removed them from the log, so "
+          + "verify the history with 'spike audit verify --removed'"));
     }
     mounts.folders().forEach((path, folder) -> losses.add(new Loss("mount alias " + path,
         "create it in the new cluster with 'spike mount put', for the folder " + (folder.isEmpty() ? "/" : folder))));

@@ -7,6 +7,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.proof.CheckpointWaiter;
 import io.spike.nexus.proof.Prover;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
@@ -16,15 +17,15 @@ import io.spike.store.StoredMetadata;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.MountTable;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
-import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
-import io.spike.store.metadata.MetadataFields;
-import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
@@ -57,6 +58,7 @@ public final class TenantExport {
   private static final int MAX_VERSIONS = 100;
   /** Log entries scanned per history page. */
   private static final int MAX_ENTRIES = 20_000;
+  private static final String HISTORY_REMOVED = "removed";
 
   private final EventStore store;
   private final LogReader reader;
@@ -108,19 +110,24 @@ public final class TenantExport {
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
-              builder.secretCount, builder.versions, next.isEmpty() ? omissions(record, view) : List.of()),
+              builder.secretCount, builder.versions,
+              next.isEmpty() ? omissions(record, view, builder.lacksHistory) : List.of()),
           view.position());
     }
   }
 
-  private List<TenantImport.Loss> omissions(Tenant tenant, LogState view) {
+  private List<TenantImport.Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory) {
     return ExportOmissions.of(tenant, view.logTime(), !store.issuers().definitionSequences(tenant.number()).isEmpty(),
-        MountTable.decode(metadata(tenant.number(), MountTable.RECORD_NAME)));
+        MountTable.decode(metadata(tenant.number(), MountTable.RECORD_NAME)), lacksHistory);
   }
 
   private Cursor initialCursor(Call call) throws Exception {
     reader.catchUp(call.deadline());
-    return new Cursor(Crypto.random(ExportSource.FILE_ID_BYTES), 0, store.state().sequence(), Stage.SECRETS, 0, "");
+    // Compaction keeps the tree's root only for the sizes of the log's own checkpoints.
+    long sequence = store.log().storage().enabled()
+        ? CheckpointWaiter.awaitCurrentState(store, call.deadline()).treeSize()
+        : store.state().sequence();
+    return new Cursor(Crypto.random(ExportSource.FILE_ID_BYTES), 0, sequence, Stage.SECRETS, 0, "");
   }
 
   private byte[] metadata(int tenant, String name) {
@@ -150,7 +157,8 @@ public final class TenantExport {
    *
    * @param sequence the entry as of which all chunks are taken
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
-   * @param name the secret's full path or the policy's name reached; empty for none
+   * @param name the secret's full path or the policy's name reached; empty for none; for the history,
+   *     {@link #HISTORY_REMOVED} once a page had removed entries
    */
   private record Cursor(byte[] exportId, long chunkNumber, long sequence, Stage stage, long version, String name) {
 
@@ -191,6 +199,7 @@ public final class TenantExport {
     private final List<MovedSecret> secrets = new ArrayList<>();
     private final List<MovedPolicy> policies = new ArrayList<>();
     private byte[] history = {};
+    private boolean lacksHistory;
     private long secretCount;
     private long versions;
     private long bytes;
@@ -210,7 +219,10 @@ public final class TenantExport {
             cursor.version + 1,
             MAX_ENTRIES);
         history = historyEncoder.apply(page);
-        return page.last() == cursor.sequence ? Optional.empty() : nextCursor(Stage.HISTORY, page.last(), "");
+        lacksHistory = page.removed() > 0 || cursor.name.equals(HISTORY_REMOVED);
+        return page.last() == cursor.sequence
+            ? Optional.empty()
+            : nextCursor(Stage.HISTORY, page.last(), lacksHistory ? HISTORY_REMOVED : "");
       }
       String last = cursor.name;
       if (cursor.stage == Stage.SECRETS) {

@@ -9,29 +9,19 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.BootstrapAdvice;
-import io.spike.nexus.log.Await;
-import io.spike.nexus.log.VisibleEntries;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
-import io.spike.store.entry.Entry;
+import io.spike.store.history.AuditLogReader;
+import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.LogState;
-import io.spike.store.tenant.Tenant;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 
 /**
  * Serves Merkle inclusion and consistency proofs for the event log. The signed tree head (checkpoint) and its key come
  * from this node's local state, even when sealed; a sealed node decrypts nothing in an entry. Thread-safe.
  */
 public final class LogProofs {
-
-  /** Checkpoints are a second apart. */
-  private static final Duration CHECKPOINT_WAIT = Duration.ofSeconds(3);
 
   private final EventStore store;
   private final LogReader reader;
@@ -94,9 +84,9 @@ public final class LogProofs {
       if (view.state().sequence() < sequence) {
         throw Failure.notFound("there is no such entry: the log ends before it");
       }
-      requireVisible(call, sequence, sequence);
-      awaitSigned(sequence, call.deadline());
-      return prover.prove(sequence);
+      AuditLogReader log = store.auditLog().newReader();
+      LoggedEntry logged = requireVisible(call, VisibleEntries.of(call.principal(), store), log, sequence);
+      return prover.prove(logged, log.tree(), CheckpointWaiter.awaitEntry(store, sequence, call.deadline()));
     });
     if (!bundle.value().parts().isEmpty()) {
       call.audit().setNamesDecrypted();
@@ -106,7 +96,7 @@ public final class LogProofs {
 
   /**
    * Proves all entries of a span, a range of consecutive entries. A caller confined to a tenant can prove only a span
-   * of that tenant's entries.
+   * of that tenant's entries, and gets only its own section of a batch.
    *
    * @param first the first sequence number, from 1
    * @param last the last sequence number, at least {@code first}
@@ -117,53 +107,30 @@ public final class LogProofs {
       if (view.state().sequence() < last) {
         throw Failure.notFound("there is no entry " + last + ": the log ends before it");
       }
-      Predicate<Entry> isVisible = requireVisible(call, first, last);
-      requireNoneSealed(first, last, view.state());
-      SortedSet<Long> supportingEntries = withSupport ? prover.findSupportingEntries(first, last) : new TreeSet<>();
-      supportingEntries.removeIf(at -> !isVisible.test(store.log().requireEntry(at)));
-      awaitSigned(supportingEntries.isEmpty() ? last : Math.max(last, supportingEntries.last()), call.deadline());
-      return prover.proveSpan(first, last, supportingEntries);
+      AuditLogReader log = store.auditLog().newReader();
+      VisibleEntries visible = VisibleEntries.of(call.principal(), store);
+      SpanBuilder builder = new SpanBuilder(store, log, visible);
+      for (long at = first; at <= last; at++) {
+        builder.add(requireVisible(call, visible, log, at));
+      }
+      if (withSupport) {
+        builder.addSupport();
+      }
+      return builder.build(CheckpointWaiter.awaitEntry(store, builder.lastSequence(), call.deadline()));
     });
     call.audit().setNamesDecrypted();
     return span;
   }
 
-  /** Denies the call unless the caller may see all of these entries, and returns the test for others. */
-  private Predicate<Entry> requireVisible(Call call, long first, long last) throws Exception {
-    Predicate<Entry> isVisible = VisibleEntries.filterFor(call.principal(), store);
-    for (long at = first; at <= last; at++) {
-      if (!isVisible.test(store.log().requireEntry(at))) {
-        call.permissions().deny("entry " + at + " is outside of the caller's scope");
-      }
+  /** Reads an entry, and denies the call unless the caller may see it. */
+  private static LoggedEntry requireVisible(Call call, VisibleEntries visible, AuditLogReader log, long sequence)
+      throws Exception {
+    LoggedEntry logged = log.entry(sequence).orElseThrow(() -> Failure.of(ErrorCode.ENTRY_REMOVED, "entry " + sequence
+        + " was removed by audit retention or the size limit; run 'spike operator log --from " + sequence
+        + "' to see which entries remain, or restore an older backup to a separate cluster"));
+    if (!visible.includes(logged)) {
+      call.permissions().deny("entry " + sequence + " is outside of the caller's scope");
     }
-    return isVisible;
-  }
-
-  /** A span must disclose the content of all its entries, or it proves nothing. */
-  private void requireNoneSealed(long first, long last, LogState state) throws Failure {
-    for (long at = first; at <= last; at++) {
-      Tenant tenant = state.tenants().get(store.log().requireEntry(at).header().tenant());
-      if (tenant != null && tenant.state() == Tenant.State.SEALED) {
-        throw Failure.of(ErrorCode.TENANT_SEALED, "entry " + at + " belongs to tenant "
-            + store.tenants().name(tenant.number()).orElse("")
-            + ", which is sealed; unseal the tenant to create this proof");
-      }
-    }
-  }
-
-  /** A checkpoint is itself an entry, so wait for the log to grow. */
-  private void awaitSigned(long sequence, Instant deadline) throws Exception {
-    Instant timeout = Instant.now().plus(CHECKPOINT_WAIT);
-    while (true) {
-      long end = store.state().sequence();
-      if (prover.isCoveredByCheckpoint(sequence)) {
-        return;
-      }
-      try {
-        Await.on(store.log().await(end + 1), timeout.isBefore(deadline) ? timeout : deadline);
-      } catch (TimeoutException _) {
-        throw Failure.notReady(Reason.LAGGING, "no signed checkpoint covers this entry yet; retry later");
-      }
-    }
+    return logged;
   }
 }

@@ -10,30 +10,21 @@ import io.spike.api.wire.GoTime;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
-import io.spike.store.audit.AccessFrame;
-import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionState.RecordKind;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
-import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.entry.Entry;
-import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.history.AuditLogReader;
+import io.spike.store.history.LoggedEntry;
+import io.spike.store.merkle.MerkleTree;
 import io.spike.store.projection.DecryptedDescriptor;
-import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -48,8 +39,6 @@ public final class Prover {
    * fits in a request.
    */
   private static final int MAX_PAGE_BYTES = 384 * 1024;
-  /** The overhead per entry: salts, and hashes of the subtrees up to the next entry. */
-  private static final int ENTRY_OVERHEAD = 1000;
 
   private final EventStore store;
 
@@ -61,38 +50,25 @@ public final class Prover {
     return cluster.map(c -> LogKey.verifierKey(Checkpoint.origin(c), c.logPublicKey()));
   }
 
-  /** Whether the newest checkpoint covers the entry at {@code sequence}. */
-  public boolean isCoveredByCheckpoint(long sequence) {
-    return store.log().checkpointState().treeSize() >= sequence;
+  static String logKeyId(EventStore store) {
+    Cluster cluster = store.state().requireCluster();
+    return LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey());
   }
 
-  /**
-   * Proves the entry at {@code sequence} under the newest checkpoint. Discloses its descriptor if this node has the
-   * keys, but never its value.
-   *
-   * @throws IllegalArgumentException if there is no such entry, or no checkpoint covers it
-   */
-  public AuditBundle prove(long sequence) {
-    CheckpointState latest = store.log().checkpointState();
-    byte[] stored = store.log().entryBytes(sequence)
-        .orElseThrow(() -> new IllegalArgumentException("there is no entry " + sequence));
-    Cluster cluster = store.state().cluster();
-    if (cluster == null || latest.treeSize() < sequence) {
-      throw new IllegalArgumentException("no checkpoint covers entry " + sequence);
-    }
-    Header header = EntryCodec.decode(stored).header();
-    Optional<DecryptedDescriptor> descriptor = descriptor(sequence);
+  /** Proves an entry under a checkpoint that covers it. Discloses its descriptor if this node has the keys, but never its value. */
+  public AuditBundle prove(LoggedEntry logged, MerkleTree tree, CheckpointState latest) {
+    Header header = logged.header();
+    Optional<DecryptedDescriptor> descriptor = descriptor(logged);
     List<OpenedPart> parts = descriptor
         .map(d -> List.of(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content()))).orElse(List.of());
-    return new AuditBundle(AuditBundle.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        latest.checkpoint(), sequence, stored,
-        store.log().tree().inclusionProof(sequence - 1, latest.treeSize()), parts,
+    return new AuditBundle(AuditBundle.FORMAT, logKeyId(store), latest.checkpoint(), header.sequence(), logged.bytes(),
+        tree.inclusionProof(header.sequence() - 1, latest.treeSize()), parts,
         toAuditRecord(header, descriptor));
   }
 
-  private Optional<DecryptedDescriptor> descriptor(long sequence) {
+  private static Optional<DecryptedDescriptor> descriptor(LoggedEntry logged) {
     try {
-      return store.history().descriptor(sequence);
+      return logged.descriptor();
     } catch (SealedException _) {
       return Optional.empty();
     }
@@ -111,66 +87,8 @@ public final class Prover {
       return Optional.empty();
     }
     long newer = to == 0 ? latest.treeSize() : to;
-    List<byte[]> hashes = size < newer ? store.log().tree().consistencyProof(size, newer) : List.of();
+    List<byte[]> hashes = size < newer ? store.auditLog().newReader().tree().consistencyProof(size, newer) : List.of();
     return Optional.of(new ConsistencyProof(latest.checkpoint(), hashes));
-  }
-
-  /**
-   * Proves all entries from {@code first} to {@code last}, which the newest checkpoint must cover, with their access
-   * records except for tenants without keys. The store must be unsealed.
-   *
-   * @param support further entries to prove, also covered by the checkpoint
-   * @throws SealedException if another tenant's keys have not arrived yet
-   */
-  public AuditSpan proveSpan(long first, long last, SortedSet<Long> support) {
-    CheckpointState latest = store.log().checkpointState();
-    Cluster cluster = store.state().requireCluster();
-    List<AuditSpan.Entry> entries = new ArrayList<>();
-    SortedSet<Long> leaves = new TreeSet<>();
-    for (long at = first; at <= last; at++) {
-      entries.add(discloseEntry(EntryCodec.decode(storedBytes(at)), false));
-      leaves.add(at - 1);
-    }
-    List<AuditSpan.Support> supportProofs = support.stream().map(at -> new AuditSpan.Support(storedBytes(at),
-        store.log().tree().inclusionProof(at - 1, latest.treeSize()),
-        discloseEntry(store.log().requireEntry(at), false).parts()))
-        .toList();
-    return new AuditSpan(supportProofs.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
-        LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        latest.checkpoint(), first, store.log().tree().multiProof(leaves, latest.treeSize()), entries, supportProofs);
-  }
-
-  /** The entries outside of a span that a verifier needs: those that name its tenants, and those that removed its records. */
-  public SortedSet<Long> findSupportingEntries(long first, long last) {
-    Set<Integer> tenants = new HashSet<>();
-    Map<Integer, Set<RecordKind>> removed = new HashMap<>();
-    for (long at = first; at <= last; at++) {
-      Header header = store.log().requireEntry(at).header();
-      tenants.add(header.tenant());
-      for (RecordKind category : RecordKind.values()) {
-        if (category.isStoredIn(header.kind()) && store.log().retention(header.tenant()).removedUpTo(category) >= at) {
-          removed.computeIfAbsent(header.tenant(), _ -> EnumSet.noneOf(RecordKind.class)).add(category);
-        }
-      }
-    }
-    SortedSet<Long> support = new TreeSet<>();
-    for (int number : tenants) {
-      Tenant tenant = Objects.requireNonNull(store.state().tenants().get(number));
-      support.add(tenant.firstSequence());
-      support.add(tenant.lifecycle().erasureSequence());
-      removed.getOrDefault(number, Set.of()).forEach(category -> support.add(newestRemoval(number, category)));
-    }
-    support.removeIf(at -> at == 0 || (at >= first && at <= last));
-    return support;
-  }
-
-  /** Records expire oldest first, so the newest removal accounts for all earlier ones. */
-  private long newestRemoval(int tenant, RecordKind category) {
-    Entry entry = store.log().requireEntry(store.log().retention(tenant).lastSequence());
-    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.records() == category)) {
-      entry = store.log().requireEntry(entry.header().previousSequence());
-    }
-    return entry.header().sequence();
   }
 
   /**
@@ -182,58 +100,32 @@ public final class Prover {
    * @param max the maximum log entries to scan, so that a request for a quiet tenant stays short
    */
   public AuditHistory proveTenantHistory(int tenant, String checkpoint, long size, long first, int max) {
-    Cluster cluster = store.state().requireCluster();
+    AuditLogReader log = store.auditLog().newReader();
+    EntryDiscloser discloser = new EntryDiscloser(store, section -> section.tenant() == tenant,
+        /* withPolicyText= */ true);
     List<AuditSpan.Entry> entries = new ArrayList<>();
     SortedSet<Long> leaves = new TreeSet<>();
     long bytes = 0;
-    long next = first;
-    while (next <= size && next - first < max && bytes < MAX_PAGE_BYTES) {
-      Entry entry = EntryCodec.decode(storedBytes(next));
-      if (VisibleEntries.belongsToTenant(tenant, entry)) {
-        entries.add(discloseEntry(entry, true));
-        leaves.add(next - 1);
-        bytes += size(entries.getLast());
+    long removed = 0;
+    // What was removed or archived before the tenant existed does not affect its history.
+    long next = Math.clamp(Objects.requireNonNull(store.state().tenants().get(tenant)).firstSequence(), first, size);
+    for (int scanned = 0; next <= size && scanned < max && bytes < MAX_PAGE_BYTES; scanned++) {
+      LoggedEntry logged = log.next(next, size).orElse(null);
+      long sequence = logged == null ? size + 1 : logged.header().sequence();
+      removed += sequence - next;
+      next = Math.min(sequence, size) + 1;
+      if (logged != null && (VisibleEntries.belongsToTenant(tenant, logged.entry())
+          || discloser.tenantsOf(logged).contains(tenant))) {
+        entries.add(discloser.disclose(logged));
+        leaves.add(sequence - 1);
+        bytes += EntryDiscloser.size(entries.getLast());
       }
-      next++;
     }
-    return new AuditHistory(AuditHistory.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        checkpoint, Integer.toUnsignedLong(tenant), first, next - 1, store.log().tree().multiProof(leaves, size),
-        entries,
-        store.tenantChunks().signHistory(size, tenant, first, next - 1,
-            leaves.stream().map(leaf -> leaf + 1).toList()));
-  }
-
-  private static long size(AuditSpan.Entry entry) {
-    return ENTRY_OVERHEAD + entry.entry().length + entry.parts().stream().mapToLong(part -> part.content().length).sum()
-        + entry.answers().stream().mapToLong(record -> record.length + 4).sum();
-  }
-
-  private byte[] storedBytes(long sequence) {
-    return store.log().entryBytes(sequence).orElseThrow();
-  }
-
-  private AuditSpan.Entry discloseEntry(Entry entry, boolean withPolicyText) {
-    long at = entry.header().sequence();
-    if (!hasKeys(entry.header())) {
-      return new AuditSpan.Entry(storedBytes(at), List.of(), new byte[0], List.of());
-    }
-    List<OpenedPart> parts = new ArrayList<>();
-    store.history().descriptor(at)
-        .ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
-    if (withPolicyText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
-      store.history().policyText(at)
-          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
-    }
-    Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE)
-        ? store.accessRecords().decryptFrame(entry)
-        : Optional.empty();
-    return new AuditSpan.Entry(storedBytes(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),
-        frame.map(AccessFrame::records).orElse(List.of()));
-  }
-
-  private boolean hasKeys(Header header) {
-    Tenant tenant = store.state().tenants().get(header.tenant());
-    return tenant == null || !tenant.isSealedOrErased();
+    byte[] signature = store.tenantChunks().signHistory(log.tree().root(size), tenant, first, next - 1,
+        leaves.stream().map(leaf -> leaf + 1).toList(), removed);
+    return new AuditHistory(AuditHistory.formatFor(entries, removed), logKeyId(store), checkpoint,
+        Integer.toUnsignedLong(tenant), first, next - 1, log.tree().multiProof(leaves, size), entries, signature,
+        removed);
   }
 
   private static AuditRecord toAuditRecord(Header header, Optional<DecryptedDescriptor> descriptor) {

@@ -39,11 +39,18 @@ public sealed interface SegmentEvent extends Event permits AccessBatch, StorageC
 
   /** Whether packing moves this event's entry out of the log. */
   static boolean isPackable(Event event) {
-    return switch (event.kind()) {
-      case ACCESS_DENIED, ACCESS_DENIED_BY_NODE, ACCESS_RECORDED, ACCESS_BATCH, CHECKPOINTED, STATE_ROOT_RECORDED ->
+    // A purge changes the cluster's head, so a replay needs it.
+    return isPackable(event.kind())
+        && !(event instanceof LogCompacted compacted && compacted.step() == CompactionStep.PURGE);
+  }
+
+  /** Whether packing moves any entries of this kind out of the log. */
+  static boolean isPackable(EntryKind kind) {
+    return switch (kind) {
+      case ACCESS_DENIED, ACCESS_DENIED_BY_NODE, ACCESS_RECORDED, ACCESS_BATCH, CHECKPOINTED, STATE_ROOT_RECORDED,
+          LOG_COMPACTED ->
         true;
-      // A purge changes the cluster's head, so a replay needs it.
-      default -> event instanceof LogCompacted compacted && compacted.step() != CompactionStep.PURGE;
+      default -> false;
     };
   }
 }

@@ -70,7 +70,8 @@ final class VaultFailures {
       // Not 404, on which clients delete their copies. Vault has no error codes, so the message starts with ours.
       case SECRET_NOT_YET_VALID, SECRET_EXPIRED -> errors(403, failure.code().wire() + ": " + message);
       case TENANT_RATE_REACHED -> errors(429, message);
-      case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, TENANT_LIMIT_REACHED -> errors(400, message);
+      case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, ENTRY_REMOVED, TENANT_LIMIT_REACHED ->
+        errors(400, message);
       case API_INTERNAL_ERROR, GEN_GENERAL_FAILURE -> errors(500, multiError("internal error"));
     };
   }
