@@ -6,6 +6,7 @@ import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.metadata.PruningProgress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -51,6 +52,32 @@ class PruningIT {
       assertThat(store.log().hasPayload(kept, PayloadType.VALUE)).as("hidden for two days").isTrue();
       assertThat(store.log().hasPayload(later, PayloadType.VALUE)).isTrue();
     }
+  }
+
+  @Test
+  void newLeaderResumesScanAndRevisitsSuspendedTenant() throws Exception {
+    try (TestCluster cluster = TestCluster.ready(directory, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
+      RawHttps client = cluster.client(0, TestCluster.SUPERUSER);
+      long old = put(cluster, client, "tenants/acme/db");
+      assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[1]}").status())
+          .isEqualTo(200);
+      assertThat(client.post("/v1/tenants?action=suspend", "{\"name\":\"acme\"}").status()).isEqualTo(200);
+      cluster.advanceClock(Duration.ofDays(31));
+      put(cluster, client, "other");
+      TestCluster.await("the progress is stored", () -> progress(cluster).scannedUpTo() > old);
+      assertThat(progress(cluster).deferred()).hasSize(1);
+      assertThat(client.post("/v1/tenants?action=resume", "{\"name\":\"acme\"}").status()).isEqualTo(200);
+
+      cluster.restart(0);
+      cluster.awaitServing();
+      TestCluster.await("the tenant was revisited", () -> progress(cluster).deferred().isEmpty());
+      assertThat(cluster.node(0).store().log().hasPayload(old, PayloadType.VALUE)).isFalse();
+    }
+  }
+
+  private static PruningProgress progress(TestCluster cluster) {
+    return cluster.node(0).store().metadata().find(0, PruningProgress.RECORD_NAME)
+        .map(record -> PruningProgress.decode(record.content())).orElse(PruningProgress.NONE);
   }
 
   /** Performs a read and returns the sequence of the first access record entry after {@code after}. */

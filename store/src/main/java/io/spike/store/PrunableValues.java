@@ -24,9 +24,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +56,14 @@ public final class PrunableValues {
    *
    * @param upTo the last entry scanned
    * @param mutations prune mutations by tenant number; at most one per secret
+   * @param skippedTenants tenants that may have values to prune in this range, but are not serving
    */
-  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {}
+  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants) {
+
+    public ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {
+      this(upTo, mutations, Set.of());
+    }
+  }
 
   /** Identifies a secret. */
   private record SecretId(int tenant, BlindedName stream) {}
@@ -84,12 +92,20 @@ public final class PrunableValues {
     }
     long cutoff = log.requireEntry(end).header().logTime();
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
-    // A tenant that is not serving accepts no writes; a later leader scans from the start again.
-    found.keySet().removeIf(secret -> Optional.ofNullable(log.state().tenants().get(secret.tenant))
-        .filter(tenant -> tenant.state() == Tenant.State.ACTIVE).isEmpty());
+    // A tenant that is not serving accepts no writes.
+    Set<Integer> skipped = found.keySet().stream().map(SecretId::tenant)
+        .filter(tenant -> stateOf(tenant) != Tenant.State.ACTIVE).collect(Collectors.toSet());
+    found.keySet().removeIf(secret -> skipped.contains(secret.tenant));
     found.forEach((secret, unreadable) -> buildPruneMutation(unsealedState, secret, unreadable, cutoff)
         .ifPresent(mutation -> mutations.computeIfAbsent(secret.tenant, _ -> new ArrayList<>()).add(mutation)));
-    return new ScanResult(upTo, mutations);
+    return new ScanResult(upTo, mutations, skipped);
+  }
+
+  /** A tenant's state for pruning: one whose keys this node lacks counts as sealed. */
+  public Tenant.State stateOf(int tenant) {
+    Tenant.State state = Optional.ofNullable(log.state().tenants().get(tenant)).map(Tenant::state)
+        .orElse(Tenant.State.ERASED);
+    return state == Tenant.State.ACTIVE && unsealed.get().keys().of(tenant).isEmpty() ? Tenant.State.SEALED : state;
   }
 
   private static void collectUnreadable(Entry entry, Map<SecretId, UnreadableVersions> found) {
@@ -152,6 +168,8 @@ public final class PrunableValues {
       }
       LOG.error("entry {} contains the path of a different secret; not pruning its history", head.firstSequence());
     } catch (DecryptionException e) {
+      // Keys that were wiped meanwhile must fail the step, because no leader scans this range again.
+      SealManager.requireKeys(unsealedState, secret.tenant);
       LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.firstSequence(),
           e.getMessage());
     }

@@ -8,6 +8,8 @@ import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
 import io.spike.store.log.LogState;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.PruningProgress;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import java.time.Duration;
@@ -23,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * period. Runs from construction to {@link #close()}.
  *
  * <p>Runs once per day of log time (the timestamps of the log's entries), because every removal makes all nodes rewrite
- * their files. It scans old entries in small steps and resumes where the previous day ended. A node that leads for the
- * first time since it started begins at the first entry.
+ * their files. It scans old entries in small steps and resumes where the previous day ended. The position is stored in the
+ * log, so a new leader resumes there too.
  *
  * <p>Pruning is irreversible, so it pauses after the process starts and after log time jumps: an old backup may have
  * been restored to recover deleted data, or a clock may be wrong.
@@ -41,6 +43,9 @@ public final class PruningTask implements AutoCloseable {
   private static final int ENTRIES_PER_STEP = 1000;
   /** Secrets per proposal; kept small because applying it examines each value. */
   private static final int SECRETS_PER_PROPOSAL = 10;
+  /** Bounds what a leader change repeats of a long scan. */
+  private static final int STEPS_PER_SAVE = 1000;
+  private static final int SYSTEM = 0;
 
   private final EventStore store;
   private final RunCondition condition;
@@ -48,8 +53,10 @@ public final class PruningTask implements AutoCloseable {
   private final PruningDelay pause;
   private final Caller self;
   private final RunningTask running;
-  /** Everything up to here is pruned or was not due. */
-  private long scannedUpTo;
+  private PruningProgress progress = PruningProgress.NONE;
+  /** The entry with the stored progress that {@link #progress} continues; 0 for none. */
+  private long progressSequence;
+  private int unsavedSteps;
   /** Where today's scan ends. */
   private long scanEnd;
   /** The log time of the next scan. */
@@ -78,22 +85,48 @@ public final class PruningTask implements AutoCloseable {
     if (isPaused || !condition.isMet()) {
       return POLL_INTERVAL;
     }
-    if (scannedUpTo >= scanEnd && view.logTime() >= nextScanTime) {
+    loadProgress();
+    if (progress.scannedUpTo() >= scanEnd && view.logTime() >= nextScanTime) {
+      progress = progress.rewind(store.prunableValues()::stateOf);
       scanEnd = store.prunableValues().newestPrunableSequence(view);
       nextScanTime = view.logTime() + SCAN_INTERVAL.toNanos();
     }
-    if (scannedUpTo >= scanEnd) {
+    if (progress.scannedUpTo() >= scanEnd) {
+      saveProgress();
       return POLL_INTERVAL;
     }
-    PrunableValues.ScanResult step = store.prunableValues().scan(scannedUpTo, scanEnd, ENTRIES_PER_STEP);
+    PrunableValues.ScanResult step = store.prunableValues().scan(progress.scannedUpTo(), scanEnd, ENTRIES_PER_STEP);
     for (Map.Entry<Integer, List<Mutation>> mutations : step.mutations().entrySet()) {
       List<Mutation> all = mutations.getValue();
       for (int from = 0; from < all.size(); from += SECRETS_PER_PROPOSAL) {
         prune(mutations.getKey(), all.subList(from, Math.min(all.size(), from + SECRETS_PER_PROPOSAL)));
       }
     }
-    scannedUpTo = step.upTo();
+    progress = progress.advance(step.upTo(), step.skippedTenants());
+    if (++unsavedSteps >= STEPS_PER_SAVE) {
+      saveProgress();
+    }
     return BETWEEN_STEPS;
+  }
+
+  private void loadProgress() {
+    long sequence = store.metadata().sequence(SYSTEM, PruningProgress.RECORD_NAME);
+    if (sequence > progressSequence) {
+      progress = PruningProgress.decode(store.metadata().readContent(sequence));
+      progressSequence = sequence;
+      unsavedSteps = 0;
+    }
+  }
+
+  private void saveProgress() throws Exception {
+    if (unsavedSteps == 0 || store.state().requireCluster().featureLevel() < PruningProgress.MIN_FEATURE_LEVEL) {
+      return;
+    }
+    Mutation record = Mutation.of(PruningProgress.RECORD_NAME, new MetadataCommand.WriteMetadata(progressSequence),
+        progress.encode());
+    progressSequence = writer.write(UUID.randomUUID().toString(), List.of(record), Instant.now().plus(WRITE_TIMEOUT),
+        _ -> new LogWriter.Authorized(SYSTEM, self)).sequence();
+    unsavedSteps = 0;
   }
 
   /** Atomic: if one secret has changed concurrently, the proposal is rejected and the step is repeated. */

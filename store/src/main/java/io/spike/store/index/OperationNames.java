@@ -6,6 +6,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.PruningProgress;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -41,6 +42,7 @@ public final class OperationNames {
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
+    names.add(PruningProgress.OPERATION);
     return names;
   }
 
@@ -61,6 +63,7 @@ public final class OperationNames {
 
   private static String ofMetadataRecord(String name) {
     return switch (name) {
+      case PruningProgress.RECORD_NAME -> PruningProgress.OPERATION;
       case MetadataFields.TENANT_DEFAULTS -> "tenant terms";
       case MountTable.RECORD_NAME -> "mount change";
       default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : "token change";

@@ -1,0 +1,70 @@
+package io.spike.store.metadata;
+
+import io.spike.store.entry.Fields;
+import io.spike.store.tenant.Tenant;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+
+/**
+ * How far leaders have scanned the log for values to prune: a metadata record of the system tenant. Immutable.
+ *
+ * @param scannedUpTo everything up to this sequence is pruned or was not due, except in the deferred tenants
+ * @param deferred by tenant number, the sequence after which its entries were skipped because it was not serving
+ */
+public record PruningProgress(long scannedUpTo, Map<Integer, Long> deferred) {
+
+  public static final String RECORD_NAME = "pruning";
+  /** The name of its entries in audit queries. */
+  public static final String OPERATION = "pruning progress";
+  /** Earlier versions would report the record as a token's. */
+  public static final int MIN_FEATURE_LEVEL = 5;
+  public static final PruningProgress NONE = new PruningProgress(0, Map.of());
+  private static final int FORMAT = 1;
+
+  public PruningProgress {
+    deferred = Map.copyOf(deferred);
+  }
+
+  /** The progress after a step that ended at {@code upTo}. */
+  public PruningProgress advance(long upTo, Set<Integer> skippedTenants) {
+    Map<Integer, Long> all = new HashMap<>(deferred);
+    skippedTenants.forEach(tenant -> all.merge(tenant, scannedUpTo, Math::min));
+    return new PruningProgress(upTo, all);
+  }
+
+  /** Goes back to the first skipped entry of the tenants that serve again, and forgets erased ones. */
+  public PruningProgress rewind(IntFunction<Tenant.State> stateOfTenant) {
+    long from = scannedUpTo;
+    Map<Integer, Long> remaining = new HashMap<>();
+    for (Map.Entry<Integer, Long> tenant : deferred.entrySet()) {
+      switch (stateOfTenant.apply(tenant.getKey())) {
+        case ACTIVE -> from = Math.min(from, tenant.getValue());
+        case SUSPENDED, SEALED -> remaining.put(tenant.getKey(), tenant.getValue());
+        case ERASED -> {}
+      }
+    }
+    return new PruningProgress(from, remaining);
+  }
+
+  public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(2 + 8 + deferred.size() * (4 + 8)).putShort((short) FORMAT)
+        .putLong(scannedUpTo);
+    new TreeMap<>(deferred).forEach((tenant, sequence) -> out.putInt(tenant).putLong(sequence));
+    return out.array();
+  }
+
+  public static PruningProgress decode(byte[] content) {
+    ByteBuffer in = ByteBuffer.wrap(content);
+    Fields.requireFormat(in, FORMAT, "pruning record");
+    long scannedUpTo = in.getLong();
+    Map<Integer, Long> deferred = new HashMap<>();
+    while (in.hasRemaining()) {
+      deferred.put(in.getInt(), in.getLong());
+    }
+    return new PruningProgress(scannedUpTo, deferred);
+  }
+}
