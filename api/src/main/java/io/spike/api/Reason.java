@@ -17,7 +17,9 @@ public enum Reason {
   /** The node is at capacity. */
   OVERLOADED,
   /** The request timed out; a write may or may not have taken effect. */
-  TIMEOUT;
+  TIMEOUT,
+  /** The cluster keeps its remaining disk space for an operator to recover it. */
+  DISK_FULL;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

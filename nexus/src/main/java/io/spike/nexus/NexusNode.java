@@ -22,6 +22,8 @@ import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.cluster.ClusterStatusCollector;
+import io.spike.nexus.cluster.DiskReserve;
+import io.spike.nexus.cluster.DiskReserveTask;
 import io.spike.nexus.cluster.DiskSpaceTask;
 import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
@@ -68,6 +70,7 @@ import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.storage.SpaceReclaimTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -175,7 +178,10 @@ public final class NexusNode implements AutoCloseable {
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
     state.useHistory(raft);
-    state.usePeerAddresses(components.add(new PeerStatusCache(raft)));
+    PeerStatusCache peers = components.add(new PeerStatusCache(raft));
+    state.usePeerAddresses(peers);
+    DiskReserve reserve = new DiskReserve(config.dataDirectory());
+    state.useDiskReserve(components.add(new DiskReserveTask(raft, peers, reserve)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
@@ -216,6 +222,7 @@ public final class NexusNode implements AutoCloseable {
         .add(new LeaderKeyTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
     DiskSpaceTask disk = components.add(new DiskSpaceTask(raft, candidates, config.dataDirectory(), store.log()));
     state.useDiskForecast(disk);
+    components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
     ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
@@ -235,7 +242,8 @@ public final class NexusNode implements AutoCloseable {
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
         disk::freeBytes, raft::clockOffsets, () -> raft.members().size()));
 
-    BackupSpool backups = BackupSpool.open(directory(config, "backup"), store, settings.freeSpaceMin());
+    BackupSpool backups = BackupSpool.open(directory(config, "backup"), store,
+        Math.max(settings.freeSpaceMin(), reserve.bytes()));
     BackupTask backupTask = components.add(new BackupTask(store, raft, backups, config.backups()));
 
     // Services.
@@ -323,7 +331,7 @@ public final class NexusNode implements AutoCloseable {
         config.members().stream().map(ClusterMember::raft).toList(), directory(config, "raft"));
     return settings.withConnectionMaxAge(quarterOfSvidLifetime(identity)).withHalt(Halt.PROCESS)
         .withSnapshots(settings.snapshotEveryBytes(), log.snapshotEntries(), log.keptEntries())
-        .withSegmentBytes(log.segmentBytes());
+        .withSegmentBytes(log.segmentBytes()).withFreeSpaceMin(DiskReserve.START_BYTES);
   }
 
   private static Path directory(NexusConfig config, String name) throws IOException {

@@ -40,9 +40,10 @@ public final class RaftFiles {
 
   /**
    * Snapshots the applied state and deletes all older snapshots and abandoned downloads. Blocks. Returns false if
-   * nothing was applied since the newest snapshot, a peer is reading an older one, or one is being fetched.
+   * nothing was applied since the newest snapshot, a peer is reading an older one, or one is being fetched. Callers take
+   * turns, so that none mistakes a snapshot that another began earlier for its own.
    */
-  public boolean replaceSnapshots() throws IOException {
+  public synchronized boolean replaceSnapshots() throws IOException {
     return snapshotInstaller.deleteLeftovers() && snapshots.replaceSnapshots();
   }
 

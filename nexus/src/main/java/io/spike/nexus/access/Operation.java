@@ -255,6 +255,19 @@ public enum Operation {
     return requiredPermissions.permission() != null || this == SECRET_NAMES;
   }
 
+  /**
+   * Whether it is refused while the cluster is in its disk reserve: the traffic of workloads, and bulk writes. Removing
+   * data, revoking access and administration are not.
+   */
+  public boolean needsDiskSpace() {
+    return switch (this) {
+      case SECRET_DELETE, SECRET_DESTROY -> false;
+      case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
+          TENANT_IMPORT, TENANT_RESTORE -> true;
+      default -> targetsOneSecret;
+    };
+  }
+
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
     return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE

@@ -24,16 +24,33 @@ final class DiskForecast {
   private static final long DAYS_PER_YEAR = 365;
   private static final double GIB = 1L << 30;
 
-  private record Sample(long second, long freeBytes) {}
+  /** @param limitedBytes what the audit log's size limit covers */
+  private record Sample(long second, long freeBytes, long limitedBytes) {}
 
   /** One a minute, and the newest. */
   private final List<Sample> samples = new ArrayList<>();
   private long totalBytes = 1;
   private long storeBytesPerDay;
+  private long reserveBytes;
+  private StoreGrowth.Limited limited = StoreGrowth.Limited.NONE;
 
   /** Records the current {@link StoreGrowth#bytesPerDay}. */
   void setStoreGrowth(long bytesPerDay) {
     storeBytesPerDay = bytesPerDay;
+  }
+
+  /** Records the data that stops growing at the size limit, for the samples that follow. */
+  void setLimited(StoreGrowth.Limited current) {
+    if (current.limit() != limited.limit()) {
+      // The rate under another limit predicts nothing.
+      samples.clear();
+    }
+    limited = current;
+  }
+
+  /** The disk counts as full when only this much is free. */
+  void setReserve(long bytes) {
+    reserveBytes = bytes;
   }
 
   void addSample(long second, long free, long total) {
@@ -42,7 +59,7 @@ final class DiskForecast {
     if (count > 1 && samples.get(count - 1).second - samples.get(count - 2).second < SECONDS_PER_MINUTE) {
       samples.removeLast();
     }
-    samples.add(new Sample(second, free));
+    samples.add(new Sample(second, free, limited.bytes()));
     while (samples.getFirst().second < second - MAX_WINDOW.toSeconds()) {
       samples.removeFirst();
     }
@@ -65,17 +82,23 @@ final class DiskForecast {
     Sample first = samples.getFirst();
     Sample last = samples.getLast();
     long seconds = last.second - first.second;
-    double measured = seconds < MIN_WINDOW.toSeconds() ? 0 : (double) (first.freeBytes - last.freeBytes) / seconds;
+    long lost = first.freeBytes - last.freeBytes - (last.limitedBytes - first.limitedBytes);
+    Duration minWindow = limited.limit() > 0 ? StoreGrowth.MIN_COMPACTED_WINDOW : MIN_WINDOW;
+    double measured = seconds < minWindow.toSeconds() ? 0 : (double) lost / seconds;
     double bytesPerSecond = Math.max(measured, (double) storeBytesPerDay / Duration.ofDays(1).toSeconds());
-    return bytesPerSecond <= 0
-        ? Optional.empty()
-        : Optional.of(Duration.ofSeconds((long) (last.freeBytes / bytesPerSecond)));
+    long available = Math.max(0, last.freeBytes - reserveBytes);
+    double secondsLeft = available / (bytesPerSecond + (double) limited.bytesPerDay() / Duration.ofDays(1).toSeconds());
+    if (available > limited.remainingBytes()) {
+      secondsLeft = Math.max(secondsLeft, (available - limited.remainingBytes()) / bytesPerSecond);
+    }
+    return Double.isFinite(secondsLeft) ? Optional.of(Duration.ofSeconds((long) secondsLeft)) : Optional.empty();
   }
 
   /** A warning for the operator, as a clause; empty while there is ample space. */
   Optional<String> warning() {
     Optional<Duration> timeLeft = timeUntilFull();
-    if (freeFraction() >= WARN_FRACTION && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
+    boolean nearReserve = !samples.isEmpty() && samples.getLast().freeBytes < reserveBytes + reserveBytes / 2;
+    if (!nearReserve && freeFraction() >= WARN_FRACTION && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
       return Optional.empty();
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().freeBytes / GIB;

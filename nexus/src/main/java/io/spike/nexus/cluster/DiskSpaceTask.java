@@ -66,10 +66,14 @@ public final class DiskSpaceTask implements AutoCloseable {
 
   private void tick() throws Exception {
     freeBytes = dataDirectory.getUsableSpace();
+    StoreGrowth.of(log, Instant.now()).ifPresent(store -> {
+      forecast.setStoreGrowth(store.bytesPerDay());
+      forecast.setLimited(store.limited());
+    });
+    forecast.setReserve(DiskReserve.bytesFor(dataDirectory.getTotalSpace()));
     forecast.addSample(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), freeBytes, dataDirectory.getTotalSpace());
-    StoreGrowth.of(log, Instant.now()).ifPresent(store -> forecast.setStoreGrowth(store.bytesPerDay()));
     secondsUntilFull = forecast.timeUntilFull().map(Duration::toSeconds).orElse(-1L);
-    Optional<String> currentWarning = forecast.warning();
+    Optional<String> currentWarning = forecast.warning().map(text -> text + ": " + DiskReserve.ADVICE);
     if (currentWarning.isPresent() && warning.isEmpty()) {
       LOG.warn("{}: {}", dataDirectory, currentWarning.get());
     }

@@ -44,6 +44,7 @@ public final class NodeState {
   private final String version;
   private final String zone;
   private volatile LongSupplier secondsUntilFull = () -> -1;
+  private volatile Optional<DiskReserveTask> diskReserve = Optional.empty();
   private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
   private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
   private volatile Supplier<String> members = () -> "";
@@ -100,6 +101,16 @@ public final class NodeState {
   /** Reports this disk's forecast to peers from now on. */
   public void useDiskForecast(DiskSpaceTask disk) {
     secondsUntilFull = disk::secondsUntilFull;
+  }
+
+  /** Reports and enforces the disk reserve from now on. */
+  public void useDiskReserve(DiskReserveTask reserve) {
+    diskReserve = Optional.of(reserve);
+  }
+
+  /** Why requests that need disk space are refused. The node stays ready, so that an operator can reach it. */
+  public Optional<Failure> diskFullFailure() {
+    return diskReserve.flatMap(DiskReserveTask::failure);
   }
 
   /** Uses {@code peers} to look up the nodes' client addresses from now on. */
@@ -227,7 +238,8 @@ public final class NodeState {
         ? Clocks.stalledLogTimeWarning(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
     return Stream.of(Optional.of(notServingReason()).filter(reason -> !reason.isEmpty()),
-        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), components.warnings.get(),
+        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), 
+        diskFullFailure().map(_ -> "refusing reads and writes until a quorum has disk space"), components.warnings.get(),
         pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 
@@ -252,7 +264,8 @@ public final class NodeState {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.sealManager().isUnsealed(),
-        FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong());
+        FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
+        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent());
   }
 
   public boolean isServing() {

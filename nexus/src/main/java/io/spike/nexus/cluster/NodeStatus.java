@@ -24,16 +24,25 @@ import java.util.List;
  * @param zone its availability zone; empty if not reported
  * @param freeDiskBytes usable disk space in bytes; -1 if not reported
  * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
+ * @param inDiskReserve whether that disk has only its {@link DiskReserve} left
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
-    boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull) {
+    boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull, boolean inDiskReserve) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
 
   public NodeStatus {
     keeperStates = List.copyOf(keeperStates);
+  }
+
+  /** With disk space to spare. */
+  public NodeStatus(SealState sealState, String clientAddress, String version, String problems,
+      List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
+      long secondsUntilDiskFull) {
+    this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
+        secondsUntilDiskFull, false);
   }
 
   /** Without a disk forecast. */
@@ -76,6 +85,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       out.writeUTF(zone);
       out.writeLong(freeDiskBytes);
       out.writeLong(secondsUntilDiskFull);
+      out.writeBoolean(inDiskReserve);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -96,7 +106,8 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       return new NodeStatus(sealState, clientAddress, version, problems, keeperStates,
           in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
-          in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1);
+          in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1,
+          in.available() > 0 && in.readBoolean());
     } catch (IOException _) {
       return UNKNOWN;
     }

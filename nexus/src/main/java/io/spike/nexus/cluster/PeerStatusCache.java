@@ -30,6 +30,7 @@ public final class PeerStatusCache implements AutoCloseable {
   private final Map<String, URI> addressByName = new ConcurrentHashMap<>();
   private final RunningTask running;
   private volatile String addresses = "";
+  private volatile Map<String, Boolean> inDiskReserve = Map.of();
 
   /** Starts immediately. */
   public PeerStatusCache(RaftNode raft) {
@@ -52,7 +53,14 @@ public final class PeerStatusCache implements AutoCloseable {
             ? status.clientAddress()
             : status.clientAddress() + ";zone=" + status.zone())
         .collect(Collectors.joining(","));
+    inDiskReserve = peers.stream().filter(PeerReport::reachable).collect(
+        Collectors.toMap(PeerReport::id, peer -> NodeStatus.decode(peer.status()).inDiskReserve(), Boolean::logicalOr));
     return INTERVAL;
+  }
+
+  /** For each node that responded to the last poll, whether it has reached its disk reserve. */
+  Map<String, Boolean> inDiskReserve() {
+    return inDiskReserve;
   }
 
   /** The client address of the named node; empty if not yet reported. */

@@ -39,10 +39,18 @@ final class Pipeline {
   private final Supplier<LogState> logState;
   private final Router.ReadBarrier readBarrier;
   private final Supplier<Optional<Failure>> notReady;
+  private final Supplier<Optional<Failure>> diskFull;
 
   /** @param notReady why the node cannot serve data now */
   Pipeline(Authenticator authenticator, Authorizer authorizer, Audit audit, Supplier<LogState> logState,
       Router.ReadBarrier readBarrier, Supplier<Optional<Failure>> notReady) {
+    this(authenticator, authorizer, audit, logState, readBarrier, notReady, Optional::empty);
+  }
+
+  /** @param diskFull why operations that need disk space are refused now */
+  Pipeline(Authenticator authenticator, Authorizer authorizer, Audit audit, Supplier<LogState> logState,
+      Router.ReadBarrier readBarrier, Supplier<Optional<Failure>> notReady, Supplier<Optional<Failure>> diskFull) {
+    this.diskFull = diskFull;
     this.authenticator = authenticator;
     this.authorizer = authorizer;
     this.audit = audit;
@@ -63,6 +71,13 @@ final class Pipeline {
     RouteMatch.Resolver resolver = match.resolver();
     if (resolver != null) {
       return resolveAndDispatch(api, match.route(), resolver, httpRequest, id, deadline, context);
+    }
+    Optional<Failure> refusal = diskFull.get();
+    if (refusal.isPresent() && match.route().operation().needsDiskSpace()) {
+      // Before authorization, because recording either decision would use the reserve.
+      context.setOperation(match.route().operation());
+      RequestBodies.discard(httpRequest);
+      return renderFailure(api, match.route(), refusal.get());
     }
     HttpResponse response = execute(api, match, httpRequest, id, deadline, context);
     return context.needsAccessRecord() ? recordAccess(api, match.route(), context, response, deadline) : response;

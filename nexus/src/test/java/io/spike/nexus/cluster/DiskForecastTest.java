@@ -3,6 +3,7 @@ package io.spike.nexus.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.SealState;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -69,5 +70,22 @@ class DiskForecastTest {
 
   private static NodeStatus facts(long free, long secondsUntilFull) {
     return new NodeStatus(SealState.UNSEALED, "", "", "", List.of(), true, 0, "", free, secondsUntilFull);
+  }
+
+  @Test
+  void auditRecordsGrowOnlyUpToTheirLimit() {
+    forecast.setReserve(GIB);
+    forecast.setLimited(new StoreGrowth.Limited(GIB, GIB, 2 * GIB));
+    forecast.addSample(0, 8 * GIB, 10 * GIB);
+    assertThat(forecast.timeUntilFull()).isEmpty();
+    forecast.setStoreGrowth(GIB / 64);
+    assertThat(forecast.timeUntilFull().orElseThrow()).isCloseTo(Duration.ofDays(6 * 64), Duration.ofMinutes(1));
+  }
+
+  @Test
+  void limitLargerThanDiskDoesNotDelayForecast() {
+    forecast.setLimited(new StoreGrowth.Limited(GIB, GIB, 20 * GIB));
+    forecast.addSample(0, 8 * GIB, 10 * GIB);
+    assertThat(forecast.timeUntilFull().orElseThrow()).isCloseTo(Duration.ofDays(8), Duration.ofMinutes(1));
   }
 }

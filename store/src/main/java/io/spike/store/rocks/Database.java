@@ -57,6 +57,8 @@ public final class Database implements AutoCloseable {
   private static final long MEMTABLE_BYTES = MemoryBudget.PROCESS.nativeShare(96L << 20);
   /** Memtables are charged to the cache; with less, filters and indexes would be reread for each lookup. */
   private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
+  /** A compaction frees its input only when it ends, so its output must fit on a nearly full disk. */
+  private static final long MAX_COMPACTION_BYTES = 256L << 20;
   /** Eight shards keep contention low. */
   private static final int CACHE_SHARD_BITS = 3;
   /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
@@ -217,7 +219,8 @@ public final class Database implements AutoCloseable {
     private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
       // Ciphertext does not compress; what is left is small.
       return track(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
-          .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(MEMTABLE_BYTES / 3);
+          .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(MEMTABLE_BYTES / 3)
+          .setMaxCompactionBytes(MAX_COMPACTION_BYTES);
     }
   }
 
