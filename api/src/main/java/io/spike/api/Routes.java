@@ -124,6 +124,8 @@ public final class Routes {
   public static final String AUDIT_RECORDING = "/v1/audit/recording";
   /** {@code POST}, extension: the retention of a tenant's access records and denials. */
   public static final String AUDIT_RETENTION = "/v1/audit/retention";
+  /** {@code POST}, extension: the size limit and archive of the audit log. */
+  public static final String AUDIT_STORAGE = "/v1/audit/storage";
   /** {@code POST}, extension: unused secrets and policies. */
   public static final String AUDIT_UNUSED = "/v1/audit/unused";
   /** {@code POST}, extension: rotates a key. For superuser pilots. */

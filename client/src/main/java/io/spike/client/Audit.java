@@ -4,6 +4,9 @@ import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
+import io.spike.api.AuditStorageRequest;
+import io.spike.api.AuditStorageResponse;
+import io.spike.api.EmptyRequest;
 import io.spike.api.Recording;
 import io.spike.api.Retention;
 import io.spike.api.SecretUse;
@@ -37,20 +40,27 @@ public final class Audit {
 
   private final SpikeClient client;
   private final Consumer<AuditGap> gapListener;
+  private final Consumer<AuditPage> pageListener;
 
   Audit(SpikeClient client) {
     this(client, gap -> System.getLogger(Audit.class.getName()).log(System.Logger.Level.WARNING,
-        "an audit result is incomplete: {0}", gap.message()));
+        "an audit result is incomplete: {0}", gap.message()), page -> {});
   }
 
-  private Audit(SpikeClient client, Consumer<AuditGap> gapListener) {
+  private Audit(SpikeClient client, Consumer<AuditGap> gapListener, Consumer<AuditPage> pageListener) {
+    this.pageListener = pageListener;
     this.client = client;
     this.gapListener = gapListener;
   }
 
   /** Returns a copy that reports gaps to {@code listener}. Every page of a result repeats its gaps. */
   public Audit onGap(Consumer<AuditGap> listener) {
-    return new Audit(client, listener);
+    return new Audit(client, listener, pageListener);
+  }
+
+  /** Returns a copy that passes each page of a query to {@code listener}, empty ones included, to show progress. */
+  public Audit onPage(Consumer<AuditPage> listener) {
+    return new Audit(client, gapListener, listener);
   }
 
   /** One page of records, newest first. */
@@ -61,6 +71,7 @@ public final class Audit {
       return new AuditPage(List.of(), List.of(), "", page.first(), page.last(), null, List.of(), query.login());
     }
     page.gaps().forEach(gapListener);
+    pageListener.accept(page);
     return page;
   }
 
@@ -170,6 +181,31 @@ public final class Audit {
    * @return the current settings, in days
    */
   public Retention retention(String tenant, @Nullable Long answers, @Nullable Long denials) {
-    return client.call(AuditEndpoints.AUDIT_RETENTION, new Retention(tenant, answers, denials, null));
+    return retention(tenant, answers, denials, null);
+  }
+
+  /**
+   * Also sets whether the summary of who read which version outlives the access records; null to leave it unchanged. A
+   * node of an earlier version ignores it, which the result shows.
+   */
+  public Retention retention(String tenant, @Nullable Long answers, @Nullable Long denials,
+      @Nullable Boolean keepSummary) {
+    return client.call(AuditEndpoints.AUDIT_RETENTION, new Retention(tenant, answers, denials, null, keepSummary));
+  }
+
+  /** Gets the audit log's storage settings and sizes. */
+  public AuditStorageResponse storage() {
+    return client.call(AuditEndpoints.GET_AUDIT_STORAGE, new EmptyRequest());
+  }
+
+  /**
+   * Changes how the audit log is stored; null leaves a setting unchanged. The first call turns compaction on
+   * permanently.
+   *
+   * @param sizeLimit bytes of packed records on each node; 0 for no limit
+   * @param archive whether records beyond the limit are archived; otherwise they are deleted
+   */
+  public AuditStorageResponse setStorage(@Nullable Long sizeLimit, @Nullable Boolean archive) {
+    return client.call(AuditEndpoints.SET_AUDIT_STORAGE, new AuditStorageRequest(sizeLimit, archive));
   }
 }

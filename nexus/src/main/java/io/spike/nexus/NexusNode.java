@@ -11,6 +11,7 @@ import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.probe.ProbeHandler;
+import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
@@ -18,6 +19,7 @@ import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.DenialRecorder;
+import io.spike.nexus.backup.AuditArchives;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
@@ -61,6 +63,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
+import io.spike.nexus.metrics.StorageMetrics;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.LeaderKeyTask;
@@ -70,7 +73,10 @@ import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.storage.AuditStorage;
+import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.nexus.storage.SpaceReclaimTask;
+import io.spike.nexus.storage.StorageMonitor;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -83,6 +89,7 @@ import io.spike.raft.model.Halt;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.store.EventStore;
+import io.spike.store.history.SegmentArchive;
 import io.spike.store.index.AuditIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,6 +170,8 @@ public final class NexusNode implements AutoCloseable {
         .open(new StoreFiles(directory(config, "store"))));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(settings, damage));
     requireFreePorts(config);
+    Optional<SegmentArchive> archive = AuditArchives.open(config);
+    archive.ifPresent(store.auditLog()::useArchive);
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
@@ -225,6 +234,7 @@ public final class NexusNode implements AutoCloseable {
     components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
+    InitialStorageTask initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
     ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
     components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
     ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
@@ -234,9 +244,11 @@ public final class NexusNode implements AutoCloseable {
     components.add(new ReplicaComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 
     // Status and metrics.
+    StorageMonitor storage = components
+        .add(new StorageMonitor(store, raft, reserve, archive.isPresent(), compaction::problem));
     state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
         restorer::progress, erasure::mustNotServeReason,
-        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning())
+        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(), storage.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
@@ -261,7 +273,8 @@ public final class NexusNode implements AutoCloseable {
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
-        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants),
+        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage),
+        AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log()),
@@ -269,6 +282,7 @@ public final class NexusNode implements AutoCloseable {
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerZones(zones::warning);
+    metrics.registerStorage(new StorageMetrics(state, store.log(), reserve, storage));
     metrics.registerQuorumRounds(reader::quorumRounds);
     ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, node.newMetadataReader()),
         RunCondition.unsealedLeader(store, raft));

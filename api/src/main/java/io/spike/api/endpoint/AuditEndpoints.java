@@ -4,6 +4,8 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
+import io.spike.api.AuditStorageRequest;
+import io.spike.api.AuditStorageResponse;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.ConsistencyRequest;
 import io.spike.api.DiffAnswer;
@@ -84,10 +86,22 @@ public final class AuditEndpoints {
 
   /**
    * Read or set how long a tenant's access records and denials are kept. Older records are removed within a day.
-   * Entries and proofs remain.
+   * Existing proofs stay valid.
    */
   public static final Endpoint<Retention, Retention> AUDIT_RETENTION = Endpoint
       .write(Routes.AUDIT_RETENTION, Retention.class, Retention.class, "tenant update");
+
+  /** Get the audit log's storage settings and sizes. */
+  public static final Endpoint<EmptyRequest, AuditStorageResponse> GET_AUDIT_STORAGE = Endpoint
+      .read(Routes.AUDIT_STORAGE, EmptyRequest.class, AuditStorageResponse.class, "cluster read")
+      .withAction(Routes.ACTION_GET);
+
+  /**
+   * Set the audit log's size limit and archive. The first change turns compaction on permanently. Without the archive,
+   * records beyond the limit are deleted. Returns 503 if the archive is requested and fails a round trip.
+   */
+  public static final Endpoint<AuditStorageRequest, AuditStorageResponse> SET_AUDIT_STORAGE = Endpoint
+      .write(Routes.AUDIT_STORAGE, AuditStorageRequest.class, AuditStorageResponse.class, "storage configured");
 
   /**
    * Get the node's latest signed checkpoint of the log, in C2SP tlog-checkpoint format. Sealed nodes also serve it. See

@@ -25,6 +25,7 @@ public final class AuditCommands {
         .add("unused", () -> new AuditUnused())
         .add("recording", () -> new AuditRecording())
         .add("retention", () -> new AuditRetention())
+        .add("storage", () -> new AuditStorageCommand())
         .add("diff", () -> new AuditDiff())
         .add("replay", () -> new AuditReplay())
         .add("tail", () -> new AuditTail())

@@ -12,6 +12,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
@@ -120,12 +121,12 @@ public final class AuditQueryCommand extends ClusterVerb {
     return client -> {
       from.requireInLog(client);
       to.requireInLog(client);
-      try {
+      try (QueryProgress progress = new QueryProgress(console)) {
         if (!file.isEmpty())
           return prove(client, console, format, query, cosigner, file);
         return group.isEmpty()
-            ? printRecords(client, console, format, query, limit)
-            : printCounts(client, console, format, query);
+            ? printRecords(client.audit().onPage(progress), console, format, query, limit)
+            : printCounts(client.audit().onPage(progress), console, format, query);
       } catch (SpikeException e) {
         // Only the tenant can be missing.
         if (e.kind() == SpikeException.Kind.NOT_FOUND)
@@ -154,12 +155,12 @@ public final class AuditQueryCommand extends ClusterVerb {
         "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
   }
 
-  private static int printRecords(SpikeClient client, Console console, Format format, AuditQuery query, int limit)
+  private static int printRecords(Audit audit, Console console, Format format, AuditQuery query, int limit)
       throws CommandException {
     RowPrinter rows = newRowPrinter(console, format);
     int[] printed = {0};
     AuditGapCollector gaps = new AuditGapCollector();
-    client.audit().onGap(gaps).query(query, record -> {
+    audit.onGap(gaps).query(query, record -> {
       if (limit > 0 && printed[0] == limit) {
         console.notice("showing the newest " + limit + " records; use " + LIMIT + " 0 to show all");
         return false;
@@ -192,9 +193,9 @@ public final class AuditQueryCommand extends ClusterVerb {
     return number == 0 ? null : number;
   }
 
-  private static int printCounts(SpikeClient client, Console console, Format format, AuditQuery query) {
+  private static int printCounts(Audit audit, Console console, Format format, AuditQuery query) {
     AuditGapCollector gaps = new AuditGapCollector();
-    Map<String, Long> counts = client.audit().onGap(gaps).count(query);
+    Map<String, Long> counts = audit.onGap(gaps).count(query);
     if (query.groupBy().equals(AuditQuery.ALL)) {
       long total = counts.getOrDefault(AuditQuery.ALL, 0L);
       if (format == Format.HUMAN) {

@@ -19,6 +19,7 @@ public final class AuditRetention extends ClusterVerb {
 
   private static final String ACCESS_RECORDS = "--answers";
   private static final String DENIALS = "--denials";
+  private static final OnOffFlags KEEP_SUMMARY = new OnOffFlags("--keep-summary", "--no-keep-summary");
 
   public AuditRetention() {
     super(/* write= */ true);
@@ -32,7 +33,9 @@ public final class AuditRetention extends ClusterVerb {
         "removed within a day. Records of changes are kept forever, and proofs remain valid." + "\n\nExample:"
             + "\n  spike audit retention acme --answers 90 --denials 365")
         .with(Flag.value("DAYS", "days to keep access records; 0 keeps them forever", ACCESS_RECORDS))
-        .with(Flag.value("DAYS", "days to keep denial records; 0 keeps them forever", DENIALS));
+        .with(Flag.value("DAYS", "days to keep denial records; 0 keeps them forever", DENIALS))
+        .with(Flag.toggle("keep the summary of who read which version when access records expire", KEEP_SUMMARY.on()))
+        .with(Flag.toggle("let that summary expire with the access records (default)", KEEP_SUMMARY.off()));
   }
 
   @Override
@@ -40,11 +43,17 @@ public final class AuditRetention extends ClusterVerb {
     List<String> arguments = parsed.arguments(0, 1);
     Long accessDays = parseDays(parsed, ACCESS_RECORDS);
     Long denialDays = parseDays(parsed, DENIALS);
+    Boolean keepSummary = KEEP_SUMMARY.read(parsed);
     return client -> {
       Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays,
-          denialDays);
+          denialDays, keepSummary);
       console.out().print(
           "answers  " + formatDays(retention.answers()) + "\ndenials  " + formatDays(retention.denials()) + "\n");
+      if (Boolean.TRUE.equals(retention.keepSummary()))
+        console.out().println("summary  forever");
+      else if (Boolean.TRUE.equals(keepSummary))
+        throw new CommandException(ExitCode.NOT_READY,
+            "This node does not support " + KEEP_SUMMARY.on() + " and ignored it; upgrade all nodes and retry.");
       return ExitCode.OK;
     };
   }

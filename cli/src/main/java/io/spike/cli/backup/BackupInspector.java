@@ -18,6 +18,7 @@ import java.nio.file.InvalidPathException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,7 @@ final class BackupInspector {
     Map<String, Object> json = fields(backup);
     // The released YAML form has only strings.
     Fields yaml = new Fields();
-    json.forEach((name, value) -> yaml.add(name, value.toString()));
+    json.forEach((name, value) -> yaml.add(name, value instanceof List ? value : value.toString()));
     new Renderer(console.out(), format, Renderer.Style.COMPACT).print(json, yaml, () -> print(backup, console));
   }
 
@@ -78,6 +79,9 @@ final class BackupInspector {
     lines.put("Log key", backup.key());
     lines.put("Signed", backup.signed() ? "all entries" : "only entries up to " + backup.signedUpTo());
     lines.put("SHA-256", HexFormat.of().formatHex(backup.hash()));
+    if (!backup.archivedSegments().isEmpty())
+      lines.put("Archive", backup.archivedSegments().size()
+          + " audit segments are only in the archive; 'spike operator backup inspect -f json' names them");
     return lines;
   }
 
@@ -92,6 +96,8 @@ final class BackupInspector {
     fields.put("logKey", backup.key());
     fields.put("signed", backup.signed());
     fields.put("sha256", HexFormat.of().formatHex(backup.hash()));
+    if (!backup.archivedSegments().isEmpty())
+      fields.put("archivedSegments", backup.archivedSegments());
     return fields;
   }
 

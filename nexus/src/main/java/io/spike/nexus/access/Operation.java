@@ -144,6 +144,8 @@ public enum Operation {
   LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, UNRECORDED),
   /** Run an audit query. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
+  /** Set the audit log's size limit and archive. */
+  AUDIT_STORAGE_SET("storage configured", role(Role.SUPERUSER), NOBODY),
   /** Get a token for an authenticated identity. */
   LOGIN("login", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read an issuer's settings for interactive login. */

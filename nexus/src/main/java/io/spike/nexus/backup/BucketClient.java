@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,7 @@ final class BucketClient {
         .credentialsProvider(credentialsFile == null
             ? DefaultCredentialsProvider.builder().build()
             : () -> readCredentials(credentialsFile))
-        .httpClientBuilder(http.connectionTimeout(CONNECT_TIMEOUT).socketTimeout(readTimeout))
+        .httpClientBuilder(http.connectionTimeout(Collections.min(List.of(CONNECT_TIMEOUT, readTimeout))).socketTimeout(readTimeout))
         .overrideConfiguration(all -> all.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
         // Many S3-compatible stores reject the SDK's trailing CRC checksums. All accept Content-MD5, which satisfies Object Lock.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)

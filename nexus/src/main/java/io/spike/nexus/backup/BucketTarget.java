@@ -22,6 +22,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores backups in a bucket of an S3-compatible store. A large file is uploaded in parts, each with its own retries.
@@ -78,6 +79,21 @@ final class BucketTarget implements BackupTarget {
         return s3.putObject(request -> request.bucket(bucket).key(folder + name).contentMD5(md5), body(whole));
       });
     }
+  }
+
+  /** Uploads a small object; {@code timeout} includes retries. */
+  void putBytes(String name, byte[] content, Duration timeout) throws IOException, InterruptedException {
+    client.call("upload " + name, s3 -> s3.putObject(
+        request -> request.bucket(bucket).key(folder + name).contentMD5(Md5Utils.md5AsBase64(content))
+            .overrideConfiguration(call -> call.apiCallTimeout(timeout)),
+        RequestBody.fromBytes(content)));
+  }
+
+  /** Downloads at most {@code maxBytes} of an object; {@code timeout} includes retries. */
+  byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException {
+    return client.call("download " + name, s3 -> s3.getObject(
+        request -> request.bucket(bucket).key(folder + name).overrideConfiguration(call -> call.apiCallTimeout(timeout)),
+        (_, body) -> body.readNBytes(maxBytes)));
   }
 
   /** An upload that fails is aborted, since its parts take up space unseen. */

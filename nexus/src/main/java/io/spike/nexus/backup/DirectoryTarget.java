@@ -35,12 +35,17 @@ record DirectoryTarget(Path directory) implements BackupTarget {
     Path partial = directory.resolve(name + PARTIAL);
     try {
       Files.copy(file, partial, StandardCopyOption.REPLACE_EXISTING);
-      FileTrees.force(partial);
-      Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-      FileTrees.force(directory);
+      publish(partial, name);
     } finally {
       Files.deleteIfExists(partial);
     }
+  }
+
+  /** Renames a complete file durably. */
+  void publish(Path partial, String name) throws IOException {
+    FileTrees.force(partial);
+    Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    FileTrees.force(directory);
   }
 
   @Override

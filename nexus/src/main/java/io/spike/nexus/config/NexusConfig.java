@@ -58,7 +58,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Duration pruningDelay,
     Comparison comparison,
     Backups backups,
-    Zones zones, boolean auditResources) {
+    Zones zones, boolean auditResources, AuditStorageConfig auditStorage) {
 
   private static final int MAX_SHARES = 255;
   private static final int MAX_SHARD_INDEX = 65_535;
@@ -165,6 +165,11 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       this(target, interval, keep, region, credentials, "", "auto");
     }
 
+    /** The same region, credentials and trust for another directory or bucket. */
+    public Backups withTarget(String other) {
+      return new Backups(other, interval, keep, region, credentials, ca, addressing);
+    }
+
     /** The target as a bucket; throws {@link IllegalArgumentException} if it is not one. */
     public BucketAddress bucket() {
       return BucketAddress.parse(target, addressing, region);
@@ -218,21 +223,39 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Backups backups = new Backups(target, durationOfAtLeastOneSecond(sources, Setting.BACKUP_INTERVAL, MONTH),
         number(sources, Setting.BACKUP_KEEP, 1, MAX_BACKUPS), sources.required(Setting.BACKUP_REGION), credentials,
         Objects.requireNonNullElse(sources.get(Setting.BACKUP_CA), ""), addressing);
+    requireValidTarget(Setting.BACKUP_TARGET, backups);
+    return backups;
+  }
+
+  static void requireValidTarget(ServerSetting setting, Backups backups) throws ConfigException {
+    String target = backups.target();
     if (!target.isEmpty() && !target.startsWith("/")) {
       try {
         backups.bucket();
       } catch (IllegalArgumentException _) {
-        throw new ConfigException(Setting.BACKUP_TARGET.variable() + " is '" + target
+        throw new ConfigException(setting.variable() + " is '" + target
             + "'; expected an absolute directory path, s3://bucket or "
-            + (addressing.equals("virtual-host") ? "https://bucket.host" : "https://host/bucket"));
+            + (backups.addressing().equals("virtual-host") ? "https://bucket.host" : "https://host/bucket"));
       }
     }
-    return backups;
   }
 
   public NexusConfig {
     keepers = List.copyOf(keepers);
     members = List.copyOf(members);
+  }
+
+  /** Without an audit archive or an initial size limit. */
+  public NexusConfig(ServerSettings common, InetSocketAddress bind, Path dataDirectory, List<URI> keepers,
+      Duration keeperUpdateInterval, int threshold, int maxShardIndex, String backendStore, int maxSecretVersions,
+      int maxCipherBytes, String node, List<ClusterMember> members, UUID cluster,
+      @Nullable InetSocketAddress healthBind, Logins logins, boolean autoCreateTenants, RaftLog raftLog,
+      Duration rootRotationInterval, Duration tenantRotationInterval, Duration erasureInterval, Duration pruningDelay,
+      Comparison comparison, Backups backups, Zones zones, boolean auditResources) {
+    this(common, bind, dataDirectory, keepers, keeperUpdateInterval, threshold, maxShardIndex, backendStore,
+        maxSecretVersions, maxCipherBytes, node, members, cluster, healthBind, logins, autoCreateTenants, raftLog,
+        rootRotationInterval, tenantRotationInterval, erasureInterval, pruningDelay, comparison, backups, zones,
+        auditResources, new AuditStorageConfig("", ""));
   }
 
   /**
@@ -273,7 +296,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
             number(sources, Setting.SCRUB_BYTES_PER_SECOND, MIN_SCRUB_BYTES, MAX_SCRUB_BYTES)),
         backups(sources),
         zones(sources, shares),
-        sources.isTrue(Setting.AUDIT_RESOURCES));
+        sources.isTrue(Setting.AUDIT_RESOURCES),
+        AuditStorageConfig.read(sources, backups(sources)));
   }
 
   public Roles roles() {

@@ -109,6 +109,11 @@ final class Setting {
   /** Whether audit stream lines include the resource. */
   static final ServerSetting AUDIT_RESOURCES = new ServerSetting("SPIKE_NEXUS_AUDIT_RESOURCES",
       "--audit-resources", "true");
+  /** An absolute directory or a bucket for audit segments beyond the size limit. */
+  static final ServerSetting AUDIT_ARCHIVE = new ServerSetting("SPIKE_NEXUS_AUDIT_ARCHIVE", "--audit-archive", null);
+  /** The audit size limit of a cluster that this node bootstraps; no effect on any other. */
+  static final ServerSetting AUDIT_SIZE_LIMIT = new ServerSetting("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "--audit-size-limit",
+      null);
 
   /** All settings that a node recognizes. The address meant for Go SPIKE's clients is ignored. */
   static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(
@@ -121,7 +126,7 @@ final class Setting {
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
       ZONE, LEADER_ZONE, KEEPER_ZONES,
-      AUDIT_RESOURCES),
+      AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 
   private Setting() {}

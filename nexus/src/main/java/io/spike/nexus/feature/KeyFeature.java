@@ -16,6 +16,7 @@ import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.seal.BootstrapVerifier;
+import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class KeyFeature {
 
   public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
       RootKeyRestorer restorer, RootRotations rootRotations, TenantRotations tenantRotations,
-      TenantFeature tenants) {
+      TenantFeature tenants, InitialStorageTask initialStorage) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     LogWriter writer = node.writer();
@@ -37,7 +38,7 @@ public final class KeyFeature {
         new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
-            node.id())));
+            node.id(), initialStorage::markNewCluster)));
     routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restorer, tenantRotations),
         tenants.lifecycle));
     return routes;

@@ -42,6 +42,10 @@ public final class Metrics {
     registry.register(metrics);
   }
 
+  public void registerStorage(StorageMetrics metrics) {
+    registry.register(metrics);
+  }
+
   public void registerBackups(Supplier<Optional<Instant>> lastVerified) {
     registry.register(new BackupMetrics(lastVerified));
   }

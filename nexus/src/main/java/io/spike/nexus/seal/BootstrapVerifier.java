@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /**
  * Proves to the Bootstrap program, which generated the root key, that the cluster holds that key; the first such call
@@ -43,12 +44,13 @@ public final class BootstrapVerifier {
    * @param threshold the Shamir threshold k of the share set created at initialization
    * @param shares its number of shares, n
    * @param nodeSpiffeId this node's SPIFFE ID
+   * @param beforeInitialization receives the ID of a cluster that this node is about to propose
    */
   public BootstrapVerifier(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector,
       UnsealLoop unsealing,
-      int threshold, int shares, String nodeSpiffeId) {
+      int threshold, int shares, String nodeSpiffeId, Consumer<byte[]> beforeInitialization) {
     this.store = store;
-    this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares);
+    this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares, beforeInitialization);
     this.unsealing = unsealing;
     this.nodeSpiffeId = nodeSpiffeId;
   }

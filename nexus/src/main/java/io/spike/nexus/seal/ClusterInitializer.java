@@ -22,6 +22,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,10 +46,12 @@ final class ClusterInitializer {
   private final ShardCollector collector;
   private final int threshold;
   private final int shares;
+  private final Consumer<byte[]> beforeProposal;
   private final SecureRandom random = new SecureRandom();
 
   ClusterInitializer(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector, int threshold,
-      int shares) {
+      int shares, Consumer<byte[]> beforeProposal) {
+    this.beforeProposal = beforeProposal;
     this.store = store;
     this.raft = raft;
     this.reader = reader;
@@ -95,6 +98,7 @@ final class ClusterInitializer {
 
   private byte[] buildProposal(SecretBytes key, Caller caller) {
     byte[] clusterId = Crypto.random(CLUSTER_ID_BYTES);
+    beforeProposal.accept(clusterId);
     try (RootKey root = new RootKey(key.duplicate(), clusterId, FIRST_EPOCH);
         ShareSet shareSet = Shamir.newShareSet(key, threshold, shares, random)) {
       List<Shard> shards = shareSet.shards(key);

@@ -1,6 +1,7 @@
 package io.spike.nexus.tenant;
 
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
@@ -37,9 +38,18 @@ public final class RecordRetention {
    * @param denialDays days to retain denials, likewise
    */
   public Result<RetentionState> change(Call call, String tenant, int accessDays, int denialDays) throws Exception {
+    return change(call, tenant, accessDays, denialDays, get(call, tenant).value().keepsSummary());
+  }
+
+  /** @param keepsSummary whether the summary of reads outlives the access records */
+  public Result<RetentionState> change(Call call, String tenant, int accessDays, int denialDays, boolean keepsSummary)
+      throws Exception {
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
+    if (keepsSummary && !store.log().storage().enabled()) {
+      throw Failure.badRequest("there is no summary to keep until compaction is on; run 'spike audit storage set' first");
+    }
     Result<Long> written = writer.write(call, number,
-        Mutation.of(tenant, new AuditEvent.RetentionChanged(accessDays, denialDays)));
+        Mutation.of(tenant, new AuditEvent.RetentionChanged(accessDays, denialDays, keepsSummary)));
     Await.on(store.log().await(written.position().sequence()), call.deadline());
     return new Result<>(store.log().retention(number), written.position());
   }

@@ -117,12 +117,14 @@ public final class AuditTrailRoutes {
     Result<RetentionState> result = retention.get(call, request.tenant());
     Long accessRecordDays = request.answers();
     Long denialDays = request.denials();
-    if (accessRecordDays != null || denialDays != null) {
+    Boolean keepSummary = request.keepSummary();
+    if (accessRecordDays != null || denialDays != null || keepSummary != null) {
       result = retention.change(call, request.tenant(),
           accessRecordDays == null ? result.value().accessDays() : accessRecordDays.intValue(),
-          denialDays == null ? result.value().denialDays() : denialDays.intValue());
+          denialDays == null ? result.value().denialDays() : denialDays.intValue(),
+          keepSummary == null ? result.value().keepsSummary() : keepSummary);
     }
     return new Result<>(new Retention(request.tenant(), (long) result.value().accessDays(),
-        (long) result.value().denialDays(), null), result.position());
+        (long) result.value().denialDays(), null, result.value().keepsSummary() ? Boolean.TRUE : null), result.position());
   }
 }

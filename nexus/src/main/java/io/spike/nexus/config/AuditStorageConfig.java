@@ -1,0 +1,42 @@
+package io.spike.nexus.config;
+
+import io.spike.api.AuditStorageRequest;
+import io.spike.api.ByteSize;
+import io.spike.api.config.ConfigException;
+import io.spike.api.config.Sources;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A node's settings for the audit log's storage.
+ *
+ * @param archive an absolute directory or a bucket, which is reached with the backups' settings; empty for none
+ * @param sizeLimit for a new cluster: a size, or a percentage of the data volume; empty to leave compaction off
+ */
+public record AuditStorageConfig(String archive, String sizeLimit) {
+
+  static AuditStorageConfig read(Sources sources, NexusConfig.Backups backups) throws ConfigException {
+    AuditStorageConfig config = new AuditStorageConfig(
+        Objects.requireNonNullElse(sources.get(Setting.AUDIT_ARCHIVE), ""),
+        Objects.requireNonNullElse(sources.get(Setting.AUDIT_SIZE_LIMIT), ""));
+    NexusConfig.requireValidTarget(Setting.AUDIT_ARCHIVE, backups.withTarget(config.archive));
+    Optional<String> error;
+    try {
+      error = config.initialSizeLimit(Long.MAX_VALUE).map(AuditStorageRequest::sizeLimitError);
+    } catch (IllegalArgumentException e) {
+      error = Optional.of(e.getMessage() + ", or a percentage from 1% to 99%");
+    }
+    if (error.isPresent()) {
+      throw new ConfigException(sources.nameOf(Setting.AUDIT_SIZE_LIMIT) + ": " + error.get());
+    }
+    return config;
+  }
+
+  /** The limit in bytes on a volume of this size, 0 for none; empty if compaction stays off. */
+  public Optional<Long> initialSizeLimit(long volumeBytes) {
+    if (sizeLimit.matches("[1-9][0-9]?%")) {
+      return Optional.of(volumeBytes / 100 * Integer.parseInt(sizeLimit.replace("%", "")));
+    }
+    return sizeLimit.isEmpty() ? Optional.empty() : Optional.of(ByteSize.parse(sizeLimit));
+  }
+}
