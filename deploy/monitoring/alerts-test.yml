@@ -288,3 +288,39 @@ tests:
               summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
               description: "Run 'spike operator recover' and store the shards offline."
       - {eval_time: 25m, alertname: SpikeNoRecoveryShards}
+  - name: growth towards a size limit does not alert
+    interval: 1m
+    input_series:
+      - {series: 'spike_disk_free_bytes{instance="limited"}', values: '9000-5x30'}
+      - {series: 'spike_audit_size_limit_bytes{instance="limited"}', values: '1500x30'}
+      - {series: 'spike_disk_free_bytes{instance="a"}', values: '9000-5x30'}
+      - {series: 'spike_audit_size_limit_bytes{instance="a"}', values: '0x30'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SpikeDiskFillsUp
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The disk of a is nearly full, or will be within four days"
+              description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+  - name: the disk reserve and storage problems alert
+    interval: 1m
+    input_series:
+      - {series: 'spike_disk_refusing_requests{instance="a"}', values: '1x30'}
+      - {series: 'spike_audit_storage_problem{instance="a", problem="limit_not_met"}', values: '1x30'}
+      - {series: 'spike_audit_storage_problem{instance="a", problem="short_history"}', values: '0x30'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SpikeDiskReserveReached
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Reads and writes are refused because the disks are nearly full"
+              description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+      - eval_time: 20m
+        alertname: SpikeAuditStorage
+        exp_alerts:
+          - exp_labels: {severity: warning, problem: limit_not_met}
+            exp_annotations:
+              summary: "The audit log's size limit or archive has a problem: limit_not_met"
+              description: "'spike status' shows the cause. Change the limit with 'spike audit storage set', or check SPIKE_NEXUS_AUDIT_ARCHIVE."

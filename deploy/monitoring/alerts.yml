@@ -83,11 +83,31 @@ groups:
           summary: "The cluster cannot survive the loss of one zone, which holds too many nodes or Keepers"
           description: "The leader's row in 'spike status' shows the zone and the impact of losing it."
       - alert: SpikeDiskFillsUp
-        expr: spike_disk_free_bytes / spike_disk_size_bytes < 0.15 or predict_linear(spike_disk_free_bytes[6h], 4 * 86400) < 0
+        # With a size limit growth is not linear, and only the node's own forecast is right.
+        expr: >-
+          spike_disk_free_bytes / spike_disk_size_bytes < 0.15
+          or spike_disk_free_bytes < 1.5 * spike_disk_reserve_bytes
+          or spike_disk_remaining_seconds < 4 * 86400
+          or (predict_linear(spike_disk_free_bytes[6h], 4 * 86400) < 0 unless spike_audit_size_limit_bytes > 0)
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be within four days"
+          description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+      - alert: SpikeDiskReserveReached
+        expr: max by (cluster, namespace) (spike_disk_refusing_requests) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Reads and writes are refused because the disks are nearly full"
+          description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+      - alert: SpikeAuditStorage
+        expr: max by (cluster, namespace, problem) (spike_audit_storage_problem) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The audit log's size limit or archive has a problem: {{ $labels.problem }}"
+          description: "'spike status' shows the cause. Change the limit with 'spike audit storage set', or check SPIKE_NEXUS_AUDIT_ARCHIVE."
       - alert: SpikeWritesSlowed
         expr: spike_store_writes_slowed == 1
         for: 5m

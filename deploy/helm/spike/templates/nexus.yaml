@@ -1,5 +1,6 @@
 {{- define "spike.nexus" -}}
 {{- $backup := .Values.backup -}}
+{{- $archive := (.Values.audit).archive | default dict -}}
 spec:
   terminationGracePeriodSeconds: 60
 container:
@@ -41,7 +42,14 @@ env:
   SPIKE_NEXUS_BACKUP_INTERVAL: {{ $backup.interval }}
   SPIKE_NEXUS_BACKUP_KEEP: "{{ $backup.keep }}"
   {{- end }}
-  {{- if $backup.bucket.url }}
+  {{- with include "spike.auditSizeLimit" . }}
+  # Nexus applies it only when it bootstraps a cluster, so an upgrade deletes no records.
+  SPIKE_NEXUS_AUDIT_SIZE_LIMIT: {{ quote . }}
+  {{- end }}
+  {{- if or $archive.url $archive.existingClaim }}
+  SPIKE_NEXUS_AUDIT_ARCHIVE: {{ $archive.url | default "/audit-archive" | quote }}
+  {{- end }}
+  {{- if or $backup.bucket.url $archive.url }}
   SPIKE_NEXUS_BACKUP_REGION: {{ quote $backup.bucket.region }}
   SPIKE_NEXUS_BACKUP_ADDRESSING: {{ $backup.bucket.addressing }}
   {{- end }}
@@ -55,6 +63,9 @@ volumes:
   - {name: data, mountPath: /data{{ if not .Values.nexus.persistence.enabled }}, emptyDir: {}{{ end }}}
   {{- with $backup.existingClaim }}
   - {name: backups, mountPath: /backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
+  {{- end }}
+  {{- with $archive.existingClaim }}
+  - {name: audit-archive, mountPath: /audit-archive, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
   {{- with $backup.bucket.credentialsSecret }}
   - {name: bucket, mountPath: /run/spike/bucket, readOnly: true, secret: {secretName: {{ quote . }}, defaultMode: 0440}}

@@ -30,11 +30,22 @@
   {{- fail "identity.files.certManager.issuerRef.name is not set. Set it to a cert-manager issuer that only SPIKE uses." }}
 {{- end }}
 
+{{- $archive := (.Values.audit).archive | default dict }}
+{{- if and $archive.url $archive.existingClaim }}
+  {{- fail "audit.archive.url and audit.archive.existingClaim are both set, but there is one archive. Remove one of them." }}
+{{- end }}
+{{- if and $archive.existingClaim (eq (toString $archive.existingClaim) $v.backup.existingClaim) }}
+  {{- fail "audit.archive.existingClaim and backup.existingClaim are the same claim, which a pod cannot mount twice. Use two claims." }}
+{{- end }}
+{{- if and $archive.url $v.networkPolicy.enabled (not $v.networkPolicy.egress.nexus) }}
+  {{- fail "The network policy would block audit.archive.url. Add a rule for the bucket to networkPolicy.egress.nexus, such as {ports: [{port: 443}]}." }}
+{{- end }}
+
 {{- $bucket := $v.backup.bucket }}
 {{- if and $bucket.url $v.backup.existingClaim }}
   {{- fail "backup.bucket.url and backup.existingClaim are both set, but backups have one target. Remove one of them." }}
 {{- end }}
-{{- if and (or $bucket.credentialsSecret $bucket.caConfigMap) (not $bucket.url) }}
+{{- if and (or $bucket.credentialsSecret $bucket.caConfigMap) (not $bucket.url) (not $archive.url) }}
   {{- fail "backup.bucket has credentials or a CA, but no url, so no backup would be uploaded. Set backup.bucket.url." }}
 {{- end }}
 {{- if and $bucket.url $v.networkPolicy.enabled (not $v.networkPolicy.egress.nexus) }}

@@ -13,6 +13,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidConfig;
 import io.spike.keeper.KeeperSettings;
+import io.spike.nexus.config.AuditStorageConfig;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.process.KubeApiServer;
 import java.nio.file.Files;
@@ -376,5 +377,18 @@ class HelmChartIT {
 
   private static Manifest get(KubeApiServer server, String path) throws Exception {
     return Manifest.parse(server.send("GET", path, "").body()).getFirst();
+  }
+
+  @Test
+  void auditSizeLimitFollowsVolume() throws Exception {
+    assertThat(auditStorage(DEFAULTS)).isEqualTo(new AuditStorageConfig("", "1536MiB"));
+    assertThat(auditStorage("--set nexus.persistence.size=50G,audit.archive.existingClaim=audit"))
+        .isEqualTo(new AuditStorageConfig("/audit-archive", "7152MiB"));
+    assertThat(auditStorage("--set audit.initialSizeLimit=none").sizeLimit()).isEmpty();
+    assertThat(auditStorage("--set audit=null")).as("an earlier chart's values").isEqualTo(auditStorage(DEFAULTS));
+  }
+
+  private AuditStorageConfig auditStorage(String options) throws Exception {
+    return NexusConfig.read(List.of(), environment(pod(render(options), "nexus"))).auditStorage();
   }
 }

@@ -1,0 +1,19 @@
+{{/*
+A new cluster's audit size limit; empty for none. It is computed from the claim, because some provisioners give a pod
+the node's whole file system. A scheduled backup needs three more copies of the store.
+The values of an earlier chart, as with --reuse-values, have no "audit".
+*/}}
+{{- define "spike.auditSizeLimit" -}}
+{{- $limit := (.Values.audit).initialSizeLimit | default "auto" }}
+{{- if eq $limit "auto" }}
+  {{- $size := toString .Values.nexus.persistence.size }}
+  {{- $unit := regexFind "[A-Za-z]*$" $size }}
+  {{- $bytes := trimSuffix $unit $size | float64 }}
+  {{- range until (get (dict "k" 1 "K" 1 "M" 2 "G" 3 "T" 4 "P" 5 "E" 6) (trimSuffix "i" $unit) | int) }}
+    {{- $bytes = mulf $bytes (hasSuffix "i" $unit | ternary 1024 1000) }}
+  {{- end }}
+  {{- printf "%dMiB" (divf (mulf $bytes 0.15) 1048576 (eq $unit "m" | ternary 1000 1) | int64 | max 1) }}
+{{- else if ne $limit "none" }}
+  {{- $limit }}
+{{- end }}
+{{- end }}
