@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks histories raft-files reads tenant-matrix bench-commands write read vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -76,11 +76,13 @@ spire() {
 }
 
 step build ./spike version
-step faults tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
+step faults tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT,!SmallDiskIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
 step long-tests mvn -B -pl store,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
+step audit-storage scripts/chaos.sh --scenario audit-storage --runs 3 --output "$work/soak"
+step small-disks tests chaos-tests SmallDiskIT
 step lost-disks scripts/chaos.sh --scenario lost-disks --runs 20 --rate 20 --output "$work/soak"
 step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
@@ -119,6 +121,7 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section '`scripts/chaos.sh --hours 1`' "$work/soak.txt"
   section '`scripts/chaos.sh --hours 1 --backend docker`' "$work/soak-docker.txt"
   section '`scripts/chaos.sh --scenario lost-disks --runs 20`' "$work/lost-disks.txt"
+  section '`scripts/chaos.sh --scenario audit-storage --runs 3`' "$work/audit-storage.txt"
   section '`examples/what-happens-when.sh all`' "$work/what-happens.txt"
   section 'Reads while leaders are lost' "$work/stale.txt"
   section 'Tests' "$work/tests.txt"

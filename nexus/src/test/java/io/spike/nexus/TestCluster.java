@@ -190,6 +190,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     requiredFreeBytes = bytes;
   }
 
+  /** For nodes that start from now on. */
+  void setVariable(String name, String value) {
+    extraVariables.put(name, value);
+  }
+
   Bootstrap bootstrap(boolean force) {
     List<URI> addresses = httpPorts.stream().map(port -> URI.create("https://127.0.0.1:" + port)).toList();
     return new Bootstrap(identity(BOOTSTRAP), roles,

@@ -30,6 +30,7 @@ public final class Cluster {
   private final Network network = new Network();
   private final TrafficGate traffic = new TrafficGate();
   private final Identities identities;
+  private final ArchiveServer archive;
   private final List<Server> servers = new CopyOnWriteArrayList<>();
   private final List<Server> keepers = new CopyOnWriteArrayList<>();
   private volatile List<Server> nodes = List.of();
@@ -41,6 +42,7 @@ public final class Cluster {
     this.recorder = recorder;
     this.logs = Files.createDirectories(logs);
     identities = new Identities(spec.svidLifetime());
+    archive = new ArchiveServer(logs.resolve("archive.log"));
   }
 
   /** Starts all servers and initializes the cluster. */
@@ -50,6 +52,9 @@ public final class Cluster {
     }
     while (nodes.size() < spec.nodes()) {
       addNode();
+    }
+    if (spec.hasArchive()) {
+      archive.start();
     }
     start(servers);
     Files.writeString(logs.resolve("bootstrap.log"),
@@ -97,6 +102,10 @@ public final class Cluster {
     return network;
   }
 
+  public ArchiveServer archive() {
+    return archive;
+  }
+
   public TrafficGate traffic() {
     return traffic;
   }
@@ -140,7 +149,8 @@ public final class Cluster {
   }
 
   private void writeHosts(Path directory) throws IOException {
-    String hosts = servers.stream().map(server -> server.address() + " " + server + "\n").collect(joining());
+    String hosts = servers.stream().map(server -> server.address() + " " + server + "\n").collect(joining())
+        + Network.GATEWAY + " " + ArchiveServer.HOST + "\n";
     Files.move(Files.writeString(directory.resolve("hosts.next"), "127.0.0.1 localhost\n" + hosts),
         directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
   }
@@ -153,6 +163,9 @@ public final class Cluster {
     Map<String, String> settings = keepers.contains(server)
         ? Settings.keeperEnvironment(server)
         : Settings.nexusEnvironment(server, nodes, keepers, spec);
+    if (spec.hasArchive() && !keepers.contains(server)) {
+      settings.putAll(archive.environmentOf(server));
+    }
     server.start(backend, new Backend.Launch(server.name(), server.address(), server.launcher(), server.role(),
         settings, server.directory(), logs.resolve(server + ".log")));
   }
@@ -169,10 +182,12 @@ public final class Cluster {
   /** Kills all servers and keeps their files. */
   public void kill() throws IOException, InterruptedException {
     Parallel.forEach(servers, Server::killAndReleaseAddress);
+    archive.kill();
   }
 
   public void remove() throws IOException, InterruptedException {
     Parallel.forEach(servers, Server::remove);
+    archive.kill();
     identities.close();
     Shell.run("rm", "-rf", "--one-file-system", DIRECTORY);
   }

@@ -9,8 +9,10 @@ import java.time.Duration;
  * @param launcher the {@code spike} script of the build that the servers start with
  * @param nodes the number of Nexus nodes
  * @param fakeClocks whether the nodes run with libfaketime
+ * @param hasArchive whether the nodes have an audit archive
  */
-public record ClusterSpec(Path launcher, int nodes, Duration svidLifetime, boolean fakeClocks, Compaction compaction) {
+public record ClusterSpec(Path launcher, int nodes, Duration svidLifetime, boolean fakeClocks, Compaction compaction,
+    boolean hasArchive) {
 
   /** How often nodes take snapshots, purge their Raft log and erase destroyed values. */
   public record Compaction(int snapshotEntries, int keptEntries, int segmentBytes, int erasureSeconds) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** A node's own ext4 file system, on a loop device, which a fault test can fill or cut the power of. */
 public final class Disk {
 
-  /** A node requires 1 GiB of free space. The image is sparse. */
+  /** Well above a node's disk reserve. The image is sparse. */
   private static final String SIZE = "2G";
 
   private final Path image;

@@ -54,6 +54,9 @@ public final class Settings {
     settings.put("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", String.valueOf(compaction.segmentBytes()));
     settings.put("SPIKE_NEXUS_ERASURE_INTERVAL", compaction.erasureSeconds() + "s");
     settings.put("SPIKE_NEXUS_SCRUB_INTERVAL", "20s");
+    if (spec.hasArchive()) {
+      settings.put("SPIKE_NEXUS_PRUNING_DELAY", "2s");
+    }
     if (spec.fakeClocks()) {
       settings.putAll(fakeClockEnvironment(node));
     }

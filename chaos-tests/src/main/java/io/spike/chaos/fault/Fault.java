@@ -52,6 +52,10 @@ public enum Fault {
   BACKUP(Restores::backUp),
   RESTORE_BACKUP(Restores::restoreBackup),
 
+  KILL_DURING_REPACKING(AuditStorageFaults::killDuringRepacking),
+  ARCHIVE_HANGS(AuditStorageFaults::pauseArchive),
+  ARCHIVE_DOWN(AuditStorageFaults::killArchive),
+  KILL_DURING_EXPIRY(AuditStorageFaults::killDuringExpiry),
   UPGRADE_NODE(Upgrades::upgradeNode),
   ROLL_BACK_NODE(Upgrades::rollBackNode),
   UPGRADE_KEEPERS(Upgrades::upgradeKeepers);

@@ -43,6 +43,9 @@ final class Sandbox {
     if (options.docker()) {
       missing.add("dockerd");
     }
+    if (options.scenarios().contains(Scenario.AUDIT_STORAGE)) {
+      missing.add("minio");
+    }
     List<String> path = Arrays.asList(System.getenv().getOrDefault("PATH", "").split(":"));
     missing.removeIf(program -> path.stream().anyMatch(directory -> Files.isExecutable(Path.of(directory, program))));
     if (options.scenarios().stream().anyMatch(Scenario::needsFakeClocks) && !Files.exists(Settings.LIBFAKETIME)) {

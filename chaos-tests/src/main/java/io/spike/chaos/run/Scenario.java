@@ -32,6 +32,9 @@ enum Scenario {
   KEEPERS(KEEPER_DOWN, KEEPERS_LOST, TOTAL_OUTAGE),
   IDENTITY(LEADER_SVID_EXPIRES, FOLLOWER_SVID_EXPIRES, CA_ROTATION),
   MAINTENANCE(ROOT_KEY_ROTATION, TENANT_KEY_ROTATION, REPLACE_MEMBER, SNAPSHOT_INSTALL, BACKUP, KILL_LEADER),
+  /** Runs once in this order, so that compaction starts on an existing log. */
+  AUDIT_STORAGE(KILL_FOLLOWER, KILL_DURING_REPACKING, ARCHIVE_HANGS, POWER_LOSS_ALL, ARCHIVE_DOWN, TENANT_KEY_ROTATION,
+      KILL_DURING_EXPIRY, DISK_REPLACED, KILL_LEADER),
   /** Each of these overlaps one of {@link #DURING_NETWORK_FAULTS}. */
   MIXED(ISOLATE_LEADER, BRIDGE, ONE_WAY_FROM_LEADER, FLAPPING, PACKET_LOSS, PACKET_DELAY),
   /** A sample of the other scenarios on one cluster, for CI. */
@@ -45,7 +48,7 @@ enum Scenario {
   private static final List<Fault> DURING_NETWORK_FAULTS = List.of(KILL_LEADER, KILL_FOLLOWER, KILL_ALL, PAUSE_LEADER,
       POWER_LOSS_LEADER, POWER_LOSS_ALL, ROOT_KEY_ROTATION, TENANT_KEY_ROTATION);
   /** Longer than any clock jump. */
-  private static final Duration SVID_LIFETIME = Duration.ofDays(1);
+  private static final Duration SVID_LIFETIME = Duration.ofDays(7);
   private static final Duration SHORT_SVID_LIFETIME = Duration.ofSeconds(12);
 
   @SuppressWarnings("ImmutableEnumChecker")
@@ -63,7 +66,7 @@ enum Scenario {
     // Random's first values are nearly equal for neighboring seeds.
     Random random = new Random(new SplittableRandom(seed).nextLong());
     return switch (this) {
-      case UPGRADE -> Schedule.ordered(faults, random);
+      case UPGRADE, AUDIT_STORAGE -> Schedule.ordered(faults, random);
       case MIXED -> Schedule.shuffled(faults, rounds, random).overlappedWith(DURING_NETWORK_FAULTS, random);
       default -> Schedule.shuffled(faults, rounds, random);
     };
@@ -74,7 +77,8 @@ enum Scenario {
         this == IDENTITY ? SHORT_SVID_LIFETIME : SVID_LIFETIME, needsFakeClocks(),
         this == BLACKOUT || !hasSnapshots(seed)
             ? Compaction.RARE
-            : this == LOST_DISKS || faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL);
+            : this == LOST_DISKS || faults.contains(SNAPSHOT_INSTALL) ? Compaction.FREQUENT : Compaction.NORMAL,
+        this == AUDIT_STORAGE);
   }
 
   /** Without snapshots, a node's store has never been flushed when the first fault strikes. */
@@ -88,7 +92,7 @@ enum Scenario {
   }
 
   boolean needsFakeClocks() {
-    return faults.contains(LEADER_CLOCK_AHEAD);
+    return faults.contains(LEADER_CLOCK_AHEAD) || faults.contains(KILL_DURING_EXPIRY);
   }
 
   /** The disk faults may all hit followers, and the same node may lead again after all have stopped. */

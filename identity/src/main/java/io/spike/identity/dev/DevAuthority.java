@@ -79,10 +79,15 @@ public final class DevAuthority {
 
   /** Signs a fresh key for {@code id}; refuses other trust domains with {@link IllegalArgumentException}. */
   public IssuedSvid issue(SpiffeId id) {
+    return issue(id, X509Authority.defaultDnsNames(id));
+  }
+
+  /** The same for a server with these host names. */
+  public IssuedSvid issue(SpiffeId id, List<String> dnsNames) {
     requireOwnTrustDomain(id);
     KeyPair keys = X509Authority.newKeys();
     Signers currentSigners = signers;
-    X509Certificate leaf = currentSigners.x509.get(currentSigners.signerIndex()).sign(id, keys.getPublic(), svidLife);
+    X509Certificate leaf = currentSigners.x509.get(currentSigners.signerIndex()).sign(id, dnsNames, keys.getPublic(), svidLife);
     return new IssuedSvid(id, List.of(leaf), keys.getPrivate());
   }
 

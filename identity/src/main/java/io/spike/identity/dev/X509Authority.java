@@ -71,8 +71,8 @@ final class X509Authority {
   }
 
   /** Nexus also gets the name localhost: clients unaware of SPIFFE check the host name. */
-  X509Certificate sign(SpiffeId id, PublicKey key, Duration lifetime) {
-    return sign(id, id.path().startsWith("/spike/nexus") ? List.of("localhost") : List.of(), key, lifetime);
+  static List<String> defaultDnsNames(SpiffeId id) {
+    return id.path().startsWith("/spike/nexus") ? List.of("localhost") : List.of();
   }
 
   X509Certificate sign(SpiffeId id, List<String> dnsNames, PublicKey key, Duration lifetime) {

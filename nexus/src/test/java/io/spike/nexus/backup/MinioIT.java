@@ -110,6 +110,17 @@ class MinioIT {
         });
   }
 
+  @Test
+  void auditArchiveStoresReadsAndDeletes() throws Exception {
+    s3.createBucket(request -> request.bucket("audit"));
+    BucketArchive archive = new BucketArchive(settings("audit", keys, ca.toString()));
+    archive.put("a.segment", new byte[]{1, 2});
+    assertThat(archive.get("a.segment")).containsExactly(1, 2);
+    archive.delete("a.segment");
+    archive.delete("a.segment");
+    assertThatThrownBy(() -> archive.get("a.segment")).isInstanceOf(IOException.class).hasMessageContaining("404");
+  }
+
   private static List<ObjectVersion> versions(String bucket) {
     return s3.listObjectVersions(request -> request.bucket(bucket)).versions();
   }

@@ -42,6 +42,7 @@ class RequestPipelineTest {
   };
 
   private final List<String> steps = new ArrayList<>();
+  private Optional<Failure> diskFull = Optional.empty();
   private Optional<Failure> notReady = Optional.empty();
   private boolean full;
   private final Instant deadline = Instant.now().plusSeconds(5);
@@ -189,13 +190,23 @@ class RequestPipelineTest {
     Pipeline pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer,
         new Audit((_, _, _) -> steps.add("record"), this::keep),
         () -> LogState.EMPTY,
-        _ -> steps.add("confirm"), () -> notReady);
+        _ -> steps.add("confirm"), () -> notReady, () -> diskFull);
     RequestId id = RequestId.of(Optional.empty());
     return pipeline.run(API, new RouteMatch<>(route), in, id, deadline, new RequestContext(id));
   }
 
   private static String body(HttpResponse response) {
     return new String(response.body(), StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void diskReserveRefusesWithoutAuditRecord() {
+    diskFull = Optional.of(Failure.notReady(Reason.DISK_FULL, "full"));
+    Route.Handler<String> handler = (_, _) -> {
+      throw new AssertionError("the handler ran");
+    };
+    assertThat(run("a", "spiffe://spike.ist/outsider", handler).status()).isEqualTo(503);
+    assertThat(steps).doesNotContain("record", "confirm");
   }
 
   @Test

@@ -1,0 +1,153 @@
+package io.spike.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.spike.api.ByteSize;
+import io.spike.api.Reason;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretValues;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import io.spike.testkit.Prerequisites;
+import io.spike.testkit.process.Disk;
+import io.spike.testkit.process.ProcessCluster;
+import io.spike.testkit.process.Spike;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes on small file systems, under reads whose audit records would fill them. */
+@Tag("nightly")
+class SmallDiskIT {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
+  private static final long DISK_BYTES = 128L << 20;
+  /** More than fill a disk without a limit, as the second test checks. */
+  private static final int READS = 150_000;
+  private static final int READERS = 16;
+  private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
+  /** Long, so that fewer reads fill a disk. */
+  private static final String PATH = "tenants/acme/" + "long-name/".repeat(45) + "db";
+  private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=2MiB";
+
+  @TempDir
+  private Path directory = Path.of("");
+  private final List<Disk> disks = new ArrayList<>();
+  private final AtomicInteger reads = new AtomicInteger();
+
+  @AfterEach
+  void unmount() throws Exception {
+    for (Disk disk : disks) {
+      disk.close();
+    }
+  }
+
+  /** Restarts with the limit's variable in any case, as after an upgrade of the chart. */
+  private ProcessCluster start(String... bootstrapOptions) throws Exception {
+    Optional<String> error = Disk.mountError(directory);
+    Prerequisites.require(error.isEmpty(), "mounting (" + error.orElse("") + ")");
+    Path home = directory.resolve("cluster");
+    try (ProcessCluster cluster = ProcessCluster.start(home, bootstrapOptions);
+        ProcessCluster.Client client = cluster.client();
+        SecretValues values = SecretValues.of(Map.of("v", "x"))) {
+      client.spike().put(PATH, values);
+      client.spike().audit().recording("acme", "full");
+    }
+    for (String node : NODES) {
+      disks.add(Disk.mountAt(home.resolve(node)));
+      disks.getLast().resize(DISK_BYTES);
+    }
+    // The Raft log is scaled down with the disk.
+    return ProcessCluster.start(home, "--set", LIMIT, "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=1048576", "--set",
+        "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=20");
+  }
+
+  @Test
+  void clusterAtItsLimitKeepsServing() throws Exception {
+    try (ProcessCluster cluster = start("--set", LIMIT); ProcessCluster.Client client = cluster.client()) {
+      Map<String, Long> processes = cluster.processes();
+      assertThat(readUntilRefused(client.spike(), READS)).isEmpty();
+      assertThat(client.spike().audit().storage().trimmedUntil()).isNotNull();
+      assertAllReadsCounted(client.spike());
+      assertThat(cluster.processes()).isEqualTo(processes);
+      for (String node : NODES) {
+        assertThat(cluster.log(node)).doesNotContain("reads and writes are refused");
+      }
+      Evidence.report("%d reads with a limit on disks of %s: none refused; free: %s", reads.get(),
+          ByteSize.format(DISK_BYTES), freeSpace(cluster));
+    }
+  }
+
+  @Test
+  void clusterInReserveRecoversBySettingLimit() throws Exception {
+    try (ProcessCluster cluster = start(); ProcessCluster.Client client = cluster.client()) {
+      SpikeClient spike = client.spike();
+      SpikeException refusal = readUntilRefused(spike, READS).orElseThrow();
+      assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
+      Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
+      assertThat(cluster.spike("secret", "get", PATH).err()).contains("spike audit storage set --size-limit");
+      assertThat(cluster.spike("status").out()).contains("spike audit storage set --size-limit");
+      assertThat(spike.audit().storage().enabled()).isFalse();
+      cluster.kill("nexus-2");
+      cluster.start("nexus-2");
+      Map<String, Long> processes = cluster.processes();
+
+      long start = System.nanoTime();
+      Spike.Result set = cluster.spike("audit", "storage", "set", "--size-limit", "2MiB", "--yes");
+      assertThat(set.status()).as(set.err()).isZero();
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
+          .allMatch(node -> freeBytes(cluster, node) > DISK_BYTES / 2));
+      Evidence.report("%d s after setting a limit, free: %s", Duration.ofNanos(System.nanoTime() - start).toSeconds(),
+          freeSpace(cluster));
+      assertThat(readUntilRefused(spike, reads.get() + 10_000)).isEmpty();
+      assertAllReadsCounted(spike);
+      assertThat(cluster.processes()).isEqualTo(processes);
+    }
+  }
+
+  private Optional<SpikeException> readUntilRefused(SpikeClient spike, int total) {
+    AtomicReference<@Nullable SpikeException> refusal = new AtomicReference<>();
+    try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < READERS; i++) {
+        readers.execute(() -> {
+          while (refusal.get() == null && reads.get() < total) {
+            try (var _ = spike.get(PATH)) {
+              reads.incrementAndGet();
+            } catch (SpikeException e) {
+              refusal.set(e);
+            }
+          }
+        });
+      }
+    }
+    return Optional.ofNullable(refusal.get());
+  }
+
+  /** A retried read may count twice. */
+  private void assertAllReadsCounted(SpikeClient spike) {
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+        spike.audit().usesOf(PATH, null, null).stream().filter(SecretUse::read).mapToLong(SecretUse::count).sum())
+        .isBetween((long) reads.get(), reads.get() + 10L * READERS));
+  }
+
+  private static long freeBytes(ProcessCluster cluster, String node) {
+    return cluster.directory().resolve(node).toFile().getUsableSpace();
+  }
+
+  private static List<String> freeSpace(ProcessCluster cluster) {
+    return NODES.stream().map(node -> ByteSize.format(freeBytes(cluster, node))).toList();
+  }
+}
