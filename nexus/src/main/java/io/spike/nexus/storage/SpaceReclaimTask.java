@@ -33,7 +33,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
   private final RunningTask rewriting;
   private final RunningTask releasing;
   private StorageState reclaimed;
-  /** False after a start: the previous process may have left work. */
+  /** False while work may be left: after a start, and if the index had not yet dropped the packed records. */
   private boolean hasReclaimed;
   private long reclaimedNanos = System.nanoTime();
   /** The highest free space since snapshots were last replaced. */
@@ -64,9 +64,9 @@ public final class SpaceReclaimTask implements AutoCloseable {
     }
     log.reclaimSpace();
     snapshotsStale.set(true);
+    hasReclaimed = index.position() >= storage.revision();
     index.reclaimSpace();
     reclaimed = storage;
-    hasReclaimed = true;
     reclaimedNanos = System.nanoTime();
   }
 

@@ -7,6 +7,7 @@ import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
+import io.spike.store.history.ArchiveUnavailableException;
 import io.spike.store.segment.StorageState;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,7 +111,7 @@ public final class StorageMonitor implements AutoCloseable {
       }
       archiveError = Optional.empty();
       return hasSegments ? ARCHIVE_INTERVAL : INTERVAL;
-    } catch (IOException e) {
+    } catch (ArchiveUnavailableException e) {
       archiveError = Optional.of(String.valueOf(e.getMessage()));
       return INTERVAL;
     }

@@ -58,7 +58,7 @@ public final class Database implements AutoCloseable {
   /** Memtables are charged to the cache; with less, filters and indexes would be reread for each lookup. */
   private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
   /** A compaction frees its input only when it ends, so its output must fit on a nearly full disk. */
-  private static final long MAX_COMPACTION_BYTES = 256L << 20;
+  static final long MAX_COMPACTION_BYTES = 256L << 20;
   /** Eight shards keep contention low. */
   private static final int CACHE_SHARD_BITS = 3;
   /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
