@@ -19,7 +19,9 @@ public enum Reason {
   /** The request timed out; a write may or may not have taken effect. */
   TIMEOUT,
   /** The request needs archived audit entries, and the node cannot read the archive. */
-  ARCHIVE_UNAVAILABLE;
+  ARCHIVE_UNAVAILABLE,
+  /** The cluster keeps its remaining disk space for an operator to recover it. */
+  DISK_FULL;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
