@@ -11,6 +11,7 @@ import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.probe.ProbeHandler;
+import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
@@ -18,10 +19,13 @@ import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.DenialRecorder;
+import io.spike.nexus.backup.AuditArchives;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
 import io.spike.nexus.cluster.ClusterStatusCollector;
+import io.spike.nexus.cluster.DiskReserve;
+import io.spike.nexus.cluster.DiskReserveTask;
 import io.spike.nexus.cluster.DiskSpaceTask;
 import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
@@ -59,6 +63,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
+import io.spike.nexus.metrics.StorageMetrics;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.seal.LeaderKeyTask;
@@ -68,7 +73,11 @@ import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.storage.AuditStorage;
 import io.spike.nexus.storage.CompactionTask;
+import io.spike.nexus.storage.InitialStorageTask;
+import io.spike.nexus.storage.SpaceReclaimTask;
+import io.spike.nexus.storage.StorageMonitor;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -81,6 +90,7 @@ import io.spike.raft.model.Halt;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.store.EventStore;
+import io.spike.store.history.SegmentArchive;
 import io.spike.store.index.AuditIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,6 +171,8 @@ public final class NexusNode implements AutoCloseable {
         .open(new StoreFiles(directory(config, "store"))));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(settings, damage));
     requireFreePorts(config);
+    Optional<SegmentArchive> archive = AuditArchives.open(config);
+    archive.ifPresent(store.auditLog()::useArchive);
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
@@ -176,7 +188,10 @@ public final class NexusNode implements AutoCloseable {
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
     state.useHistory(raft);
-    state.usePeerAddresses(components.add(new PeerStatusCache(raft)));
+    PeerStatusCache peers = components.add(new PeerStatusCache(raft));
+    state.usePeerAddresses(peers);
+    DiskReserve reserve = new DiskReserve(config.dataDirectory());
+    state.useDiskReserve(components.add(new DiskReserveTask(raft, peers, reserve)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
@@ -217,27 +232,32 @@ public final class NexusNode implements AutoCloseable {
         .add(new LeaderKeyTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
     DiskSpaceTask disk = components.add(new DiskSpaceTask(raft, candidates, config.dataDirectory(), store.log()));
     state.useDiskForecast(disk);
+    components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
+    InitialStorageTask initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
     ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
     components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
     ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
     components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
-    components.add(new CompactionTask(store, raft, writer, config.pruningDelay(), id));
+    CompactionTask compaction = components.add(new CompactionTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new IndexCompactionTask(index, config.erasureInterval()));
     components.add(new ReplicaComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 
     // Status and metrics.
+    StorageMonitor storage = components
+        .add(new StorageMonitor(store, raft, reserve, archive.isPresent(), compaction::problem));
     state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
         restorer::progress, erasure::mustNotServeReason,
-        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning())
+        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(), storage.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
         disk::freeBytes, raft::clockOffsets, () -> raft.members().size()));
 
-    BackupSpool backups = BackupSpool.open(directory(config, "backup"), store, settings.freeSpaceMin());
+    BackupSpool backups = BackupSpool.open(directory(config, "backup"), store,
+        Math.max(settings.freeSpaceMin(), reserve.bytes()));
     BackupTask backupTask = components.add(new BackupTask(store, raft, backups, config.backups()));
 
     // Services.
@@ -255,7 +275,8 @@ public final class NexusNode implements AutoCloseable {
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
-        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants),
+        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage),
+        AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log()),
@@ -263,6 +284,7 @@ public final class NexusNode implements AutoCloseable {
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerZones(zones::warning);
+    metrics.registerStorage(new StorageMetrics(state, store.log(), reserve, storage));
     metrics.registerQuorumRounds(reader::quorumRounds);
     ExpiryMetrics expiry = new ExpiryMetrics(new ExpirationScanner(store, node.newMetadataReader()),
         RunCondition.unsealedLeader(store, raft));
@@ -325,7 +347,7 @@ public final class NexusNode implements AutoCloseable {
         config.members().stream().map(ClusterMember::raft).toList(), directory(config, "raft"));
     return settings.withConnectionMaxAge(quarterOfSvidLifetime(identity)).withHalt(Halt.PROCESS)
         .withSnapshots(settings.snapshotEveryBytes(), log.snapshotEntries(), log.keptEntries())
-        .withSegmentBytes(log.segmentBytes());
+        .withSegmentBytes(log.segmentBytes()).withFreeSpaceMin(DiskReserve.START_BYTES);
   }
 
   private static Path directory(NexusConfig config, String name) throws IOException {

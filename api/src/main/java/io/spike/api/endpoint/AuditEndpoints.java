@@ -4,6 +4,8 @@ import io.spike.api.AuditBundle;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
+import io.spike.api.AuditStorageRequest;
+import io.spike.api.AuditStorageResponse;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.ConsistencyRequest;
 import io.spike.api.DiffAnswer;
@@ -31,7 +33,9 @@ public final class AuditEndpoints {
   /**
    * List log entries with their descriptors decrypted, without secret values. A page has up to 1000 entries in
    * ascending order. The listing is complete when {@code next} is above {@code newest} or the requested {@code to}.
-   * With a {@code kind} filter, a page can be empty even if more pages follow.
+   * With a {@code kind} filter, a page can be empty even if more pages follow. An AccessBatch is listed as one
+   * AccessRecorded per tenant, all in one page even if they are more than 1000, and a range of removed entries as one
+   * EntriesRemoved.
    */
   public static final Endpoint<LogRequest, LogAnswer> AUDIT_LOG = Endpoint
       .read(Routes.AUDIT_LOG, LogRequest.class, LogAnswer.class, "log read");
@@ -84,10 +88,22 @@ public final class AuditEndpoints {
 
   /**
    * Read or set how long a tenant's access records and denials are kept. Older records are removed within a day.
-   * Entries and proofs remain.
+   * Existing proofs stay valid.
    */
   public static final Endpoint<Retention, Retention> AUDIT_RETENTION = Endpoint
       .write(Routes.AUDIT_RETENTION, Retention.class, Retention.class, "tenant update");
+
+  /** Get the audit log's storage settings and sizes. */
+  public static final Endpoint<EmptyRequest, AuditStorageResponse> GET_AUDIT_STORAGE = Endpoint
+      .read(Routes.AUDIT_STORAGE, EmptyRequest.class, AuditStorageResponse.class, "cluster read")
+      .withAction(Routes.ACTION_GET);
+
+  /**
+   * Set the audit log's size limit and archive. The first change turns compaction on permanently. Without the archive,
+   * records beyond the limit are deleted. Returns 503 if the archive is requested and fails a round trip.
+   */
+  public static final Endpoint<AuditStorageRequest, AuditStorageResponse> SET_AUDIT_STORAGE = Endpoint
+      .write(Routes.AUDIT_STORAGE, AuditStorageRequest.class, AuditStorageResponse.class, "storage configured");
 
   /**
    * Get the node's latest signed checkpoint of the log, in C2SP tlog-checkpoint format. Sealed nodes also serve it. See
@@ -105,7 +121,8 @@ public final class AuditEndpoints {
 
   /**
    * Get a proof bundle for one log entry, without its secret value. Waits up to three seconds for a checkpoint that
-   * covers the entry, then returns 503 {@code lagging}. Returns 404 if the entry does not exist. The format is
+   * covers the entry, then returns 503 {@code lagging}. Returns 404 if the entry does not exist, and 410 if it was
+   * removed. The format is
    * {@code spike-audit-bundle/1}; see docs/verify.md.
    */
   public static final Endpoint<ProveRequest, AuditBundle> AUDIT_PROVE = Endpoint
@@ -114,6 +131,7 @@ public final class AuditEndpoints {
   /**
    * Get a proof that a range of log entries is complete. Waits up to three seconds for a checkpoint that covers the
    * range. With {@code support}, adds the entries that name tenants and prove removals ({@code spike-audit-span/2}).
+   * A range with an AccessBatch has the format {@code spike-audit-span/3}. Returns 410 if an entry was removed.
    * See docs/verify.md.
    */
   public static final Endpoint<SpanRequest, AuditSpan> AUDIT_SPAN = Endpoint

@@ -144,6 +144,8 @@ public enum Operation {
   LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, UNRECORDED),
   /** Run an audit query. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
+  /** Set the audit log's size limit and archive. */
+  AUDIT_STORAGE_SET("storage configured", role(Role.SUPERUSER), NOBODY),
   /** Get a token for an authenticated identity. */
   LOGIN("login", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read an issuer's settings for interactive login. */
@@ -253,6 +255,19 @@ public enum Operation {
   /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */
   public boolean usesFairQueue() {
     return requiredPermissions.permission() != null || this == SECRET_NAMES;
+  }
+
+  /**
+   * Whether it is refused while the cluster is in its disk reserve: the traffic of workloads, and bulk writes. Removing
+   * data, revoking access and administration are not.
+   */
+  public boolean needsDiskSpace() {
+    return switch (this) {
+      case SECRET_DELETE, SECRET_DESTROY -> false;
+      case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
+          TENANT_IMPORT, TENANT_RESTORE -> true;
+      default -> targetsOneSecret;
+    };
   }
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */

@@ -6,6 +6,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.PruningProgress;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -45,6 +46,7 @@ public final class OperationNames {
         && kind != EntryKind.ACCESS_RECORDED && kind != EntryKind.ACCESS_BATCH
         && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
+    names.add(PruningProgress.OPERATION);
     return names;
   }
 
@@ -65,6 +67,7 @@ public final class OperationNames {
 
   private static String ofMetadataRecord(String name) {
     return switch (name) {
+      case PruningProgress.RECORD_NAME -> PruningProgress.OPERATION;
       case MetadataFields.TENANT_DEFAULTS -> "tenant terms";
       case MountTable.RECORD_NAME -> "mount change";
       default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : TOKEN_CHANGE;
