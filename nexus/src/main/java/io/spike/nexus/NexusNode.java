@@ -250,7 +250,9 @@ public final class NexusNode implements AutoCloseable {
         .add(new StorageMonitor(store, raft, reserve, archive.isPresent(), compaction::problem));
     state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::sealedReason,
         restorer::progress, erasure::mustNotServeReason,
-        () -> Stream.of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(), storage.warning())
+        () -> Stream
+            .of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(),
+                storage.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,

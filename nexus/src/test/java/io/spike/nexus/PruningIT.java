@@ -68,6 +68,7 @@ class PruningIT {
       assertThat(progress(cluster).deferred()).hasSize(1);
       assertThat(client.post("/v1/tenants?action=resume", "{\"name\":\"acme\"}").status()).isEqualTo(200);
 
+      cluster.stop(0);
       cluster.restart(0);
       cluster.awaitServing();
       TestCluster.await("the tenant was revisited", () -> progress(cluster).deferred().isEmpty());

@@ -44,7 +44,8 @@ public final class ArchiveServer {
         Network.GATEWAY + ":" + PORT, "--certs-dir", certificates, DIRECTORY.resolve("data"))).redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     command.environment().putAll(Map.of("MINIO_ROOT_USER", ACCESS_KEY, "MINIO_ROOT_PASSWORD", SECRET_KEY,
-        "MINIO_BROWSER", "off", "MINIO_UPDATE", "off", "HOME", DIRECTORY.toString(), "AWS_EC2_METADATA_DISABLED", "true"));
+        "MINIO_BROWSER", "off", "MINIO_UPDATE", "off", "HOME", DIRECTORY.toString(), "AWS_EC2_METADATA_DISABLED",
+        "true"));
     process = command.start();
   }
 
@@ -78,6 +79,7 @@ public final class ArchiveServer {
 
   private static Path writePem(Path file, String type, byte[] der) throws IOException {
     return Files.writeString(file,
-        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(type, Base64.getMimeEncoder().encodeToString(der)));
+        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(type,
+            Base64.getMimeEncoder().encodeToString(der)));
   }
 }

@@ -79,7 +79,8 @@ public final class AuditStorageCommand extends ClusterVerb {
   private static List<String> irreversibleEffects(AuditStorageResponse current, long sizeLimit, boolean archive) {
     List<String> effects = new ArrayList<>();
     if (!current.enabled())
-      effects.add("compaction cannot be turned off again, and earlier versions cannot verify the entries that it writes");
+      effects
+          .add("compaction cannot be turned off again, and earlier versions cannot verify the entries that it writes");
     if (sizeLimit > 0 && !archive && (current.archive() || current.sizeLimit() == 0 || sizeLimit < current.sizeLimit()))
       effects.add("the oldest access and denial records beyond " + ByteSize.format(sizeLimit)
           + " will be permanently deleted, in all tenants");

@@ -45,7 +45,8 @@ public final class ExplainDenial extends ClusterVerb {
         response = find(client, reference);
       } catch (CommandException notFound) {
         client.audit().onGap(gaps)
-            .query(new AuditQuery(null, "", "", "", "", "denied", "", reference, "", null, null, 0, 0, "", 1, ""), _ -> false);
+            .query(new AuditQuery(null, "", "", "", "", "denied", "", reference, "", null, null, 0, 0, "", 1, ""),
+                _ -> false);
         if (gaps.isEmpty())
           throw notFound;
         console.notice("no denial with this reference was found");

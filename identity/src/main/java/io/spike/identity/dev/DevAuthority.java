@@ -87,7 +87,8 @@ public final class DevAuthority {
     requireOwnTrustDomain(id);
     KeyPair keys = X509Authority.newKeys();
     Signers currentSigners = signers;
-    X509Certificate leaf = currentSigners.x509.get(currentSigners.signerIndex()).sign(id, dnsNames, keys.getPublic(), svidLife);
+    X509Certificate leaf = currentSigners.x509.get(currentSigners.signerIndex()).sign(id, dnsNames, keys.getPublic(),
+        svidLife);
     return new IssuedSvid(id, List.of(leaf), keys.getPrivate());
   }
 

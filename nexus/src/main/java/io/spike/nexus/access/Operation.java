@@ -265,7 +265,8 @@ public enum Operation {
     return switch (this) {
       case SECRET_DELETE, SECRET_DESTROY -> false;
       case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
-          TENANT_IMPORT, TENANT_RESTORE -> true;
+          TENANT_IMPORT, TENANT_RESTORE ->
+        true;
       default -> targetsOneSecret;
     };
   }

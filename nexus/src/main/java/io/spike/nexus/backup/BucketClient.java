@@ -107,7 +107,8 @@ final class BucketClient {
         .credentialsProvider(credentialsFile == null
             ? DefaultCredentialsProvider.builder().build()
             : () -> readCredentials(credentialsFile))
-        .httpClientBuilder(http.connectionTimeout(Collections.min(List.of(CONNECT_TIMEOUT, readTimeout))).socketTimeout(readTimeout))
+        .httpClientBuilder(
+            http.connectionTimeout(Collections.min(List.of(CONNECT_TIMEOUT, readTimeout))).socketTimeout(readTimeout))
         .overrideConfiguration(all -> all.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
         // Many S3-compatible stores reject the SDK's trailing CRC checksums. All accept Content-MD5, which satisfies Object Lock.
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)

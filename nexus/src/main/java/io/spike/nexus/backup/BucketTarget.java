@@ -92,7 +92,8 @@ final class BucketTarget implements BackupTarget {
   /** Downloads at most {@code maxBytes} of an object; {@code timeout} includes retries. */
   byte[] getBytes(String name, int maxBytes, Duration timeout) throws IOException, InterruptedException {
     return client.call("download " + name, s3 -> s3.getObject(
-        request -> request.bucket(bucket).key(folder + name).overrideConfiguration(call -> call.apiCallTimeout(timeout)),
+        request -> request.bucket(bucket).key(folder + name)
+            .overrideConfiguration(call -> call.apiCallTimeout(timeout)),
         (_, body) -> body.readNBytes(maxBytes)));
   }
 

@@ -98,7 +98,8 @@ final class DiskForecast {
   Optional<String> warning() {
     Optional<Duration> timeLeft = timeUntilFull();
     boolean nearReserve = !samples.isEmpty() && samples.getLast().freeBytes < reserveBytes + reserveBytes / 2;
-    if (!nearReserve && freeFraction() >= WARN_FRACTION && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
+    if (!nearReserve && freeFraction() >= WARN_FRACTION
+        && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
       return Optional.empty();
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().freeBytes / GIB;

@@ -238,8 +238,9 @@ public final class NodeState {
         ? Clocks.stalledLogTimeWarning(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
     return Stream.of(Optional.of(notServingReason()).filter(reason -> !reason.isEmpty()),
-        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), 
-        diskFullFailure().map(_ -> "refusing reads and writes until a quorum has disk space"), components.warnings.get(),
+        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()),
+        diskFullFailure().map(_ -> "refusing reads and writes until a quorum has disk space"),
+        components.warnings.get(),
         pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 

@@ -28,7 +28,8 @@ import java.util.List;
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
-    boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull, boolean inDiskReserve) {
+    boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
+    boolean inDiskReserve) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);

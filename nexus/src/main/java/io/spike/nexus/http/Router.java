@@ -62,7 +62,9 @@ public final class Router extends Handler.Abstract.NonBlocking {
   public Router(List<Api> apis, Authenticator authenticator, Authorizer authorizer, Audit audit,
       Consumer<AuditLine> auditStream, NodeState node,
       ReadBarrier readBarrier) {
-    this(apis, new Pipeline(authenticator, authorizer, audit, node::logState, readBarrier, node::notReadyFailure, node::diskFullFailure),
+    this(apis,
+        new Pipeline(authenticator, authorizer, audit, node::logState, readBarrier, node::notReadyFailure,
+            node::diskFullFailure),
         new AdmissionControl(MemoryBudget.PROCESS), node,
         auditStream);
   }

@@ -16,7 +16,8 @@ import java.util.Locale;
 
 /** The audit log's storage and the disk reserve. */
 public record StorageMetrics(NodeState node, LogStore log, DiskReserve reserve, StorageMonitor monitor)
-    implements MultiCollector {
+    implements
+      MultiCollector {
 
   @Override
   public MetricSnapshots collect() {

@@ -46,7 +46,8 @@ public final class RecordRetention {
       throws Exception {
     int number = tenants.requireNumberAfterCatchUp(call, tenant);
     if (keepsSummary && !store.log().storage().enabled()) {
-      throw Failure.badRequest("there is no summary to keep until compaction is on; run 'spike audit storage set' first");
+      throw Failure
+          .badRequest("there is no summary to keep until compaction is on; run 'spike audit storage set' first");
     }
     Result<Long> written = writer.write(call, number,
         Mutation.of(tenant, new AuditEvent.RetentionChanged(accessDays, denialDays, keepsSummary)));

@@ -44,7 +44,8 @@ public record PruningProgress(long scannedUpTo, Map<Integer, Long> deferred) {
       switch (stateOfTenant.apply(tenant.getKey())) {
         case ACTIVE -> from = Math.min(from, tenant.getValue());
         case SUSPENDED, SEALED -> remaining.put(tenant.getKey(), tenant.getValue());
-        case ERASED -> {}
+        case ERASED -> {
+        }
       }
     }
     return new PruningProgress(from, remaining);

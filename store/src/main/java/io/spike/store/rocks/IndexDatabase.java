@@ -48,7 +48,8 @@ public final class IndexDatabase implements AutoCloseable {
   private final BloomFilter filter = new BloomFilter(FILTER_BITS);
   private final Options options = new Options().setCreateIfMissing(true).setWriteBufferSize(MEMTABLE_BYTES)
       .setCompressionType(CompressionType.NO_COMPRESSION).setKeepLogFileNum(2).setMaxLogFileSize(1L << 20)
-      .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(256).setMaxCompactionBytes(Database.MAX_COMPACTION_BYTES)
+      .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxOpenFiles(256)
+      .setMaxCompactionBytes(Database.MAX_COMPACTION_BYTES)
       .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
   private final CompactRangeOptions compaction = new CompactRangeOptions().setExclusiveManualCompaction(false)

@@ -125,6 +125,7 @@ public final class AuditTrailRoutes {
           keepSummary == null ? result.value().keepsSummary() : keepSummary);
     }
     return new Result<>(new Retention(request.tenant(), (long) result.value().accessDays(),
-        (long) result.value().denialDays(), null, result.value().keepsSummary() ? Boolean.TRUE : null), result.position());
+        (long) result.value().denialDays(), null, result.value().keepsSummary() ? Boolean.TRUE : null),
+        result.position());
   }
 }
