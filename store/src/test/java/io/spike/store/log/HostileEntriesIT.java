@@ -96,7 +96,8 @@ class HostileEntriesIT {
         for (int round = 1; round <= ROUNDS; round++) {
           EntryKind kind = EntryKind.values()[random.nextInt(EntryKind.values().length)];
           if (kind == EntryKind.FEATURE_LEVEL_RAISED && seed % 2 == 1
-              || kind == EntryKind.ROOT_ROTATION_STARTED && round < ROUNDS / 2) {
+              || (kind == EntryKind.ROOT_ROTATION_STARTED || kind == EntryKind.STORAGE_CONFIGURED)
+                  && round < ROUNDS / 2) {
             // These entries cause many later proposals to be rejected.
             continue;
           }

@@ -126,6 +126,9 @@ final class HostileProposals implements AutoCloseable {
         || kind.subject() == Subject.NOTE || kind.subject() == Subject.SCOPE || kind.subject() == Subject.ISSUER
             ? tenant
             : 0;
+    if ((kind == EntryKind.ACCESS_BATCH || kind == EntryKind.STORAGE_CONFIGURED) && tenant == target) {
+      of = 0;
+    }
     BlindedName request = new BlindedName(7, ++requests);
     TenantKeys tenantKeys = keys.of(of).orElseThrow();
     boolean control = kind.isControl();
