@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.CheckpointDecider;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SecretBytes;
@@ -26,6 +27,7 @@ import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.secret.PruneDecider;
+import io.spike.store.segment.StorageConfigured;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +54,8 @@ class HostileEntriesIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.property.hostile", 600);
   private static final int CHECK_INTERVAL = 100;
+  /** This run starts with compaction on, which random entries rarely achieve. */
+  private static final long COMPACTED_SEED = 12;
   private static final String CALLER = "spiffe://spike.ist/steady";
 
   /** The kinds for which no hostile proposal can be accepted, with the reason. */
@@ -78,7 +82,7 @@ class HostileEntriesIT {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 4, 6, 10})
+  @ValueSource(longs = {1, 4, 6, 10, COMPACTED_SEED})
   void maliciousLogEntriesNeitherCrashNodesNorAffectOtherTenants(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("unsealed"));
@@ -91,6 +95,12 @@ class HostileEntriesIT {
           Mutation.of("steady", new PolicyCommand.WritePolicy(OptionalLong.empty()),
               new PolicyText("^" + CALLER + "$", "^steady$",
                   List.of(Permission.READ), PatternForm.INNER).encode())));
+      if (seed == COMPACTED_SEED) {
+        for (int level = FeatureLevel.FIRST; level < FeatureLevel.NEWEST; level++) {
+          f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
+        }
+        f.accept(f.encrypt(0, Mutation.of("", new StorageConfigured(0, false))));
+      }
       int copied = 0;
       try (HostileProposals hostile = new HostileProposals(f.store, f.rootKey(), target, "steady", random)) {
         for (int round = 1; round <= ROUNDS; round++) {
