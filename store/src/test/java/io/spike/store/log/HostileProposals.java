@@ -27,6 +27,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadLayout;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
@@ -304,8 +305,7 @@ final class HostileProposals implements AutoCloseable {
         .map(Secret::versions).orElse(List.of()));
     EntryKind kind = command.kind();
     BlindedName stream = stream(command, of, name);
-    boolean keyless = kind == EntryKind.NODE_ERASED || kind == EntryKind.STATE_ROOT_RECORDED
-        || kind == EntryKind.EPOCH_STARTED;
+    boolean keyless = kind.payloadLayout() == PayloadLayout.NOTHING;
     int epoch = keyless
         ? 0
         : Optional.ofNullable(store.state().tenants().get(of.tenant())).map(Tenant::keyEpoch).orElse(1);
