@@ -2,7 +2,10 @@ package io.spike.nexus.backup;
 
 import io.spike.nexus.config.NexusConfig;
 import io.spike.store.history.SegmentArchive;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Opens the audit archive, on the same kinds of storage as backups. */
@@ -10,6 +13,7 @@ public final class AuditArchives {
 
   /** Well above any segment, so that a replaced object fails its hash check instead of exhausting the heap. */
   static final int MAX_OBJECT_BYTES = 16 << 20;
+  private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(3);
 
   private AuditArchives() {}
 
@@ -19,8 +23,14 @@ public final class AuditArchives {
     if (target.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(target.startsWith("/")
+    SegmentArchive archive = target.startsWith("/")
         ? new DirectoryArchive(Path.of(target))
-        : new BucketArchive(config.backups().withTarget(target)));
+        : new BucketArchive(config.backups().withTarget(target));
+    return Optional.of(new TimeLimitedArchive(archive, DOWNLOAD_TIMEOUT));
+  }
+
+  static IOException interrupted() {
+    Thread.currentThread().interrupt();
+    return new InterruptedIOException("interrupted while waiting for the audit archive");
   }
 }

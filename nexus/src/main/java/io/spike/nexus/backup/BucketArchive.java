@@ -3,16 +3,14 @@ package io.spike.nexus.backup;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.store.history.SegmentArchive;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 
-/** Stores audit segments in a bucket. Timeouts are short, because a query waits for each download. */
+/** Stores audit segments in a bucket. Timeouts are short, because compaction waits for each call. */
 final class BucketArchive implements SegmentArchive {
 
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
   /** Including retries. */
-  private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
   private final BucketTarget target;
 
@@ -23,18 +21,18 @@ final class BucketArchive implements SegmentArchive {
   @Override
   public void put(String name, byte[] content) throws IOException {
     try {
-      target.putBytes(name, content, UPLOAD_TIMEOUT);
+      target.putBytes(name, content, CALL_TIMEOUT);
     } catch (InterruptedException _) {
-      throw interrupted();
+      throw AuditArchives.interrupted();
     }
   }
 
   @Override
   public byte[] get(String name) throws IOException {
     try {
-      return target.getBytes(name, AuditArchives.MAX_OBJECT_BYTES, DOWNLOAD_TIMEOUT);
+      return target.getBytes(name, AuditArchives.MAX_OBJECT_BYTES, CALL_TIMEOUT);
     } catch (InterruptedException _) {
-      throw interrupted();
+      throw AuditArchives.interrupted();
     }
   }
 
@@ -44,12 +42,7 @@ final class BucketArchive implements SegmentArchive {
       target.delete(name);
       target.purge(name);
     } catch (InterruptedException _) {
-      throw interrupted();
+      throw AuditArchives.interrupted();
     }
-  }
-
-  private static IOException interrupted() {
-    Thread.currentThread().interrupt();
-    return new InterruptedIOException("interrupted while waiting for the audit archive");
   }
 }
