@@ -13,6 +13,7 @@ import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Disk;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,8 +36,11 @@ class SmallDiskIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final long DISK_BYTES = 128L << 20;
+  /** Other files, which shorten the test. The reserve is 32 MiB. */
+  private static final int BALLAST_BYTES = 56 << 20;
+  private static final long RECOVERED_BYTES = 52L << 20;
   /** More than fill a disk without a limit, as the second test checks. */
-  private static final int READS = 150_000;
+  private static final int READS = 60_000;
   private static final int READERS = 16;
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   /** Long, so that fewer reads fill a disk. */
@@ -69,6 +73,7 @@ class SmallDiskIT {
     for (String node : NODES) {
       disks.add(Disk.mountAt(home.resolve(node)));
       disks.getLast().resize(DISK_BYTES);
+      Files.write(home.resolve(node).resolve("ballast"), new byte[BALLAST_BYTES]);
     }
     // The Raft log is scaled down with the disk.
     return ProcessCluster.start(home, "--set", LIMIT, "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=1048576", "--set",
@@ -86,8 +91,8 @@ class SmallDiskIT {
       for (String node : NODES) {
         assertThat(cluster.log(node)).doesNotContain("reads and writes are refused");
       }
-      Evidence.report("%d reads with a limit on disks of %s: none refused; free: %s", reads.get(),
-          ByteSize.format(DISK_BYTES), freeSpace(cluster));
+      Evidence.report("%d reads with a limit on %s of disk: none refused; free: %s", reads.get(),
+          ByteSize.format(DISK_BYTES - BALLAST_BYTES), freeSpace(cluster));
     }
   }
 
@@ -109,10 +114,10 @@ class SmallDiskIT {
       Spike.Result set = cluster.spike("audit", "storage", "set", "--size-limit", "2MiB", "--yes");
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
-          .allMatch(node -> freeBytes(cluster, node) > DISK_BYTES / 2));
+          .allMatch(node -> freeBytes(cluster, node) > RECOVERED_BYTES));
       Evidence.report("%d s after setting a limit, free: %s", Duration.ofNanos(System.nanoTime() - start).toSeconds(),
           freeSpace(cluster));
-      assertThat(readUntilRefused(spike, reads.get() + 10_000)).isEmpty();
+      assertThat(readUntilRefused(spike, reads.get() + 3000)).isEmpty();
       assertAllReadsCounted(spike);
       assertThat(cluster.processes()).isEqualTo(processes);
     }

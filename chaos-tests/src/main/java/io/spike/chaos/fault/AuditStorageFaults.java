@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
 final class AuditStorageFaults {
 
   private static final long SIZE_LIMIT = 64 * 1024;
+  /** Several of the first segments, because a node caches one. */
+  private static final int OLD_ENTRIES = 300;
   private static final String TENANT = "expiring";
   private static final String PATH = "tenants/" + TENANT + "/secret";
   private static final Duration CLOCK_JUMP = Duration.ofDays(2);
@@ -60,7 +62,7 @@ final class AuditStorageFaults {
 
   /** Advances all clocks for the rest of the run, and lets records expire without the archive and across a leader change. */
   static void killDuringExpiry(FaultInjection injection) throws IOException, InterruptedException {
-    FaultInjection.requireEffect(countReads(injection) > 0, "there are no records to expire");
+    Await.until("there are records to expire", () -> countReads(injection) > 0);
     injection.markAsOutage();
     // A retry across the jump would be outside the period in which the log remembers requests.
     try (var _ = Restores.quiesce(injection)) {
@@ -86,7 +88,7 @@ final class AuditStorageFaults {
     read(injection);
     Await.until("segments wait for the archive", () -> storage(injection, "localBytes") > SIZE_LIMIT);
     Await.until("a query reports that the archive is unavailable",
-        () -> query(injection, Map.of("operation", "secret get")).stream()
+        () -> query(injection, Map.of("operation", "secret get", "to", OLD_ENTRIES)).stream()
             .anyMatch(page -> page.path("gaps").toString().contains("archive_unavailable")));
   }
 
@@ -100,14 +102,14 @@ final class AuditStorageFaults {
   }
 
   private static int countReads(FaultInjection injection) throws IOException, InterruptedException {
-    return query(injection, Map.of("path", PATH, "operation", "secret get")).stream()
+    return query(injection, Map.of("tenant", TENANT, "operation", "secret get")).stream()
         .mapToInt(page -> page.path("records").size()).sum();
   }
 
-  private static List<JsonNode> query(FaultInjection injection, Map<String, String> filter)
+  private static List<JsonNode> query(FaultInjection injection, Map<String, ?> filter)
       throws IOException, InterruptedException {
     List<JsonNode> pages = new ArrayList<>();
-    Map<String, String> request = new HashMap<>(filter);
+    Map<String, Object> request = new HashMap<>(filter);
     do {
       pages.add(injection.operator().sendOrThrow(Call.post("/v1/audit/query", request)).json());
       request.put("after", pages.getLast().path("next").asString());
