@@ -46,6 +46,7 @@ class SmallDiskIT {
   /** Long, so that fewer reads fill a disk. */
   private static final String PATH = "tenants/acme/" + "long-name/".repeat(45) + "db";
   private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=2MiB";
+  private static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
 
   @TempDir
   private Path directory = Path.of("");
@@ -102,16 +103,20 @@ class SmallDiskIT {
       SpikeClient spike = client.spike();
       SpikeException refusal = readUntilRefused(spike, READS).orElseThrow();
       assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
+      // A node can flush its way back above the threshold; other files now keep it in the reserve.
+      for (String node : NODES) {
+        Files.write(cluster.directory().resolve(node).resolve("more-ballast"), new byte[2 << 20]);
+      }
       Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
-      assertThat(cluster.spike("secret", "get", PATH).err()).contains("spike audit storage set --size-limit");
-      assertThat(cluster.spike("status").out()).contains("spike audit storage set --size-limit");
+      assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err()).contains("spike audit storage set --size-limit");
+      assertThat(cluster.spikeAs(SUPERUSER, "status").out()).contains("spike audit storage set --size-limit");
       assertThat(spike.audit().storage().enabled()).isFalse();
       cluster.kill("nexus-2");
       cluster.start("nexus-2");
       Map<String, Long> processes = cluster.processes();
 
       long start = System.nanoTime();
-      Spike.Result set = cluster.spike("audit", "storage", "set", "--size-limit", "2MiB", "--yes");
+      Spike.Result set = cluster.spikeAs(SUPERUSER, "audit", "storage", "set", "--size-limit", "2MiB", "--yes");
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
           .allMatch(node -> freeBytes(cluster, node) > RECOVERED_BYTES));

@@ -28,7 +28,8 @@ class OperationNamesTest {
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_ERASED,
       EntryKind.TENANT_PAYLOADS_ERASED, EntryKind.TENANT_ERASURE_CERTIFIED, EntryKind.SECRET_PRUNED,
       EntryKind.ACCESS_DENIED, EntryKind.ACCESS_DENIED_BY_NODE, EntryKind.ACCESS_RECORDED, EntryKind.RECORDS_REMOVED,
-      EntryKind.CHECKPOINTED, EntryKind.STATE_ROOT_RECORDED, EntryKind.NODE_ERASED, EntryKind.SCOPE_COUNTED);
+      EntryKind.CHECKPOINTED, EntryKind.STATE_ROOT_RECORDED, EntryKind.NODE_ERASED, EntryKind.SCOPE_COUNTED,
+      EntryKind.ACCESS_BATCH, EntryKind.LOG_COMPACTED);
   private static final Set<String> WORDS = Arrays.stream(Operation.values()).map(Operation::auditName)
       .collect(Collectors.toSet());
 
