@@ -5,6 +5,7 @@ import static io.spike.store.proposal.ProtoFields.wrap;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Entry;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadType;
@@ -41,6 +42,9 @@ final class Packer {
 
   private final CompactionContext context;
   private final LogStore log;
+  /** The argument and result of the last {@link #unbatchedBytes}. */
+  private long unbatchedFrom;
+  private long unbatchedBytes;
 
   Packer(CompactionContext context) {
     this.context = context;
@@ -65,7 +69,7 @@ final class Packer {
     }
     Header oldest = log.entryAtOrAfter(first).header();
     if (first > required && backlog < CompactCommand.MAX_ENTRIES
-        && storage.pendingBytes() + backlog * ENTRY_BYTES < targetBytes
+        && storage.pendingBytes() + unbatchedBytes(first) + backlog * ENTRY_BYTES < targetBytes
         && log.state().logTime() - oldest.logTime() < MAX_SPAN_NANOS) {
       return false;
     }
@@ -78,6 +82,17 @@ final class Packer {
     }
     step.submit();
     return true;
+  }
+
+  /** The access records from before compaction was on, which the pending bytes omit. No more are written. */
+  private long unbatchedBytes(long first) {
+    if (first != unbatchedFrom) {
+      unbatchedBytes = log.readEntries(first, log.state().sequence(), CompactCommand.MAX_ENTRIES).stream()
+          .map(StoredEntry::header).filter(header -> header.kind() == EntryKind.ACCESS_RECORDED)
+          .mapToLong(header -> header.payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0)).sum();
+      unbatchedFrom = first;
+    }
+    return unbatchedBytes;
   }
 
   private List<Entry> nextRange(long first, long last, long targetBytes) {

@@ -23,6 +23,7 @@ import io.spike.store.testing.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -210,6 +211,19 @@ class CompactorTest {
     assertThat(c.reader().usesOf(CompactedStore.CREDS)).extracting(SecretUseSummary::count).containsExactly(1L, 1L);
     c.compact();
     assertThat(c.store.log().storage().localBytes()).isZero();
+  }
+
+  @Test
+  void fewLargeEntriesOfExistingLogArePacked() throws Exception {
+    try (CompactedStore existing = new CompactedStore(Files.createDirectory(directory.resolve("existing")))) {
+      for (int i = 0; i < 10; i++) {
+        existing.read("a".repeat(2000));
+      }
+      existing.configure(64 << 10, false);
+      existing.checkpoint();
+      existing.compactor.runOnce(false);
+      assertThat(existing.store.log().storage().packedUpTo()).isPositive();
+    }
   }
 
   @Test
