@@ -108,7 +108,8 @@ class SmallDiskIT {
         Files.write(cluster.directory().resolve(node).resolve("more-ballast"), new byte[2 << 20]);
       }
       Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
-      assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err()).contains("spike audit storage set --size-limit");
+      assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err())
+          .contains("spike audit storage set --size-limit");
       assertThat(cluster.spikeAs(SUPERUSER, "status").out()).contains("spike audit storage set --size-limit");
       assertThat(spike.audit().storage().enabled()).isFalse();
       cluster.kill("nexus-2");
