@@ -45,7 +45,7 @@ class SmallDiskIT {
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   /** Long, so that fewer reads fill a disk. */
   private static final String PATH = "tenants/acme/" + "long-name/".repeat(45) + "db";
-  private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=2MiB";
+  private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=256KiB";
   private static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
 
   @TempDir
