@@ -13,6 +13,7 @@ import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Disk;
 import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,13 +36,17 @@ class SmallDiskIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final long DISK_BYTES = 128L << 20;
+  /** Other files, which shorten the test. The reserve is 32 MiB. */
+  private static final int BALLAST_BYTES = 56 << 20;
+  private static final long RECOVERED_BYTES = 52L << 20;
   /** More than fill a disk without a limit, as the second test checks. */
-  private static final int READS = 150_000;
+  private static final int READS = 60_000;
   private static final int READERS = 16;
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   /** Long, so that fewer reads fill a disk. */
   private static final String PATH = "tenants/acme/" + "long-name/".repeat(45) + "db";
-  private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=2MiB";
+  private static final String LIMIT = "SPIKE_NEXUS_AUDIT_SIZE_LIMIT=256KiB";
+  private static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
 
   @TempDir
   private Path directory = Path.of("");
@@ -69,6 +74,7 @@ class SmallDiskIT {
     for (String node : NODES) {
       disks.add(Disk.mountAt(home.resolve(node)));
       disks.getLast().resize(DISK_BYTES);
+      Files.write(home.resolve(node).resolve("ballast"), new byte[BALLAST_BYTES]);
     }
     // The Raft log is scaled down with the disk.
     return ProcessCluster.start(home, "--set", LIMIT, "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=1048576", "--set",
@@ -86,8 +92,8 @@ class SmallDiskIT {
       for (String node : NODES) {
         assertThat(cluster.log(node)).doesNotContain("reads and writes are refused");
       }
-      Evidence.report("%d reads with a limit on disks of %s: none refused; free: %s", reads.get(),
-          ByteSize.format(DISK_BYTES), freeSpace(cluster));
+      Evidence.report("%d reads with a limit on %s of disk: none refused; free: %s", reads.get(),
+          ByteSize.format(DISK_BYTES - BALLAST_BYTES), freeSpace(cluster));
     }
   }
 
@@ -97,22 +103,27 @@ class SmallDiskIT {
       SpikeClient spike = client.spike();
       SpikeException refusal = readUntilRefused(spike, READS).orElseThrow();
       assertThat(refusal.reason()).as(refusal.getMessage()).isEqualTo(Reason.DISK_FULL);
+      // A node can flush its way back above the threshold; other files now keep it in the reserve.
+      for (String node : NODES) {
+        Files.write(cluster.directory().resolve(node).resolve("more-ballast"), new byte[2 << 20]);
+      }
       Evidence.report("%d reads without a limit reached the reserve; free: %s", reads.get(), freeSpace(cluster));
-      assertThat(cluster.spike("secret", "get", PATH).err()).contains("spike audit storage set --size-limit");
-      assertThat(cluster.spike("status").out()).contains("spike audit storage set --size-limit");
+      assertThat(cluster.spikeAs(SUPERUSER, "secret", "get", PATH).err())
+          .contains("spike audit storage set --size-limit");
+      assertThat(cluster.spikeAs(SUPERUSER, "status").out()).contains("spike audit storage set --size-limit");
       assertThat(spike.audit().storage().enabled()).isFalse();
       cluster.kill("nexus-2");
       cluster.start("nexus-2");
       Map<String, Long> processes = cluster.processes();
 
       long start = System.nanoTime();
-      Spike.Result set = cluster.spike("audit", "storage", "set", "--size-limit", "2MiB", "--yes");
+      Spike.Result set = cluster.spikeAs(SUPERUSER, "audit", "storage", "set", "--size-limit", "2MiB", "--yes");
       assertThat(set.status()).as(set.err()).isZero();
       await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NODES).as("free: %s", freeSpace(cluster))
-          .allMatch(node -> freeBytes(cluster, node) > DISK_BYTES / 2));
+          .allMatch(node -> freeBytes(cluster, node) > RECOVERED_BYTES));
       Evidence.report("%d s after setting a limit, free: %s", Duration.ofNanos(System.nanoTime() - start).toSeconds(),
           freeSpace(cluster));
-      assertThat(readUntilRefused(spike, reads.get() + 10_000)).isEmpty();
+      assertThat(readUntilRefused(spike, reads.get() + 3000)).isEmpty();
       assertAllReadsCounted(spike);
       assertThat(cluster.processes()).isEqualTo(processes);
     }
