@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -92,6 +92,7 @@ step tenant-matrix tests nexus CrossTenantMatrixIT -Dspike.chaos.nightly=true
 step bench-commands tests bench AuditCommandIT,MicroCommandIT,ReplayCommandIT
 step write ./spike bench write --own --rounds 3
 step read ./spike bench read --own
+step growth ./spike bench growth --plot "$work/growth.svg"
 step vault-comparison ./spike bench vault --rounds 1
 step cold-start scripts/cold-start.sh --own 41
 step vault-clients scripts/vault-clients.sh
@@ -127,6 +128,7 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section 'Tests' "$work/tests.txt"
   section '`./spike bench write --own --rounds 3`' "$work/write.txt"
   section '`./spike bench read --own`' "$work/read.txt"
+  section '`./spike bench growth`' "$work/growth.txt"
   section '`./spike bench vault --rounds 1`' "$work/vault-comparison.txt"
   section '`scripts/cold-start.sh --own 41`' "$work/cold-start.txt"
   section '`scripts/image.sh`' "$work/image.txt"

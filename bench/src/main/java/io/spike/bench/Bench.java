@@ -2,13 +2,13 @@ package io.spike.bench;
 
 import io.spike.api.BuildVersion;
 import io.spike.bench.alone.WorkDirectory;
-import io.spike.bench.micro.MicroCommand;
 import io.spike.bench.audit.AuditCommand;
+import io.spike.bench.command.BenchSubcommand;
+import io.spike.bench.micro.MicroCommand;
 import io.spike.bench.policy.PolicyCommand;
 import io.spike.bench.replay.ReplayCommand;
-import io.spike.bench.command.BenchSubcommand;
-import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
@@ -62,7 +62,8 @@ public final class Bench {
         new CompareCommand(),
         new TenantsCommand(), new NoisyNeighborCommand(), new FollowerCommand(), new SyncCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
-        new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-"))));
+        new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),
+new GrowthCommand(new TemporaryDirectories("growth-"))));
     return all;
   }
 

@@ -51,6 +51,11 @@ final class NodeClients implements AutoCloseable {
     return nodes;
   }
 
+  /** The nodes take turns. */
+  SpikeClient clientFor(int requestNumber) {
+    return clients.get(requestNumber % clients.size());
+  }
+
   SpikeClient randomClient() {
     return clients.size() == 1
         ? clients.getFirst()

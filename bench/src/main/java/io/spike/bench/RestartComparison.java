@@ -51,9 +51,9 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
   }
 
   /** Restarts each of {@code plotted} and records its rate for nine gets to one put, from the moment it serves. */
-  List<ThroughputPlot.Line> measureTimelines(List<KvCluster> plotted, Duration length)
+  List<LinePlot.Line> measureTimelines(List<KvCluster> plotted, Duration length)
       throws BenchException, InterruptedException {
-    List<ThroughputPlot.Line> lines = new ArrayList<>();
+    List<LinePlot.Line> lines = new ArrayList<>();
     for (KvCluster cluster : plotted) {
       progress.accept(cluster.name() + ": recording the first " + length.toSeconds() + " s");
       LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys),
@@ -66,7 +66,7 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
           rates.add(round.rate());
         } while (PLOT_INTERVAL.multipliedBy(rates.size()).compareTo(length) < 0);
       }
-      lines.add(new ThroughputPlot.Line(cluster.name(), rates));
+      lines.add(new LinePlot.Line(cluster.name(), rates));
     }
     return lines;
   }

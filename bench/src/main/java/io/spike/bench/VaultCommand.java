@@ -2,8 +2,8 @@ package io.spike.bench;
 
 import io.spike.bench.command.Programs;
 import io.spike.bench.etcd.Etcd;
-import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class VaultCommand extends ReportingCommand {
     printErrors(report);
     int status = finish(report);
     if (plot != null) {
-      Files.writeString(plot, ThroughputPlot.draw(
+      Files.writeString(plot, LinePlot.draw(
           "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
           RestartComparison.PLOT_INTERVAL,
           comparison.measureTimelines(clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),

@@ -40,9 +40,9 @@ class VaultComparisonOutputTest {
 
   @Test
   void plotDrawsAllClustersOnOneScale() throws Exception {
-    String svg = ThroughputPlot.draw("Title", Duration.ofSeconds(5), List
-        .of(new ThroughputPlot.Line("SPIKE", List.of(0.0, 1000.0)),
-            new ThroughputPlot.Line("Vault", List.of(500.0, 500.0))));
+    String svg = LinePlot.draw("Title", Duration.ofSeconds(5), List
+        .of(new LinePlot.Line("SPIKE", List.of(0.0, 1000.0)),
+            new LinePlot.Line("Vault", List.of(500.0, 500.0))));
     NodeList lines = DocumentBuilderFactory.newInstance().newDocumentBuilder()
         .parse(new ByteArrayInputStream(svg.getBytes(UTF_8))).getElementsByTagName("polyline");
     assertThat(((Element) lines.item(0)).getAttribute("points")).isEqualTo("224,280 544,40");

@@ -73,6 +73,7 @@ class CompactedLogProofsIT {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     cluster = TestCluster.ready(directory, 3);
+cluster.reuseConnections();
     admin = connect(TestCluster.SUPERUSER);
     auditor = connect(AUDITOR);
     verifiers = new BothVerifiers(admin.logKey(), directory);
@@ -243,8 +244,9 @@ class CompactedLogProofsIT {
   }
 
   private void configure(long limit, boolean archives) throws Exception {
-    writer().write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(limit, archives))),
-        Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+// The API has a minimum limit, which would take far more records to exceed.
+writer().write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(limit, archives))),
+Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
   }
 
   private void compactUntil(BooleanSupplier isDone) {

@@ -1,0 +1,178 @@
+package io.spike.bench.growth;
+
+import io.spike.bench.alone.WorkDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+
+/**
+ * Runs the {@link ReferenceLoad} through several retention periods, with a size limit and then with retention by age, and
+ * prints the results. A period is the load that fills the size limit. Single-use and not thread-safe.
+ */
+public final class AcceleratedRun {
+
+  /** Expiry by age runs twice a day, so a store needs this many periods to reach its plateau. */
+  public static final int PERIODS_BEFORE_PLATEAU = 2;
+
+  private static final int RETENTION_DAYS = 2;
+  private static final int WARM_UP_ROUNDS = 3;
+  private static final double MIB = 1 << 20;
+
+  /** The MiB of store and index at the start and after each period. */
+  public record Curves(List<Double> bySize, List<Double> byAge, List<Double> tiles) {}
+
+  private final WorkDirectory workDirectory;
+  private final long sizeLimit;
+  private final int periods;
+  private final PrintWriter out;
+  private final Consumer<String> progress;
+  private long periodSeconds;
+
+  public AcceleratedRun(WorkDirectory workDirectory, long sizeLimit, int periods, PrintWriter out, Consumer<String> progress) {
+    this.workDirectory = workDirectory;
+    this.sizeLimit = sizeLimit;
+    this.periods = periods;
+    this.out = out;
+    this.progress = progress;
+  }
+
+  /** @param rounds how often to time each operation */
+  public Curves run(int rounds) throws Exception {
+    Path directory = workDirectory.create();
+    try {
+      List<Sample> bySize = runWithSizeLimit(directory);
+      printCostPerRead(bySize.get(0), bySize.get(1));
+      printPlateau("size limit", bySize);
+      compareRecovery(directory.resolve("snapshot-1"), directory.resolve("snapshot-" + periods), rounds);
+      List<Sample> byAge = runWithRetention(directory.resolve("by-age"));
+      printPlateau("retention by age", byAge);
+      return new Curves(curve(bySize, Sample::diskBytes), curve(byAge, Sample::diskBytes), curve(bySize, Sample::tileBytes));
+    } finally {
+      workDirectory.delete(directory);
+    }
+  }
+
+  private List<Sample> runWithSizeLimit(Path directory) throws Exception {
+    try (AcceleratedNode node = new AcceleratedNode(directory.resolve("by-size"), sizeLimit, Duration.ofSeconds(1))) {
+      List<Sample> samples = new ArrayList<>(List.of(node.sample()));
+      // Stops before anything is removed, so that the first sample gives the cost of a read.
+      int segments = 0;
+      do {
+        runUntilPacked(node);
+        segments++;
+      } while (node.storage().localBytes() * (segments + 1) / segments < sizeLimit);
+      periodSeconds = node.seconds();
+      for (int period = 1; period <= periods; period++) {
+        progress.accept("size limit, period " + period + " of " + periods);
+        while (node.seconds() < period * periodSeconds) {
+          runUntilPacked(node);
+        }
+        // Every sample has the average amount of unpacked records: half a segment.
+        runUntil(node, node.seconds() + periodSeconds / segments / 2);
+        samples.add(node.sample());
+        if (period == 1 || period == periods) {
+          node.saveSnapshot(directory.resolve("snapshot-" + period));
+        }
+      }
+      return samples;
+    }
+  }
+
+  /** Retention is set in days, so log time is stretched until the load of one period takes that long. */
+  private List<Sample> runWithRetention(Path directory) throws Exception {
+    Duration second = Collections.max(List.of(Duration.ofSeconds(1), Duration.ofDays(RETENTION_DAYS).dividedBy(periodSeconds)));
+    try (AcceleratedNode node = new AcceleratedNode(directory, 0, second)) {
+      node.setRetention(RETENTION_DAYS);
+      List<Sample> samples = new ArrayList<>(List.of(node.sample()));
+      for (int period = 1; period <= periods; period++) {
+        progress.accept("retention by age, period " + period + " of " + periods);
+        runUntil(node, period * periodSeconds);
+        samples.add(node.sample());
+      }
+      return samples;
+    }
+  }
+
+  private static void runUntilPacked(AcceleratedNode node) throws Exception {
+    for (long before = node.storage().packedUpTo(); node.storage().packedUpTo() == before;) {
+      node.runSecond();
+    }
+  }
+
+  private static void runUntil(AcceleratedNode node, long seconds) throws Exception {
+    while (node.seconds() < seconds) {
+      node.runSecond();
+    }
+  }
+
+  private void printCostPerRead(Sample empty, Sample full) {
+    List<Sample> period = List.of(empty, full);
+    print("store: %d reads fill %.0f MiB; %.3f entries per read", full.reads(), sizeLimit / MIB,
+        Sample.slope(period, Sample::entries));
+    print("bytes per read: %.0f on disk, of which %.0f in segments and %.0f in the index", Sample.slope(period, Sample::diskBytes),
+        Sample.slope(period, Sample::segmentBytes), Sample.slope(period, Sample::indexBytes));
+  }
+
+  private void printPlateau(String title, List<Sample> samples) {
+    print("%n%s, MiB:%nperiod      reads   store   index segments  tiles  before reclaiming", title);
+    for (int period = 0; period < samples.size(); period++) {
+      Sample each = samples.get(period);
+      print("%6d %10d %7.1f %7.1f %8.1f %6.1f %18.1f", period, each.reads(), each.storeBytes() / MIB, each.indexBytes() / MIB,
+          each.segmentBytes() / MIB, each.tileBytes() / MIB, each.peakBytes() / MIB);
+    }
+    List<Sample> plateau = samples.subList(PERIODS_BEFORE_PLATEAU, samples.size());
+    print("growth per year: %.1f GB on disk, %.1f GB in the store outside segments, %.1f GB in tiles",
+        gigabytesPerYear(plateau, Sample::diskBytes), gigabytesPerYear(plateau, each -> each.storeBytes() - each.segmentBytes()),
+        gigabytesPerYear(plateau, Sample::tileBytes));
+  }
+
+  private static double gigabytesPerYear(List<Sample> samples, ToLongFunction<Sample> size) {
+    return Sample.slope(samples, size) * ReferenceLoad.READS_PER_YEAR / 1e9;
+  }
+
+  /** Alternates the two snapshots, because machine speed drifts. */
+  private void compareRecovery(Path firstSnapshot, Path lastSnapshot, int rounds) throws Exception {
+    for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+      measure(new RecoveryTimes(firstSnapshot));
+    }
+    RecoveryTimes first = new RecoveryTimes(firstSnapshot);
+    RecoveryTimes last = new RecoveryTimes(lastSnapshot);
+    for (int round = 0; round < rounds; round++) {
+      measure(round % 2 == 0 ? first : last);
+      measure(round % 2 == 0 ? last : first);
+    }
+    print("%nafter 1 and %d periods, median of %d rounds:", periods, rounds);
+    for (RecoveryTimes.Operation operation : RecoveryTimes.Operation.values()) {
+      printRatio(operation.label + ", ms", first.medianMillis(operation), last.medianMillis(operation));
+    }
+    printRatio("backup, MiB", first.backupBytes() / MIB, last.backupBytes() / MIB);
+  }
+
+  private void measure(RecoveryTimes times) throws IOException, InterruptedException {
+    Path directory = workDirectory.create();
+    try {
+      times.measure(directory);
+    } finally {
+      workDirectory.delete(directory);
+    }
+  }
+
+  private void printRatio(String label, double first, double last) {
+    print("%-18s %8.1f %8.1f  ratio %.2f", label, first, last, last / first);
+  }
+
+  private static List<Double> curve(List<Sample> samples, ToLongFunction<Sample> size) {
+    return samples.stream().map(each -> size.applyAsLong(each) / MIB).toList();
+  }
+
+  private void print(String format, Object... arguments) {
+    out.println(String.format(Locale.ROOT, format, arguments));
+  }
+}
