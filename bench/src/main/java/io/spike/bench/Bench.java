@@ -63,7 +63,7 @@ public final class Bench {
         new TenantsCommand(), new NoisyNeighborCommand(), new FollowerCommand(), new SyncCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
         new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-")),
-new GrowthCommand(new TemporaryDirectories("growth-"))));
+        new GrowthCommand(new TemporaryDirectories("growth-"))));
     return all;
   }
 

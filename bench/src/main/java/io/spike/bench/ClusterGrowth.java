@@ -52,7 +52,8 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
   private static void writeSecrets(SpikeClient admin) {
     for (int tenant = 1; tenant <= ReferenceLoad.TENANTS; tenant++) {
       for (int secret = 0; secret < ReferenceLoad.SECRETS_PER_TENANT; secret++) {
-        try (SecretValues values = SecretValues.owning(Map.of(SecretAccess.VALUE_KEY, "x".repeat(256).getBytes(UTF_8)))) {
+        try (SecretValues values = SecretValues
+            .owning(Map.of(SecretAccess.VALUE_KEY, "x".repeat(256).getBytes(UTF_8)))) {
           admin.put(ReferenceLoad.fullPath(tenant, secret), values);
         }
       }
@@ -66,7 +67,8 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
     long start = System.nanoTime();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < reads; i++) {
-        TimeUnit.NANOSECONDS.sleep(start + TimeUnit.SECONDS.toNanos(i) / ReferenceLoad.READS_PER_SECOND - System.nanoTime());
+        TimeUnit.NANOSECONDS
+            .sleep(start + TimeUnit.SECONDS.toNanos(i) / ReferenceLoad.READS_PER_SECOND - System.nanoTime());
         SpikeClient client = nodes.clientFor(i).with(CallOptions.DEFAULT.withRequestId(ReferenceLoad.newRequestId()));
         String path = ReferenceLoad.fullPath(1 + random.nextInt(ReferenceLoad.TENANTS),
             random.nextInt(ReferenceLoad.SECRETS_PER_TENANT));

@@ -32,10 +32,12 @@ final class GrowthCommand extends BenchSubcommand {
     return Command.named("growth", "", "Measure how the audit log grows under 30 reads a second over 20 tenants.",
         "Runs the load on a new cluster. Then takes one store through several retention periods with an",
         "accelerated clock, first with a size limit and then with retention by age.")
-        .with(Flag.value("N", "duration of the load on the cluster in seconds; 0 skips it", "--seconds").withDefault(60))
+        .with(
+            Flag.value("N", "duration of the load on the cluster in seconds; 0 skips it", "--seconds").withDefault(60))
         .with(Flag.value("MIB", "size limit; the reads that fill it are one period", "--size-limit").withDefault(4))
         .with(Flag.value("N", "number of retention periods; 0 skips them", "--periods").withDefault(10))
-        .with(Flag.value("N", "rounds of restart, catch-up and backup; the median is reported", "--rounds").withDefault(9))
+        .with(Flag.value("N", "rounds of restart, catch-up and backup; the median is reported", "--rounds")
+            .withDefault(9))
         .with(Flag.value("FILE", "write a plot of the disk use to this SVG file", "--plot"));
   }
 
@@ -66,7 +68,8 @@ final class GrowthCommand extends BenchSubcommand {
       }
     }
     if (periods > 0) {
-      AcceleratedRun.Curves curves = new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress).run(rounds);
+      AcceleratedRun.Curves curves = new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress)
+          .run(rounds);
       if (plot != null) {
         Files.writeString(plot, LinePlot.drawSteps("MiB of store and audit index, by retention period",
             List.of(new LinePlot.Line("By size", curves.bySize()), new LinePlot.Line("By age", curves.byAge()),

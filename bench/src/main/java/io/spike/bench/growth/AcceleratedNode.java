@@ -42,7 +42,7 @@ final class AcceleratedNode implements AutoCloseable {
   /** A node flushes every 0.8 seconds, and gets a third of the reads. */
   private static final int READS_PER_FLUSH = 8;
   private static final int SECONDS_PER_STATE_ROOT = 10;
-private static final int SECONDS_PER_RECLAIM = 3600;
+  private static final int SECONDS_PER_RECLAIM = 3600;
   private static final Caller SELF = new Caller("spiffe://spike.ist/spike/nexus", "the log has grown", "");
 
   private final Path directory;
@@ -56,7 +56,7 @@ private static final int SECONDS_PER_RECLAIM = 3600;
   private long now = InProcessStore.START_NANOS;
   private long seconds;
   private long reads;
-private long peakBytes;
+  private long peakBytes;
 
   /** @param second the log time that a second of load takes; longer to make records expire sooner */
   AcceleratedNode(Path directory, long sizeLimit, Duration second) throws IOException {
@@ -104,9 +104,9 @@ private long peakBytes;
       awaitIndex(store, index);
     }
     compactor.runOnce(true);
-if (seconds % SECONDS_PER_RECLAIM == 0) {
-reclaimSpace();
-}
+    if (seconds % SECONDS_PER_RECLAIM == 0) {
+      reclaimSpace();
+    }
   }
 
   private void read(int node) throws IOException {
@@ -115,7 +115,8 @@ reclaimSpace();
     journal.computeIfAbsent(tenant, _ -> new ArrayList<>())
         .add(new AccessRecord("spiffe://example.org/ns/tenant-" + tenant + "/sa/external-secrets", "secret get",
             ReferenceLoad.fullPath(tenant, random.nextInt(ReferenceLoad.SECRETS_PER_TENANT)),
-            "policy readers version 1", "10.20.30." + tenant, ReferenceLoad.newRequestId(), now, "", 1, 1, now).encode());
+            "policy readers version 1", "10.20.30." + tenant, ReferenceLoad.newRequestId(), now, "", 1, 1, now)
+            .encode());
     if (journal.values().stream().mapToInt(List::size).sum() == READS_PER_FLUSH) {
       flush("nexus-" + (node + 1), journal);
     }

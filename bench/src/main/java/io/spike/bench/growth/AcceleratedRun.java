@@ -35,7 +35,8 @@ public final class AcceleratedRun {
   private final Consumer<String> progress;
   private long periodSeconds;
 
-  public AcceleratedRun(WorkDirectory workDirectory, long sizeLimit, int periods, PrintWriter out, Consumer<String> progress) {
+  public AcceleratedRun(WorkDirectory workDirectory, long sizeLimit, int periods, PrintWriter out,
+      Consumer<String> progress) {
     this.workDirectory = workDirectory;
     this.sizeLimit = sizeLimit;
     this.periods = periods;
@@ -53,7 +54,8 @@ public final class AcceleratedRun {
       compareRecovery(directory.resolve("snapshot-1"), directory.resolve("snapshot-" + periods), rounds);
       List<Sample> byAge = runWithRetention(directory.resolve("by-age"));
       printPlateau("retention by age", byAge);
-      return new Curves(curve(bySize, Sample::diskBytes), curve(byAge, Sample::diskBytes), curve(bySize, Sample::tileBytes));
+      return new Curves(curve(bySize, Sample::diskBytes), curve(byAge, Sample::diskBytes),
+          curve(bySize, Sample::tileBytes));
     } finally {
       workDirectory.delete(directory);
     }
@@ -87,7 +89,8 @@ public final class AcceleratedRun {
 
   /** Retention is set in days, so log time is stretched until the load of one period takes that long. */
   private List<Sample> runWithRetention(Path directory) throws Exception {
-    Duration second = Collections.max(List.of(Duration.ofSeconds(1), Duration.ofDays(RETENTION_DAYS).dividedBy(periodSeconds)));
+    Duration second = Collections
+        .max(List.of(Duration.ofSeconds(1), Duration.ofDays(RETENTION_DAYS).dividedBy(periodSeconds)));
     try (AcceleratedNode node = new AcceleratedNode(directory, 0, second)) {
       node.setRetention(RETENTION_DAYS);
       List<Sample> samples = new ArrayList<>(List.of(node.sample()));
@@ -116,7 +119,8 @@ public final class AcceleratedRun {
     List<Sample> period = List.of(empty, full);
     print("store: %d reads fill %.0f MiB; %.3f entries per read", full.reads(), sizeLimit / MIB,
         Sample.slope(period, Sample::entries));
-    print("bytes per read: %.0f on disk, of which %.0f in segments and %.0f in the index", Sample.slope(period, Sample::diskBytes),
+    print("bytes per read: %.0f on disk, of which %.0f in segments and %.0f in the index",
+        Sample.slope(period, Sample::diskBytes),
         Sample.slope(period, Sample::segmentBytes), Sample.slope(period, Sample::indexBytes));
   }
 
@@ -124,12 +128,14 @@ public final class AcceleratedRun {
     print("%n%s, MiB:%nperiod      reads   store   index segments  tiles  before reclaiming", title);
     for (int period = 0; period < samples.size(); period++) {
       Sample each = samples.get(period);
-      print("%6d %10d %7.1f %7.1f %8.1f %6.1f %18.1f", period, each.reads(), each.storeBytes() / MIB, each.indexBytes() / MIB,
+      print("%6d %10d %7.1f %7.1f %8.1f %6.1f %18.1f", period, each.reads(), each.storeBytes() / MIB,
+          each.indexBytes() / MIB,
           each.segmentBytes() / MIB, each.tileBytes() / MIB, each.peakBytes() / MIB);
     }
     List<Sample> plateau = samples.subList(PERIODS_BEFORE_PLATEAU, samples.size());
     print("growth per year: %.1f GB on disk, %.1f GB in the store outside segments, %.1f GB in tiles",
-        gigabytesPerYear(plateau, Sample::diskBytes), gigabytesPerYear(plateau, each -> each.storeBytes() - each.segmentBytes()),
+        gigabytesPerYear(plateau, Sample::diskBytes),
+        gigabytesPerYear(plateau, each -> each.storeBytes() - each.segmentBytes()),
         gigabytesPerYear(plateau, Sample::tileBytes));
   }
 

@@ -9,7 +9,8 @@ import java.util.function.ToLongFunction;
  * @param storeBytes the store's files, which include the segments and tiles
  * @param peakBytes the largest size of store and index before space was reclaimed, since the previous sample
  */
-record Sample(long reads, long entries, long storeBytes, long indexBytes, long segmentBytes, long tileBytes, long peakBytes) {
+record Sample(long reads, long entries, long storeBytes, long indexBytes, long segmentBytes, long tileBytes,
+    long peakBytes) {
 
   long diskBytes() {
     return storeBytes + indexBytes;
