@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -45,13 +46,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,11 +72,16 @@ class CompactedLogProofsIT {
   private SpikeClient auditor;
   private BothVerifiers verifiers;
   private long write;
+private final ScheduledExecutorService signer = Executors.newSingleThreadScheduledExecutor();
+  private int follower;
 
-  @BeforeEach
-  void start(@TempDir Path directory) throws Exception {
-    cluster = TestCluster.ready(directory, 3);
-cluster.reuseConnections();
+  @TempDir
+  private Path directory;
+
+  private void start(int nodes) throws Exception {
+    cluster = TestCluster.ready(directory, nodes);
+    follower = nodes == 1 ? 0 : cluster.follower();
+    cluster.reuseConnections();
     admin = connect(TestCluster.SUPERUSER);
     auditor = connect(AUDITOR);
     verifiers = new BothVerifiers(admin.logKey(), directory);
@@ -84,6 +92,7 @@ cluster.reuseConnections();
 
   @AfterEach
   void stop() {
+signer.close();
     admin.close();
     auditor.close();
     cluster.close();
@@ -91,6 +100,7 @@ cluster.reuseConnections();
 
   @Test
   void proofsAndListingsFollowEntriesThroughCompaction() throws Exception {
+    start(3);
     assertThat(admin.reports().span(write, write).format()).isEqualTo(AuditSpan.FORMAT_WITH_SUPPORT);
     configure(0, false);
     long batch = recordSharedBatch();
@@ -121,6 +131,29 @@ cluster.reuseConnections();
     assertThat(caller().post(Routes.AUDIT_PROVE, "{'sequence':" + archived + "}").status()).isEqualTo(503);
     assertThat(caller().post(Routes.AUDIT_LOG, "{}").status()).isEqualTo(503);
     assertPermanentProofs(checkpoint);
+  }
+
+  @Test
+  @Tag("nightly")
+  void expiredSectionIsProvenRemoved() throws Exception {
+    start(1);
+    configure(0, false);
+    long batch = recordSharedBatch();
+    admin.audit().retention("pepsi", 1L, 1L);
+
+    cluster.advanceClock(Duration.ofDays(3));
+    // The node's own checkpoint task does not see the advanced clock.
+    var _ = signer.scheduleWithFixedDelay(() -> cluster.node(0).raft()
+        .submit(cluster.leaderStore().controlProposals().checkpoint(CALLER), Instant.now().plus(TestCluster.TIMEOUT))
+        .join(), 0, 500, TimeUnit.MILLISECONDS);
+    caller().put("later", "{'a':'1'}");
+    compactUntil(() -> followerLog().retention(2).accessRemovedUpTo() >= batch);
+
+    assertThat(withheld(batch)).containsEntry(1L, "").containsEntry(2L, LogEntry.REMOVED);
+    assertThat(verifiers.runPython(admin.reports().span(batch, batch))).startsWith("not proven ");
+    verifiers.accept(admin.reports().span(batch, batch), "--removed");
+    verifiers.accept(auditor.reports().span(batch, batch), "--removed");
+    verifiers.accept(exportHistory(false), "--removed");
   }
 
   private void assertProvable(long batch) throws Exception {
@@ -244,9 +277,9 @@ cluster.reuseConnections();
   }
 
   private void configure(long limit, boolean archives) throws Exception {
-// The API has a minimum limit, which would take far more records to exceed.
-writer().write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(limit, archives))),
-Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+    // The API has a minimum limit, which would take far more records to exceed.
+    writer().write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(limit, archives))),
+        Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
   }
 
   private void compactUntil(BooleanSupplier isDone) {
@@ -290,16 +323,16 @@ Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER
   }
 
   private LogStore followerLog() {
-    return cluster.node(cluster.follower()).store().log();
+    return cluster.node(follower).store().log();
   }
 
   private AuditCaller caller() {
-    return new AuditCaller(cluster, cluster.client(cluster.follower(), TestCluster.SUPERUSER));
+    return new AuditCaller(cluster, cluster.client(follower, TestCluster.SUPERUSER));
   }
 
   private SpikeClient connect(String id) {
-    String follower = "https://127.0.0.1:" + cluster.port(cluster.follower());
-    return SpikeClient.open(ClientSettings.of(List.of(follower), cluster.identity(id), Roles.from(Map.of())::isNexus)
-        .withOnly(List.of(URI.create(follower))));
+    String address = "https://127.0.0.1:" + cluster.port(follower);
+    return SpikeClient.open(ClientSettings.of(List.of(address), cluster.identity(id), Roles.from(Map.of())::isNexus)
+        .withOnly(List.of(URI.create(address))));
   }
 }
