@@ -27,7 +27,6 @@ import io.spike.store.history.SegmentArchive;
 import io.spike.store.log.LogStore;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.proto.Batch;
 import io.spike.store.segment.StorageConfigured;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

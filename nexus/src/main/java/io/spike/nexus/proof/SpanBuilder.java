@@ -111,7 +111,7 @@ public final class SpanBuilder {
     return Math.max(leaves.last() + 1, support.isEmpty() ? 0 : support.lastKey());
   }
 
-  /** @param checkpoint covers {@link #lastSequence} */
+  /** Builds the proof under a checkpoint that covers {@link #lastSequence}. */
   public AuditSpan build(CheckpointState checkpoint) {
     MerkleTree tree = log.tree();
     List<AuditSpan.Support> proofs = new ArrayList<>();
