@@ -60,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Proofs, listings and tenant exports through a follower, while entries are shared, packed, removed and archived. */
 @Tag("faults")
+@SuppressWarnings("NullAway.Init") // each test calls start
 class CompactedLogProofsIT {
 
   private static final List<String> TENANTS = List.of("coca", "pepsi");
