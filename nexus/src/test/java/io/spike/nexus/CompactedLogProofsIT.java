@@ -72,7 +72,7 @@ class CompactedLogProofsIT {
   private SpikeClient auditor;
   private BothVerifiers verifiers;
   private long write;
-private final ScheduledExecutorService signer = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService signer = Executors.newSingleThreadScheduledExecutor();
   private int follower;
 
   @TempDir
@@ -92,7 +92,7 @@ private final ScheduledExecutorService signer = Executors.newSingleThreadSchedul
 
   @AfterEach
   void stop() {
-signer.close();
+    signer.close();
     admin.close();
     auditor.close();
     cluster.close();
