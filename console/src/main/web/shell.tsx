@@ -5,6 +5,7 @@ import { ThemePicker } from "./components/theme";
 import { wrappable } from "./components/values";
 import { api } from "./lib/api";
 import { type Caller, CallerContext, toCaller, UNKNOWN_CALLER } from "./lib/caller";
+import { toReadable } from "./lib/ids";
 import { useLoad } from "./lib/load";
 import { href, type Route, useRoute } from "./lib/route";
 import { AccessPage } from "./pages/access";
@@ -94,7 +95,7 @@ export function Shell({ onSignOut }: { onSignOut?: () => void }) {
                 <p>
                   <span class="muted">Signed in as</span>
                   <br />
-                  <code>{wrappable(caller.spiffeId)}</code>
+                  <code>{wrappable(toReadable(caller.spiffeId))}</code>
                 </p>
               )}
               <ThemePicker />

@@ -1,4 +1,5 @@
 import { useCaller } from "../lib/caller";
+import { toReadable } from "../lib/ids";
 import { href } from "../lib/route";
 import { showSpaces } from "../lib/text";
 
@@ -16,10 +17,10 @@ export function wrappable(path: string) {
 export function Identity({ id }: { id: string }) {
   return useCaller().seesAudit && id.startsWith("spiffe://") ? (
     <a class="mono" href={href("incident", { actor: id })}>
-      {wrappable(id)}
+      {wrappable(toReadable(id))}
     </a>
   ) : (
-    <code>{wrappable(id)}</code>
+    <code>{wrappable(toReadable(id))}</code>
   );
 }
 

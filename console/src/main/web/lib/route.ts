@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { fromReadable } from "./ids";
 
 export const REFRESH = "spike:refresh";
 
@@ -12,7 +13,8 @@ export interface Route {
 /** Routes are in the fragment, so that secret paths and identities reach no proxy's access log. */
 export function currentRoute(): Route {
   const [, page = "", query] = /^#\/([^?]*)\??(.*)$/s.exec(location.hash) ?? [];
-  return { page, params: Object.fromEntries(new URLSearchParams(query)) };
+  const params = Object.fromEntries(new URLSearchParams(query));
+  return { page, params: params.actor ? { ...params, actor: fromReadable(params.actor) } : params };
 }
 
 export function href(page: string, params: Params = {}): string {

@@ -74,7 +74,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
           {!stored && <Input label="Name" {...field("name")} />}
           <Input
             label="Identities (RE2 pattern)"
-            placeholder="^spiffe://example\.org/workload/shop$"
+            placeholder="^spiffe://example\.org/workload/shop$ or group:sso:payments"
             {...field("spiffeidPattern")}
           />
           <Input label="Paths (RE2 pattern)" placeholder="^shop/.*$" {...field("pathPattern")} />

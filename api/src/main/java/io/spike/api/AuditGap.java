@@ -4,7 +4,7 @@ package io.spike.api;
  * Audit records that could change a result but were unavailable. A result without gaps is complete.
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
- *     {@link #RECORDS_MISSING} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
@@ -24,4 +24,7 @@ public record AuditGap(String reason, String tenant, String message) {
 
   /** Denials above the rate limit were only counted, and the query needs their details. */
   public static final String DENIALS_AGGREGATED = "denials_aggregated";
+
+  /** The result depends on the groups of someone who has not logged in recently. */
+  public static final String GROUPS_UNCONFIRMED = "groups_unconfirmed";
 }

@@ -13,18 +13,25 @@ import java.util.Map;
  * @param ttlSeconds the token TTL, or the period of a periodic token; 0 for the node's default, which is also the maximum
  * @param maxTtlSeconds the limit for renewals; 0 for 24 hours, or for no limit if the tokens are periodic
  * @param id set by the server. A token is valid only while its role keeps this ID
+ * @param groupsClaim the claim that lists the caller's groups, by name or as a JSON pointer; empty for no groups
  */
 @Json(strict = "a role")
 public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
     @OmitEmpty @JsonField(oneOf = {
         "batch", "service", "periodic"}) String tokenType,
     @OmitEmpty @JsonField(min = 0) long ttlSeconds, @OmitEmpty @JsonField(min = 0) long maxTtlSeconds,
-    @OmitEmpty long id) {
+    @OmitEmpty long id, @OmitEmpty String groupsClaim) {
 
   /** The role of a login that names none. */
   public static final String DEFAULT = "default";
 
+  /** A role without groups. */
+  public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
+      long ttlSeconds, long maxTtlSeconds, long id) {
+    this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, "");
+  }
+
   public IssuerRole withId(long other) {
-    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other);
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim);
   }
 }

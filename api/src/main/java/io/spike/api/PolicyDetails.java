@@ -7,7 +7,7 @@ import java.util.List;
  * A policy as shown in responses.
  *
  * @param name unique; SPIKE's requests call it the id
- * @param spiffeIdPattern an unanchored RE2 pattern for SPIFFE IDs
+ * @param spiffeIdPattern an unanchored RE2 pattern for SPIFFE IDs, or {@code group:ISSUER:NAME}
  * @param pathPattern an unanchored RE2 pattern for paths
  * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put}
  * @param createdAt when it became active

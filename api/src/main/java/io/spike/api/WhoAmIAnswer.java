@@ -13,8 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param tenant the tenant to which the credential is restricted; empty for none
  * @param login the issuer and subject of the login, as audit records show them; empty if no issuer was involved
  * @param expires when the token expires; absent for other credentials
+ * @param groups its groups, each as {@code ISSUER:NAME}
  */
 @Json
 public record WhoAmIAnswer(String spiffeId, @JsonField(oneOf = {
     "certificate", "token", "jwt-svid"}) String method, List<String> roles, @OmitEmpty String tenant,
-    @OmitEmpty String login, @OmitEmpty @Nullable Instant expires, @Nullable ErrorCode err) {}
+    @OmitEmpty String login, @OmitEmpty @Nullable Instant expires, @Nullable ErrorCode err,
+    @OmitEmpty List<String> groups) {
+
+  /** A caller without groups. */
+  public WhoAmIAnswer(String spiffeId, String method, List<String> roles, String tenant, String login,
+      @Nullable Instant expires, @Nullable ErrorCode err) {
+    this(spiffeId, method, roles, tenant, login, expires, err, List.of());
+  }
+}

@@ -43,7 +43,7 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    *
    * @param tenant the policy's tenant; empty for the system tenant
    * @param policy its name and version
-   * @param pattern its SPIFFE ID pattern
+   * @param pattern its SPIFFE ID pattern, or {@code group:ISSUER:NAME}
    * @param grant the position of the entry that wrote it
    */
   @Json

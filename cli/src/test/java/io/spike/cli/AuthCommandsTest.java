@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -176,5 +179,19 @@ class AuthCommandsTest {
     assertThat(shell.run("auth issuer update sso --jwks-url https://keys.example.org"))
         .satisfies(result -> assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED))
         .satisfies(result -> assertThat(result.err()).contains("only a superuser can set URLs"));
+  }
+
+  @Test
+  void applyWritesIssuerAndGroupPoliciesOfManual() throws Exception {
+    nexus.respond(PolicyEndpoints.LINT.target(), 200, "{}").respond(PolicyEndpoints.LIST_POLICIES.target(), 200, "{}")
+        .respond(Routes.POLICIES, 200, "{}");
+    String file = Files.readString(Path.of("../docs/people.md")).split("```(yaml)?", -1)[1];
+    shell.input = file.replace("name: web,", "name: pay,").getBytes(UTF_8);
+    assertThat(shell.run("auth apply -f -").err()).contains("more than once");
+    assertThat(wrote()).isFalse();
+
+    shell.input = file.getBytes(UTF_8);
+    assertThat(sent("auth apply -f -")).contains("'spiffeidPattern':'group:sso:web-leads'");
+    assertThat(nexus.requests).anyMatch(request -> request.contains("'groupsClaim':'groups'"));
   }
 }

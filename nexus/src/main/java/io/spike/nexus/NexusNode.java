@@ -51,22 +51,22 @@ import io.spike.nexus.inspect.AllowingPolicyFinder;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
 import io.spike.nexus.journal.JournalDrain;
+import io.spike.nexus.journal.JournalLossCheck;
 import io.spike.nexus.journal.JournalMarkers;
 import io.spike.nexus.journal.JournalTask;
 import io.spike.nexus.journal.RecordingMode;
-import io.spike.nexus.journal.JournalLossCheck;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.mount.MountResolver;
-import io.spike.nexus.seal.TenantKeyShards;
+import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.seal.LeaderKeyTask;
 import io.spike.nexus.seal.RootKeyRestorer;
 import io.spike.nexus.seal.RootRotations;
+import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
-import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
@@ -245,14 +245,15 @@ public final class NexusNode implements AutoCloseable {
         new Tenants(store, reader, writer, config.autoCreateTenants()));
     AuditFeature auditing = new AuditFeature(node, index);
     SecretFeature secrets = new SecretFeature(node, auditing);
-    PolicyFeature policies = new PolicyFeature(node, authorizer);
-    TenantFeature tenants = new TenantFeature(node);
     AuthFeature auth = new AuthFeature(node, identity);
+    PolicyFeature policies = new PolicyFeature(node, authorizer, auth.callers());
+    TenantFeature tenants = new TenantFeature(node);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
-        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
+        auditing.routes(authorizer, auth.callers(), tenants),
+        tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,

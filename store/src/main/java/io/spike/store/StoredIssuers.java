@@ -1,6 +1,7 @@
 package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogStore;
@@ -35,5 +36,14 @@ public final class StoredIssuers {
   /** The definition in the entry at {@code sequence}: JSON text. */
   public byte[] definition(long sequence) {
     return metadata.readContent(sequence);
+  }
+
+  /** The entry with the issuer's definition as of the entry at {@code upTo}; 0 if it did not exist then. */
+  public long definitionSequence(int tenant, String name, long upTo) {
+    long sequence = head(tenant, name).lastSequence();
+    while (sequence > upTo) {
+      sequence = log.requireEntry(sequence).header().previousSequence();
+    }
+    return sequence != 0 && log.requireEntry(sequence).header().kind() == EntryKind.ISSUER_WRITTEN ? sequence : 0;
   }
 }

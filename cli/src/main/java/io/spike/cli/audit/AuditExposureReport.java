@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
+import io.spike.api.EscapedIds;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesRequest;
@@ -98,7 +99,7 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
   static String requireSpiffeId(String text) throws CommandException {
     try {
-      return SpiffeId.parse(text).toString();
+      return SpiffeId.parse(EscapedIds.fromReadable(text)).toString();
     } catch (IllegalArgumentException e) {
       throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
     }

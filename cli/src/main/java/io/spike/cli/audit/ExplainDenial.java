@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
+import io.spike.api.EscapedIds;
 import io.spike.api.WhyAnswer;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.ReportCodecs;
@@ -73,7 +74,7 @@ public final class ExplainDenial extends ClusterVerb {
 
   private static void print(PrintStream out, WhyAnswer response) {
     out.println("Denied: " + response.operation() + " of " + response.path());
-    out.println("  to " + response.actor());
+    out.println("  to " + EscapedIds.toReadable(response.actor()));
     if (!response.login().isEmpty())
       out.println("  logged in as " + response.login());
     out.println("  at " + response.position() + ", " + response.time().truncatedTo(ChronoUnit.SECONDS));

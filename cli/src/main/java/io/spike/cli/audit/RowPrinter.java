@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditGap;
+import io.spike.api.EscapedIds;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -86,9 +87,12 @@ final class RowPrinter {
       fields.add(columns.get(i), values[i] instanceof Instant time ? Renderer.text(time) : values[i]);
     }
     renderer.printRecord(fields,
-        () -> table().row(tableColumns.stream().map(i -> Renderer.text(values[i] instanceof Instant time
-            ? time.truncatedTo(ChronoUnit.MILLIS)
-            : values[i])).toArray(String[]::new)));
+        () -> table().row(tableColumns.stream().map(i -> tableCell(columns.get(i), values[i])).toArray(String[]::new)));
+  }
+
+  private static String tableCell(String column, @Nullable Object value) {
+    String text = Renderer.text(value instanceof Instant time ? time.truncatedTo(ChronoUnit.MILLIS) : value);
+    return column.equals("actor") || column.equals("identity") ? EscapedIds.toReadable(text) : text;
   }
 
   /**

@@ -10,6 +10,7 @@ public final class AuthCommands {
   /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .add("apply", () -> new AuthApply())
         .group("issuer", () -> new CommandTable()
             .add("create", () -> new IssuerCreate())
             .add("update", () -> new IssuerUpdate())

@@ -14,7 +14,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Renderer;
 import java.util.List;
-import java.util.Optional;
 
 /** The {@code spike auth issuer apply} command: creates or replaces a trusted JWT issuer and its roles from a file. */
 final class IssuerApply extends ClusterVerb {
@@ -45,13 +44,7 @@ final class IssuerApply extends ClusterVerb {
       throw CommandException.usage(FILE + " is required.");
     Issuer desired = read(parsed.value(FILE, ""), console);
     return client -> {
-      Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
-      IssuerWriter writer = new IssuerWriter(client, parsed, console);
-      if (old.isPresent()) {
-        writer.replace(old.get(), desired);
-      } else {
-        writer.create(desired, "");
-      }
+      new IssuerWriter(client, parsed, console).apply(desired);
       return ExitCode.OK;
     };
   }
@@ -61,10 +54,14 @@ final class IssuerApply extends ClusterVerb {
     if (documents.size() > 1)
       throw CommandException.usage(documents.get(1).location() + ": the file contains more than one issuer, but "
           + "this command applies only one; put each issuer in a separate file.");
+    return parse(documents.getFirst());
+  }
+
+  static Issuer parse(YamlFile.Mapping document) throws CommandException {
     try {
-      return Codecs.of(Issuer.class).decode(Renderer.json(documents.getFirst().fields()));
+      return Codecs.of(Issuer.class).decode(Renderer.json(document.fields()));
     } catch (BadMessageException e) {
-      throw CommandException.usage(documents.getFirst().location() + ": " + e.getMessage() + ".");
+      throw CommandException.usage(document.location() + ": " + e.getMessage() + ".");
     }
   }
 }

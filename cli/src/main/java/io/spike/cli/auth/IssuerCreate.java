@@ -40,6 +40,8 @@ final class IssuerCreate extends ClusterVerb {
               spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub|escape}'""")
         .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
             .withChoices(IssuerPreset.names()))
+        .with(Flag.value("CLAIM", "the claim from which the role 'default' takes the caller's groups",
+            RoleFlags.GROUPS_CLAIM))
         .with(Flag.value("TEMPLATE",
             "SPIFFE ID that the role 'default' assigns; a segment such as {sub} is replaced by that JWT claim",
             IssuerFlags.SPIFFE_ID))));
@@ -52,13 +54,16 @@ final class IssuerCreate extends ClusterVerb {
     UnaryOperator<Issuer> applyFlags = IssuerFlags.parseUpdate(parsed, console);
     if (preset == null && !parsed.has("--issuer"))
       throw CommandException.usage("--issuer or " + PRESET + " is required.");
+    if (preset == null)
+      parsed.rejectDependentsWithout(IssuerFlags.SPIFFE_ID, RoleFlags.GROUPS_CLAIM);
     return client -> {
       String tenant = IssuerFlags.tenant(parsed).isEmpty() ? ownTenant(client) : IssuerFlags.tenant(parsed);
       String url = parsed.value("--issuer", preset == null ? "" : preset.issuer());
       String spiffeId = parsed.value(IssuerFlags.SPIFFE_ID, preset == null ? "" : preset.spiffeId(tenant, name));
       List<IssuerRole> roles = spiffeId.isEmpty()
           ? List.of()
-          : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0));
+          : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0,
+              parsed.value(RoleFlags.GROUPS_CLAIM, "")));
       Issuer desired = applyFlags
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)

@@ -62,6 +62,8 @@ final class IssuerGet extends ClusterVerb {
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
+        {"Groups claim:", issuer.roles().stream().filter(role -> !role.groupsClaim().isEmpty())
+            .map(role -> role.groupsClaim() + " (role " + role.name() + ")").collect(Collectors.joining(", "))},
         {"Client ID:", issuer.clientId()}, {"Scopes:", String.join(", ", issuer.scopes())}}) {
       if (!row[1].isEmpty())
         settings.row(row);

@@ -15,6 +15,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -46,16 +47,26 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     IssuerLookup.printWarnings(console, response);
   }
 
-  /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. */
-  void replace(Issuer old, Issuer desired) throws CommandException {
+  /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. False if declined. */
+  boolean replace(Issuer old, Issuer desired) throws CommandException {
     List<String> removed = RemovedConditions.between(old, desired);
     if (!removed.isEmpty()) {
       console.notice("this change removes:");
       removed.forEach(condition -> console.err().println("  " + condition));
       if (!isDryRun() && console.isInteractive() && !Confirmation.confirm(parsed, console, "Continue?"))
-        return;
+        return false;
     }
     replaceConfirmed(old, desired);
+    return true;
+  }
+
+  /** Creates or replaces the issuer. Returns false if the user declined. */
+  boolean apply(Issuer desired) throws CommandException {
+    Optional<Issuer> old = IssuerLookup.find(client, desired.tenant(), desired.name());
+    if (old.isPresent())
+      return replace(old.get(), desired);
+    create(desired, "");
+    return true;
   }
 
   /** Replaces {@code old}, and says which tokens that revoked. */

@@ -31,6 +31,8 @@ final class RemovedConditions {
   private static List<String> removedFromRole(IssuerRole old, IssuerRole desired) {
     String linePrefix = "role '" + old.name() + "': ";
     List<String> removed = new ArrayList<>(removedClaims(linePrefix, old.boundClaims(), desired.boundClaims()));
+    if (!old.groupsClaim().isEmpty() && desired.groupsClaim().isEmpty())
+      removed.add(linePrefix + "groups claim " + old.groupsClaim());
     if (!old.tokenType().isEmpty() && desired.tokenType().isEmpty())
       removed.add(linePrefix + "token type " + old.tokenType());
     if (old.ttlSeconds() > 0 && desired.ttlSeconds() == 0)

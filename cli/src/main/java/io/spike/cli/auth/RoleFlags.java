@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** The flags that describe a JWT issuer's role: which JWTs it accepts, and the SPIFFE ID and token that they get. */
 final class RoleFlags {
 
+  static final String GROUPS_CLAIM = "--groups-claim";
   private static final String TOKEN_TYPE = "--token-type";
   private static final String TTL = "--ttl";
   private static final String MAX_TTL = "--max-ttl";
@@ -27,6 +28,8 @@ final class RoleFlags {
         .with(Flag.value("TEMPLATE",
             "SPIFFE ID to assign, or only its path; a segment such as {sub} is replaced by that JWT claim",
             IssuerFlags.SPIFFE_ID))
+        .with(
+            Flag.value("CLAIM", "the claim that lists the caller's groups, to which policies can grant", GROUPS_CLAIM))
         .with(Flag.value("TYPE", "batch, service or periodic (default: batch for Vault clients, otherwise service)",
             TOKEN_TYPE).withChoices("batch", "service", "periodic"))
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
@@ -35,7 +38,8 @@ final class RoleFlags {
   }
 
   static boolean hasAny(ParsedArguments parsed) {
-    return Stream.of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, TOKEN_TYPE, TTL, MAX_TTL).anyMatch(parsed::has);
+    return Stream.of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, TOKEN_TYPE, TTL, MAX_TTL)
+        .anyMatch(parsed::has);
   }
 
   /** Reads the flags. The result replaces the fields and the bound claims of a role that a flag names. */
@@ -48,7 +52,7 @@ final class RoleFlags {
       claims.putAll(given);
       return new IssuerRole(old.name(), parsed.value(IssuerFlags.SPIFFE_ID, old.spiffeId()), claims,
           parsed.value(TOKEN_TYPE, old.tokenType()), ttl == 0 ? old.ttlSeconds() : ttl,
-          maxTtl == 0 ? old.maxTtlSeconds() : maxTtl, 0);
+          maxTtl == 0 ? old.maxTtlSeconds() : maxTtl, 0, parsed.value(GROUPS_CLAIM, old.groupsClaim()));
     };
   }
 

@@ -7,13 +7,14 @@ import static io.spike.cli.context.Setting.ROLE;
 import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRequest;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.endpoint.AuthEndpoints;
-import io.spike.cli.command.Console;
 import io.spike.cli.command.CallErrors;
+import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Verb;
 import io.spike.cli.connection.TokenConnection;
@@ -90,8 +91,9 @@ public final class Login implements Verb {
       config.put(context);
       tokens.put(context, login);
     });
-    console.out().println("Logged in to context '" + context.name() + "' as " + login.spiffeId() + " until "
-        + TokenFile.expiry(login) + ".");
+    console.out().println(
+        "Logged in to context '" + context.name() + "' as " + EscapedIds.toReadable(login.spiffeId()) + " until "
+            + TokenFile.expiry(login) + ".");
     ActiveContext.warnIfUnused(context, console);
     return ExitCode.OK;
   }

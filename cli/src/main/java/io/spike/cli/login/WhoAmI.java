@@ -47,6 +47,8 @@ public final class WhoAmI extends ClusterVerb {
       table.row("Tenant", caller.tenant());
     if (!caller.login().isEmpty())
       table.row("Login", caller.login());
+    if (!caller.groups().isEmpty())
+      table.row("Groups", String.join(", ", caller.groups()));
     Instant expires = caller.expires();
     if (expires != null)
       table.row("Expires", expires.truncatedTo(ChronoUnit.SECONDS).toString());

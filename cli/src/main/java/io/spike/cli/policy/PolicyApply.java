@@ -119,6 +119,19 @@ public final class PolicyApply extends ClusterVerb {
     return ExitCode.OK;
   }
 
+  /** Creates or updates policies for another command, and deletes none. */
+  public static void write(SpikeClient client, Console console, SortedMap<String, PutPolicyRequest> desired,
+      boolean isDryRun) throws CommandException {
+    PolicyWarnings.check(client, List.copyOf(desired.values()), false, console);
+    for (Difference difference : differences(client.policies("", ""), desired, false)) {
+      if (isDryRun) {
+        print(console.out(), difference);
+      } else {
+        applyDifference(client, difference, console.out());
+      }
+    }
+  }
+
   /** Prints the simulation, and prompts if access would change or the simulation is incomplete. */
   private static boolean simulateAndConfirm(SpikeClient client, ParsedArguments parsed, Console console,
       List<Difference> differences)

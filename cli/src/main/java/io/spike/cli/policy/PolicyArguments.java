@@ -18,6 +18,9 @@ final class PolicyArguments {
 
   static final String NAME = "--name";
   static final String SPIFFE_ID_PATTERN = "--spiffeid-pattern";
+  static final String GROUP = "--group";
+  /** Marks a group in the field for the SPIFFE ID pattern. */
+  static final String GROUP_PREFIX = "group:";
   static final String PATH_PATTERN = "--path-pattern";
   static final String PERMISSIONS = "--permissions";
 
@@ -30,6 +33,7 @@ final class PolicyArguments {
     return command.with(Flag.value("NAME", "policy name", NAME))
         .with(Flag.value("RE", "RE2 pattern for the caller's SPIFFE ID, such as ^spiffe://example\\.org/shop/.*$",
             SPIFFE_ID_PATTERN))
+        .with(Flag.value("ISSUER:NAME", "grant to this group, in place of " + SPIFFE_ID_PATTERN, GROUP))
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag
             .value("LIST", "comma-separated permissions: read, write, list, put (write without delete), "
@@ -40,16 +44,24 @@ final class PolicyArguments {
 
   /** Whether any of the flags was given. */
   static boolean hasAny(ParsedArguments parsed) {
-    return ALL_FLAGS.stream().anyMatch(parsed::has);
+    return parsed.has(GROUP) || ALL_FLAGS.stream().anyMatch(parsed::has);
+  }
+
+  /** The SPIFFE ID pattern or the group that the flags give. */
+  static String grantee(ParsedArguments parsed, String fallback) throws CommandException {
+    parsed.rejectTogether(GROUP, SPIFFE_ID_PATTERN);
+    return parsed.has(GROUP) ? GROUP_PREFIX + parsed.value(GROUP, "") : parsed.value(SPIFFE_ID_PATTERN, fallback);
   }
 
   /** The policy that the flags describe; throws with Go SPIKE's message if one is missing. */
   static PutPolicyRequest policy(ParsedArguments parsed) throws CommandException {
-    List<String> missing = ALL_FLAGS.stream().filter(flag -> !parsed.has(flag)).map(flag -> flag + " is missing")
+    List<String> missing = ALL_FLAGS.stream()
+        .filter(flag -> !parsed.has(flag) && !(flag.equals(SPIFFE_ID_PATTERN) && parsed.has(GROUP)))
+        .map(flag -> flag + " is missing")
         .toList();
     if (!missing.isEmpty())
       throw new CommandException(ExitCode.USAGE, "All flags are required.", missing);
-    return validatePolicy(parsed.value(NAME, ""), parsed.value(SPIFFE_ID_PATTERN, ""), parsed.value(PATH_PATTERN, ""),
+    return validatePolicy(parsed.value(NAME, ""), grantee(parsed, ""), parsed.value(PATH_PATTERN, ""),
         List.of(parsed.value(PERMISSIONS, "").split(",", -1)), "");
   }
 

@@ -1,5 +1,6 @@
 package io.spike.cli.policy;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
@@ -72,7 +73,8 @@ final class PolicyChangeSimulator {
     Renderer renderer = new Renderer(console.out(), format);
     for (Effect effect : effects) {
       renderer.printRecord(RawJson.of(SimulateCodecs.line(effect)), () -> console.out()
-          .println((effect.gains() ? "+ " : "- ") + effect.actor() + (effect.gains() ? " gains " : " loses ")
+          .println((effect.gains() ? "+ " : "- ") + EscapedIds.toReadable(effect.actor())
+              + (effect.gains() ? " gains " : " loses ")
               + effect.operation() + " of " + effect.path() + " by " + effect.rule() + "; requested " + effect.count()
               + (effect.count() == 1 ? " time" : " times") + ", last "
               + effect.last().truncatedTo(ChronoUnit.SECONDS)));

@@ -69,7 +69,7 @@ public final class PolicyCreate extends ClusterVerb {
     if (!Validation.isTenantName(tenant))
       throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
     return PolicyArguments.validatePolicy(parsed.value(PolicyArguments.NAME, template.policyName(tenant)),
-        parsed.value(PolicyArguments.SPIFFE_ID_PATTERN,
+        PolicyArguments.grantee(parsed,
             template.spiffeIdPattern(ClusterTrustDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),
         List.of(parsed.value(PolicyArguments.PERMISSIONS, template.permission()).split(",", -1)), "");

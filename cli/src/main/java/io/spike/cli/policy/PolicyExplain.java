@@ -1,5 +1,6 @@
 package io.spike.cli.policy;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
 import io.spike.api.wire.PolicyCheckCodecs;
@@ -56,7 +57,8 @@ public final class PolicyExplain extends ClusterVerb {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
-    ExplainRequest request = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
+    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SPIFFE_ID, "")),
+        parsed.value(PATH, ""),
         PolicyArguments.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);
     return client -> {

@@ -35,7 +35,8 @@ public final class PolicyFiles {
   private static final String STANDARD_INPUT = "-";
   /** By lowercase spelling: Go SPIKE prints lowercase names in YAML, and misspells one in JSON. */
   private static final Map<String, String> FIELDS = Map.of("name", "name", "spiffeidpattern", "spiffeidPattern",
-      "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions");
+      "spiffiedpattern", "spiffeidPattern", "pathpattern", "pathPattern", "permissions", "permissions", "group",
+      "group");
   /** Server-set or descriptive fields, which do not affect what a policy allows. */
   private static final Set<String> IGNORED_FIELDS = Set.of("id", "createdat", "updatedat", "version", "idregex",
       "pathregex", "description");
@@ -119,8 +120,16 @@ public final class PolicyFiles {
       if (fields.put(field, entry.getValue()) != null)
         throw CommandException.usage(file + ": " + field + " is given twice, in different spellings; keep only one.");
     }
-    return PolicyArguments.validatePolicy(text(file, fields, "name"), text(file, fields, "spiffeidPattern"),
+    return PolicyArguments.validatePolicy(text(file, fields, "name"), grantee(file, fields),
         text(file, fields, "pathPattern"), permissions(file, fields), file + ": ");
+  }
+
+  private static String grantee(String file, Map<?, ?> fields) throws CommandException {
+    if (!fields.containsKey("group"))
+      return text(file, fields, "spiffeidPattern");
+    if (fields.containsKey("spiffeidPattern"))
+      throw CommandException.usage(file + ": a policy has either group or spiffeidPattern; write one policy for each.");
+    return PolicyArguments.GROUP_PREFIX + text(file, fields, "group");
   }
 
   private static String text(String file, Map<?, ?> fields, String field) throws CommandException {

@@ -33,7 +33,8 @@ public final class PolicyLint extends ClusterVerb {
             + "\n  unescaped-dot     a SPIFFE ID pattern has an unescaped dot",
         "  crosses-tenants   the policy reaches across tenants"
             + "\n  shadowed          another policy already grants the same access"
-            + "\n  unused            the path pattern matches no secret",
+            + "\n  unused            the path pattern matches no secret"
+            + "\n  unknown-issuer    the group's issuer does not exist or has no groups claim",
         "  operator-written  an operator wrote the policy in a tenant that is closed to operators")
         .with(Flag.value("NAME", "check this tenant's policies (default: those shown by 'policy list')", TENANT)));
   }

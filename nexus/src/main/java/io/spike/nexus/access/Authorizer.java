@@ -38,7 +38,7 @@ public final class Authorizer {
   /** Looks up the active policies. */
   @FunctionalInterface
   public interface PolicyLookup {
-    /** The policy that allows the SPIFFE ID {@code caller} access to {@code path} (as sent, possibly invalid). */
+    /** The policy that allows the SPIFFE ID or group {@code caller} access to {@code path} (as sent, possibly invalid). */
     Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission);
   }
 
@@ -224,6 +224,19 @@ public final class Authorizer {
     return authorizeByPolicies(principal, path, permission, activePolicies);
   }
 
+  /** The same for a report, which has no request whose tenant restriction was already checked. */
+  public AuthorizationDecision evaluate(Principal principal, String path, Permission permission,
+      PolicyLookup activePolicies) {
+    Operation operation = path.equals(ReservedPaths.CIPHER) && permission == Permission.EXECUTE
+        ? Operation.CIPHER_ENCRYPT
+        : path.equals(ReservedPaths.SECRETS) && permission == Permission.LIST
+            ? Operation.SECRET_NAMES
+            : Operation.SECRET_GET;
+    return principal.restrictedTenant().isEmpty() || isWithinRestriction(new Access(principal, operation, path))
+        ? authorize(principal, path, permission, activePolicies)
+        : new AuthorizationDecision.Denied(OTHER_TENANT_REASON, true);
+  }
+
   /** The decision for a superuser on the path of a secret or an operation. */
   private AuthorizationDecision authorizeSuperuser(String path) {
     return tenants.isClosedToOperators(path)
@@ -233,9 +246,13 @@ public final class Authorizer {
 
   private static AuthorizationDecision authorizeByPolicies(Principal principal, String path, Permission permission,
       PolicyLookup activePolicies) {
-    return activePolicies.findAllowingPolicy(principal.toString(), path, permission)
-        .<AuthorizationDecision>map(policy -> new AuthorizationDecision.Allowed(policy.toString()))
-        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + permission.wireName(), false));
+    for (String grantee : principal.grantees()) {
+      Optional<ActivePolicy> policy = activePolicies.findAllowingPolicy(grantee, path, permission);
+      if (policy.isPresent()) {
+        return new AuthorizationDecision.Allowed(policy.get().toString());
+      }
+    }
+    return new AuthorizationDecision.Denied("no policy allows " + permission.wireName(), false);
   }
 
   private static AuthorizationDecision allowedByRole(Role role) {

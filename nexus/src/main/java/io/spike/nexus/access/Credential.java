@@ -3,8 +3,10 @@ package io.spike.nexus.access;
 import io.spike.identity.Role;
 import io.spike.identity.SpiffeId;
 import io.spike.store.proposal.Revision;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tenant the only tenant that the caller may access; empty for no limit beyond the identity's
  * @param login set if the identity comes from a trusted issuer, which then belongs to {@code tenant}
+ * @param groups the login's groups in this node's current state, as policies name them
  */
-public record Credential(SpiffeId id, Method method, String tenant, @Nullable Login login, Validity validity) {
+public record Credential(SpiffeId id, Method method, String tenant, @Nullable Login login, Validity validity,
+    Supplier<List<String>> groups) {
 
   /** A caller without any credential, on a route that needs none. */
   public static final Credential ANONYMOUS = new Credential(new SpiffeId("nobody.invalid", "/without/certificate"),
@@ -48,6 +52,11 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
     default Optional<Revision> revision() {
       return Optional.empty();
     }
+  }
+
+  /** A credential without groups. */
+  public Credential(SpiffeId id, Method method, String tenant, @Nullable Login login, Validity validity) {
+    this(id, method, tenant, login, validity, List::of);
   }
 
   /** A credential that stays valid for the whole request. */

@@ -3,8 +3,10 @@ package io.spike.nexus.access;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +71,13 @@ public final class Principal {
     Credential.Login login = credential.login();
     return login == null
         ? ""
-        : (restrictedTenant().isEmpty() ? "" : "tenants/" + restrictedTenant() + "/") + login.issuer() + ":"
-            + login.subject();
+        : new IssuerScopedName(restrictedTenant(), login.issuer(), login.subject()).toString();
+  }
+
+  /** What a policy can grant to: the SPIFFE ID, then each current group. */
+  public List<String> grantees() {
+    List<String> groups = credential.groups().get();
+    return groups.isEmpty() ? List.of(id) : Stream.concat(Stream.of(id), groups.stream()).toList();
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */

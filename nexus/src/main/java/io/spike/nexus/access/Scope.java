@@ -15,6 +15,7 @@ public record Scope(String path, boolean auditor) {
   private static final String TENANT_PATH_PREFIX = "tenants/";
   private static final Scope EMPTY = new Scope("", true);
   private static final String AUDITOR_SUFFIX = "role/auditor";
+  private static final String PILOT_SUFFIX = "role/pilot";
   private static final String ROLE_SEGMENT = "/role/";
 
   /** Parses {@code idPathSuffix}, the part of an ID's path after {@link io.spike.identity.Roles#SCOPES}. */
@@ -26,9 +27,17 @@ public record Scope(String path, boolean auditor) {
     if (role < 0) {
       return new Scope(TENANT_PATH_PREFIX + idPathSuffix, false);
     }
+    if ((idPathSuffix + "/").startsWith(PILOT_SUFFIX + "/", role + 1)) {
+      return new Scope(TENANT_PATH_PREFIX + idPathSuffix.substring(0, role), false);
+    }
     return (idPathSuffix + "/").startsWith(AUDITOR_SUFFIX + "/", role + 1)
         ? new Scope(TENANT_PATH_PREFIX + idPathSuffix.substring(0, role), true)
         : EMPTY;
+  }
+
+  /** Whether a scoped ID spells out the pilot role, after which further segments name a person and not a folder. */
+  public static boolean isNamedPilot(String idPath) {
+    return (idPath + "/").contains("/" + PILOT_SUFFIX + "/");
   }
 
   /** The name of the scope's tenant, which may be invalid; empty for an empty scope. */

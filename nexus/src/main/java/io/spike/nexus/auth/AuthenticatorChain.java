@@ -56,6 +56,10 @@ public final class AuthenticatorChain implements Authenticator {
             || operation == Operation.SECRET_PUT)
         : authenticateJwtSvid(bearer.get());
     if (credential.isPresent()) {
+      // A put's precondition covers the token's revocation, but not its groups.
+      if (operation == Operation.SECRET_PUT && !credential.get().groups().get().isEmpty()) {
+        tokens.catchUp();
+      }
       return credential.get();
     }
     // Without any identity there is no audit record: unauthenticated clients must not be able to grow the log.

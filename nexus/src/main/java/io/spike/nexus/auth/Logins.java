@@ -9,6 +9,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Authenticator;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.RejectedCredentialException;
+import io.spike.nexus.issuer.ClaimedGroups;
+import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.InvalidJwtException;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.IssuerRegistry;
@@ -22,8 +24,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Exchanges JWTs of trusted issuers for tokens. A successful login writes no log entry of its own. Thread-safe. */
+/** Exchanges JWTs of trusted issuers for tokens. A successful login writes a log entry only to record groups. Thread-safe. */
 public final class Logins {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
@@ -35,6 +38,7 @@ public final class Logins {
 
   private final IssuerRegistry issuers;
   private final Tokens tokens;
+  private final GroupDirectory groups;
   private final LogReader reader;
   private final InstantSource clock;
   private final RejectedLoginAuditLimiter budget;
@@ -43,12 +47,15 @@ public final class Logins {
    * A JWT that one of its issuer's roles accepts.
    *
    * @param resource what the audit trail shows as the subject of the login
+   * @param groups null if the role has no groups claim
    */
-  public record VerifiedLogin(Credential credential, IssuerRole role, String resource) {}
+  public record VerifiedLogin(Credential credential, IssuerRole role, String resource,
+      @Nullable ClaimedGroups groups) {}
 
-  public Logins(IssuerRegistry issuers, Tokens tokens, LogReader reader, InstantSource clock) {
+  public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, LogReader reader, InstantSource clock) {
     this.issuers = issuers;
     this.tokens = tokens;
+    this.groups = groups;
     this.reader = reader;
     this.clock = clock;
     this.budget = new RejectedLoginAuditLimiter(clock);
@@ -92,7 +99,8 @@ public final class Logins {
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
           identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
-              + identity.role().name());
+              + identity.role().name(),
+          identity.groups());
     } catch (InvalidJwtException e) {
       throw rejection(request, definition, e);
     }
@@ -115,7 +123,11 @@ public final class Logins {
   }
 
   /** Issues the token; {@code type} applies if the role sets none. */
-  public Tokens.IssuedToken issue(VerifiedLogin login, Token.Type type) {
+  public Tokens.IssuedToken issue(Call call, VerifiedLogin login, Token.Type type) throws Exception {
+    if (login.groups() != null && !groups.record(call, login.groups())) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
+          REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+    }
     IssuerRole role = login.role();
     Tokens.Lifetime lifetime = new Tokens.Lifetime(
         role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),

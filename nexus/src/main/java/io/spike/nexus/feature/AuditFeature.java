@@ -8,12 +8,13 @@ import io.spike.nexus.api.spike.ReportRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.ChangeReport;
-import io.spike.nexus.inspect.LogEntryLister;
 import io.spike.nexus.inspect.DenialExplainer;
+import io.spike.nexus.inspect.LogEntryLister;
+import io.spike.nexus.inspect.PolicySimulation;
 import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.SecretUsageReport;
-import io.spike.nexus.inspect.PolicySimulation;
 import io.spike.nexus.inspect.UnusedItemReport;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.LogProofs;
 import io.spike.nexus.secret.SecretBindingLookup;
@@ -34,20 +35,22 @@ public final class AuditFeature {
     trail = new AuditTrail(node.store(), index, node.reader(), node.raft()::members);
   }
 
-  public List<SpikeRoute<?>> routes(Authorizer authorizer, TenantFeature tenants) {
+  public List<SpikeRoute<?>> routes(Authorizer authorizer, KnownCallers callers, TenantFeature tenants) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     SecretBindingLookup bindings = new SecretBindingLookup(store, node.newMetadataReader());
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
-        AuditTrailRoutes.of(trail, new SecretUsageReport(store, trail, authorizer, bindings, ValuesJson::forEachScalar),
+        AuditTrailRoutes.of(trail,
+            new SecretUsageReport(store, trail, authorizer, callers, bindings, ValuesJson::forEachScalar),
             new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
         ReportRoutes
-            .of(new Reports(new ChangeReport(store, reader), new DenialExplainer(store, trail, authorizer, bindings),
-                new PolicySimulation(store, trail, authorizer, bindings))));
+            .of(new Reports(new ChangeReport(store, reader),
+                new DenialExplainer(store, trail, authorizer, callers, bindings),
+                new PolicySimulation(store, trail, authorizer, callers, bindings))));
     return routes;
   }
 }

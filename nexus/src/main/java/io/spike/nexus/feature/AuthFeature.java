@@ -8,10 +8,12 @@ import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.config.NexusConfig;
-import io.spike.nexus.issuer.OidcCodeFlow;
+import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.IssuerRules;
 import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.token.Tokens;
@@ -29,6 +31,7 @@ public final class AuthFeature {
   private final Tokens tokens;
   private final JwtSvids svids;
   private final Logins logins;
+  private final KnownCallers callers;
   private final AuthenticatorChain chain;
   private final OidcCodeFlow codeFlow;
   private final boolean lite;
@@ -40,7 +43,9 @@ public final class AuthFeature {
         new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL));
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
-    logins = new Logins(registry, tokens, node.reader(), node.clock());
+    GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
+    callers = new KnownCallers(registry, groups, node.config().roles(), node.clock());
+    logins = new Logins(registry, tokens, groups, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
     lite = node.config().isLite();
@@ -77,5 +82,9 @@ public final class AuthFeature {
 
   public AuthenticatorChain chain() {
     return chain;
+  }
+
+  public KnownCallers callers() {
+    return callers;
   }
 }

@@ -4,6 +4,7 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.spike.PolicyCheckRoutes;
 import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
 import io.spike.nexus.secret.SecretBindingLookup;
@@ -17,9 +18,9 @@ public final class PolicyFeature {
   private final PolicyChecks checks;
   private final boolean lite;
 
-  public PolicyFeature(NodeContext node, Authorizer authorizer) {
+  public PolicyFeature(NodeContext node, Authorizer authorizer, KnownCallers callers) {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
-    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), authorizer,
+    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), authorizer, callers,
         new SecretBindingLookup(node.store(), node.newMetadataReader()));
     lite = node.config().isLite();
   }

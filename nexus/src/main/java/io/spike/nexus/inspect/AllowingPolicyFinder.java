@@ -8,6 +8,7 @@ import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
+import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.PastSetting;
 import io.spike.store.tenant.TenantSetting;
@@ -84,11 +85,14 @@ public final class AllowingPolicyFinder {
 
   private static boolean allows(PolicySet singlePolicy, AccessRecord access) {
     Optional<Permission> permission = Operation.permission(access.operation());
+    PolicyText text = singlePolicy.all().getFirst().text();
+    // A record has no groups, so any login counts as a member.
+    String grantee = text.isForGroup() && !access.login().isEmpty() ? text.spiffeIdPattern() : access.actor();
     // A listing records its prefix, and is allowed name by name.
     return (permission.isPresent() && !access.operation().equals(Operation.SECRET_LIST.auditName()))
-        ? singlePolicy.findAllowingPolicy(access.actor(), authorizedPath(access), permission.get()).isPresent()
+        ? singlePolicy.findAllowingPolicy(grantee, authorizedPath(access), permission.get()).isPresent()
         : Stream.of(Permission.LIST, Permission.READ).anyMatch(
-            each -> singlePolicy.allowsAnyPathUnder(access.actor(),
+            each -> singlePolicy.allowsAnyPathUnder(grantee,
                 access.path().substring(0, access.path().lastIndexOf('/') + 1), each));
   }
 

@@ -4,15 +4,16 @@ import io.spike.api.AuditGap;
 import io.spike.api.Position;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.store.EventStore;
@@ -20,12 +21,13 @@ import io.spike.store.entry.Header;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyEvent;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.tenant.TenantEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +43,15 @@ public final class DenialExplainer {
   private final EventStore store;
   private final AuditTrail trail;
   private final Authorizer authorizer;
+  private final KnownCallers callers;
   private final SecretBindingLookup bindings;
 
-  public DenialExplainer(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings) {
+  public DenialExplainer(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
+      SecretBindingLookup bindings) {
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
+    this.callers = callers;
     this.bindings = bindings;
   }
 
@@ -82,12 +87,20 @@ public final class DenialExplainer {
     Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
         .flatMap(new AuditCoverage(store)::gapIfUnavailable);
     if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
-      store.history().asOf(sequence).explain(access.actor(), access.path(), permission.get()).nearMisses().stream()
+      SpiffeId id = SpiffeId.parse(access.actor());
+      List<String> grantees = callers.ofRecord(id, access.login(), sequence).principal().grantees();
+      Explanation.combine(grantees.stream()
+          .map(grantee -> store.history().asOf(sequence).explain(grantee, access.path(), permission.get())).toList())
+          .nearMisses().stream()
           .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(nearMisses::add);
-      lostPermission = store.policies().lastRevocation(access.actor(), access.path(), permission.get(), sequence)
+      lostPermission = grantees.stream()
+          .flatMap(
+              grantee -> store.policies().lastRevocation(grantee, access.path(), permission.get(), sequence).stream())
+          .max(Comparator.comparingLong(RevokedPermission::revokedAtSequence))
           .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
-      Principal caller = authorizer.principal(SpiffeId.parse(access.actor()));
-      allowedNow = authorizer.authorize(caller, access.path(), permission.get(),
+      KnownCallers.RecordedCaller now = callers.ofRecord(id, access.login(), store.state().sequence());
+      Principal caller = now.principal();
+      allowedNow = now.canAuthenticate() && authorizer.evaluate(caller, access.path(), permission.get(),
           store.policies()::findAllowingPolicy) instanceof AuthorizationDecision.Allowed
           && (!access.policy().equals(WorkloadBinding.DENIAL_REASON)
               || WorkloadBinding.allows(caller, bindings.attributesOf(access.path(), Permission.READ)));

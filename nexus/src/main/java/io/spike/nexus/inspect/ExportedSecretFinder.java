@@ -91,6 +91,6 @@ final class ExportedSecretFinder {
     AccessRecord access = export.access();
     return new IndexedRecord(export.position(), export.tenant(), export.node(),
         new AccessRecord(access.actor(), access.operation(), path, access.policy(), access.address(), access.request(),
-            access.time(), access.outcome(), version, access.count(), access.lastTime()));
+            access.time(), access.outcome(), version, access.count(), access.lastTime(), "", access.login()));
   }
 }

@@ -3,22 +3,27 @@ package io.spike.nexus.inspect;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.tenant.TenantPath;
@@ -29,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replays recorded accesses, including denied ones, against proposed policies, to show who would gain or lose access.
@@ -43,12 +49,15 @@ public final class PolicySimulation {
   private final EventStore store;
   private final AuditTrail trail;
   private final Authorizer authorizer;
+  private final KnownCallers callers;
   private final SecretBindingLookup bindings;
 
-  public PolicySimulation(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings) {
+  public PolicySimulation(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
+      SecretBindingLookup bindings) {
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
+    this.callers = callers;
     this.bindings = bindings;
   }
 
@@ -63,12 +72,23 @@ public final class PolicySimulation {
     return trail.run(call, (indexReader, view) -> {
       AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", "", "", "", "",
           AuditTrail.nanos(since), 0, 0, 0);
-      EffectCollector collector = new EffectCollector(policiesAfterChange(call, change, view.state()));
+      EffectCollector collector = new EffectCollector(policiesAfterChange(call, change, view.state()),
+          changedGroups(call, change), view.state().sequence());
       IndexedRecord.Position last = indexReader.scan(filter, trail.decodeCursor(after), MAX_SCANNED_RECORDS,
           collector::add);
       return new SimulateAnswer(collector.effects(), collector.accesses, trail.encodeCursor(last), null,
-          trail.gapsIncludingDenialDetails(filter, indexReader));
+          collector.unconfirmed.appendTo(trail.gapsIncludingDenialDetails(filter, indexReader)));
     });
+  }
+
+  /** The groups that the changed policies name, before or after the change. */
+  private List<String> changedGroups(Call call, Change change) {
+    PolicySet current = store.policies()
+        .activePolicies(store.tenants().number(call.principal().scope().map(Scope::tenant).orElse("")).orElseThrow());
+    Stream<String> before = Stream.concat(change.written.stream().map(PolicyDraft::name), change.deleted.stream())
+        .flatMap(name -> current.policy(name).stream()).map(policy -> policy.text().spiffeIdPattern());
+    return Stream.concat(before, change.written.stream().map(PolicyDraft::spiffeIdPattern))
+        .filter(GroupGrantee::isGroup).distinct().toList();
   }
 
   private Authorizer.PolicyLookup policiesAfterChange(Call call, Change change, LogState view) throws Failure {
@@ -111,16 +131,28 @@ public final class PolicySimulation {
   }
 
   /** A recorded request. */
-  private record AccessKey(String actor, String operation, String path) {}
+  private record AccessKey(String actor, String issuer, String operation, String path) {
+
+    static AccessKey of(AccessRecord access) {
+      return new AccessKey(access.actor(),
+          IssuerScopedName.parse(access.login()).map(IssuerScopedName::qualifiedIssuer).orElse(""), access.operation(),
+          access.path());
+    }
+  }
 
   private final class EffectCollector {
 
     private final Authorizer.PolicyLookup proposedPolicies;
     /** Empty where nothing would change. */
     private final Map<AccessKey, Optional<Effect>> effectsByAccess = new LinkedHashMap<>();
+    private final List<String> changedGroups;
+    private final long sequence;
+    private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
     private long accesses;
 
-    EffectCollector(Authorizer.PolicyLookup proposedPolicies) {
+    EffectCollector(Authorizer.PolicyLookup proposedPolicies, List<String> changedGroups, long sequence) {
+      this.changedGroups = changedGroups;
+      this.sequence = sequence;
       this.proposedPolicies = proposedPolicies;
     }
 
@@ -131,7 +163,7 @@ public final class PolicySimulation {
         accesses += access.count();
         Instant last = Clocks.instant(access.lastTime());
         // Records come newest first, so the first one seen has the latest time.
-        effectsByAccess.merge(new AccessKey(access.actor(), access.operation(), access.path()),
+        effectsByAccess.merge(AccessKey.of(access),
             effect(record, permission.get(), last),
             (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
                 effect.path(), effect.rule(), effect.count() + access.count(), effect.last())));
@@ -141,15 +173,25 @@ public final class PolicySimulation {
 
     private Optional<Effect> effect(IndexedRecord record, Permission permission, Instant last) {
       var access = record.access();
-      AccessKey key = new AccessKey(access.actor(), access.operation(), access.path());
+      AccessKey key = AccessKey.of(access);
       if (effectsByAccess.containsKey(key)) {
         return Optional.empty();
       }
-      var principal = authorizer.principal(SpiffeId.parse(access.actor()));
+      KnownCallers.RecordedCaller caller = callers.ofRecord(SpiffeId.parse(access.actor()), access.login(), sequence);
+      Optional<Effect> effect = effectOn(caller.principal(), access, permission, last);
+      if (effect.isEmpty() && caller.canAuthenticate() && !caller.hasConfirmedGroups()
+          && changedGroups.stream().map(group -> callers.assumingGroups(caller.principal(), List.of(group)))
+              .anyMatch(member -> effectOn(member, access, permission, last).isPresent())) {
+        unconfirmed.add(caller.principal());
+      }
+      return effect;
+    }
+
+    private Optional<Effect> effectOn(Principal principal, AccessRecord access, Permission permission, Instant last) {
       String path = AllowingPolicyFinder.authorizedPath(access);
-      AuthorizationDecision currentDecision = authorizer.authorize(principal, path, permission,
+      AuthorizationDecision currentDecision = authorizer.evaluate(principal, path, permission,
           store.policies()::findAllowingPolicy);
-      AuthorizationDecision proposedDecision = authorizer.authorize(principal, path, permission, proposedPolicies);
+      AuthorizationDecision proposedDecision = authorizer.evaluate(principal, path, permission, proposedPolicies);
       if (currentDecision instanceof AuthorizationDecision.Allowed == proposedDecision instanceof AuthorizationDecision.Allowed
           || (!access.operation().equals(Operation.SECRET_METADATA.auditName())
               && !WorkloadBinding.allows(principal, bindings.attributesOf(path, permission)))) {

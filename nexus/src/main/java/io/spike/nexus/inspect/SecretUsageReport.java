@@ -10,14 +10,15 @@ import io.spike.api.SecretUsesRequest;
 import io.spike.api.WhoCanAnswer;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.move.TenantRestore;
@@ -47,7 +48,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +68,7 @@ public final class SecretUsageReport {
   private final EventStore store;
   private final AuditTrail trail;
   private final Authorizer authorizer;
+  private final KnownCallers callers;
   private final SecretBindingLookup bindings;
   private final ValueSplitter values;
 
@@ -78,12 +79,14 @@ public final class SecretUsageReport {
     void forEach(byte[] stored, BiConsumer<String, byte[]> each);
   }
 
-  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, SecretBindingLookup bindings,
+  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
+      SecretBindingLookup bindings,
       ValueSplitter values) {
     this.values = values;
     this.store = store;
     this.trail = trail;
     this.authorizer = authorizer;
+    this.callers = callers;
     this.bindings = bindings;
   }
 
@@ -112,6 +115,8 @@ public final class SecretUsageReport {
     private final ExportedSecretFinder exports;
     private final ValueExposureCheck exposure;
     private final AllowingPolicyFinder policyFinder = new AllowingPolicyFinder(store);
+    private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
+    private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
 
     Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader) {
       this.call = call;
@@ -152,20 +157,44 @@ public final class SecretUsageReport {
           return new SecretUsesAnswer(uses, "", null, gaps());
         }
         String path = next.get();
-        Predicate<String> revoked = actor -> !mayRead(actor, path);
         Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
-            .filter(use -> use.newestRecord().position().time() >= since
-                && (until == 0 || use.firstTime() < until) && revoked.test(use.identity()));
-        describeUsesOfPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
-            .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
+            .filter(use -> use.newestRecord().position().time() >= since && (until == 0 || use.firstTime() < until));
+        List<SecretUseSummary> revoked = new ArrayList<>();
+        for (SecretUseSummary use : Stream.concat(direct, exports.of(path, _ -> true).stream()).toList()) {
+          KnownCallers.RecordedCaller caller = callerOf(use).orElse(null);
+          if (caller == null || !mayRead(caller.principal(), path)) {
+            revoked.add(use);
+          } else if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
+            unconfirmed.add(caller.principal());
+          }
+        }
+        uses.addAll(currentUses(path, revoked));
         last = path;
       }
       return new SecretUsesAnswer(uses, last, null, gaps());
     }
 
+    private List<SecretUse> currentUses(String path, List<SecretUseSummary> uses) {
+      return describeUsesOfPath(path, uses).stream().filter(use -> use.state() == State.CURRENT).toList();
+    }
+
+    private boolean dependsOnUnconfirmedGroups(KnownCallers.RecordedCaller caller, String path) {
+      return !caller.hasConfirmedGroups() && caller.principal().grantees().size() > 1
+          && !mayRead(callers.assumingGroups(caller.principal(), List.of()), path);
+    }
+
+    /** Empty if the caller can no longer authenticate as it did. */
+    private Optional<KnownCallers.RecordedCaller> callerOf(SecretUseSummary use) {
+      String login = use.byPresenter() ? "" : use.newestRecord().access().login();
+      return callersByLogin.computeIfAbsent(List.of(use.identity(), login), _ -> parseId(use.identity())
+          .map(id -> callers.ofRecord(id, login, store.state().sequence()))
+          .filter(KnownCallers.RecordedCaller::canAuthenticate));
+    }
+
     private List<AuditGap> gaps() {
-      return trail.gaps(new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
-          until, 0, 0), indexReader);
+      return unconfirmed.appendTo(trail.gaps(
+          new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since, until, 0, 0),
+          indexReader));
     }
 
     private List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
@@ -194,7 +223,7 @@ public final class SecretUsageReport {
       boolean exported = use.newestRecord().isExport();
       SecretUse.Carried reusedValues = exposed.carried();
       // Key names are part of a secret's content, which auditors do not get.
-      if (reusedValues != null && !mayRead(call.principal().toString(), newest.path())) {
+      if (reusedValues != null && !mayRead(call.principal(), newest.path())) {
         reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
             reusedValues.assumed());
       }
@@ -204,8 +233,8 @@ public final class SecretUsageReport {
           newest.policy(),
           policyFinder.findPolicy(use.newestRecord()).map(SecretUsageReport.this::position).orElse(NO_POSITION),
           exposed.state(),
-          mayRead(use.identity(),
-              isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path()),
+          callerOf(use).filter(caller -> mayRead(caller.principal(),
+              isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path())).isPresent(),
           reusedValues, use.tokenOwner());
     }
   }
@@ -218,20 +247,22 @@ public final class SecretUsageReport {
     return uses.stream().map(use -> use.newestRecord().access().version()).collect(Collectors.toSet());
   }
 
-  private boolean mayRead(String actor, String path) {
-    return findAllowingRule(authorizer, actor, path, Permission.READ, store.policies()::findAllowingPolicy,
+  private boolean mayRead(Principal caller, String path) {
+    return findAllowingRule(authorizer, caller, path, Permission.READ, store.policies()::findAllowingPolicy,
         bindings.attributesOf(path, Permission.READ))
         .isPresent();
   }
 
   /** The rule that allows it; empty when none does. */
-  private Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, String actor, String path,
-      Permission permission,
-      Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
+  private static Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, Principal caller, String path,
+      Permission permission, Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
+    return WorkloadBinding.narrow(effectiveAuthorizer.evaluate(caller, path, permission, activePolicies), caller,
+        secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
+  }
+
+  private static Optional<SpiffeId> parseId(String actor) {
     try {
-      Principal caller = authorizer.principal(SpiffeId.parse(actor));
-      return WorkloadBinding.narrow(effectiveAuthorizer.authorize(caller, path, permission, activePolicies), caller,
-          secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
+      return Optional.of(SpiffeId.parse(actor));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
@@ -256,17 +287,24 @@ public final class SecretUsageReport {
       String boundSpiffeId = secret.spiffeId();
       List<WhoCanAnswer.Able> allowedIdentities = new ArrayList<>();
       for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant).entrySet()) {
-        Optional<ActivePolicy> policy = applicablePolicies.values().stream()
-            .flatMap(set -> set.findAllowingPolicy(each.getKey(), path, permission).stream()).findFirst();
-        findAllowingRule(effectiveAuthorizer, each.getKey(), path, permission, (_, _, _) -> policy, secret)
-            .ifPresent(rule -> allowedIdentities.add(new WhoCanAnswer.Able(each.getKey(), rule,
-                policy.filter(by -> by.toString().equals(rule)).map(this::position).orElse(NO_POSITION),
-                Clocks.instant(each.getValue()))));
+        parseId(each.getKey()).stream().flatMap(id -> callers.withId(id, view.position().sequence()).stream())
+            .flatMap(caller -> {
+              Optional<ActivePolicy> policy = caller.grantees().stream()
+                  .flatMap(grantee -> applicablePolicies.values().stream()
+                      .flatMap(set -> set.findAllowingPolicy(grantee, path, permission).stream()))
+                  .findFirst();
+              return findAllowingRule(effectiveAuthorizer, caller, path, permission, (_, _, _) -> policy, secret)
+                  .stream()
+                  .map(rule -> new WhoCanAnswer.Able(each.getKey(), rule,
+                      policy.filter(by -> by.toString().equals(rule)).map(this::position).orElse(NO_POSITION),
+                      Clocks.instant(each.getValue())));
+            }).findFirst().ifPresent(allowedIdentities::add);
       }
       List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
       applicablePolicies.forEach((owner, set) -> set.all().stream()
           .filter(policy -> grantsOnPath(policy, path, permission))
-          .filter(policy -> boundSpiffeId.isEmpty() || policy.matchesCaller(boundSpiffeId))
+          .filter(
+              policy -> boundSpiffeId.isEmpty() || policy.text().isForGroup() || policy.matchesCaller(boundSpiffeId))
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
               position(policy)))

@@ -1,14 +1,13 @@
 package io.spike.nexus.issuer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.spike.api.EscapedIds;
 import io.spike.identity.SpiffeId;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +20,14 @@ final class IdentityTemplate {
   private static final String SCHEME = "spiffe://";
   private static final int MAX_LENGTH = 512;
   private static final Pattern TEMPLATE_SEGMENT = Pattern
-      .compile("/(?:\\{([^{}|]+)(?:\\|([a-z]+))?}|([^/{}]+))(?=/|$)");
+      .compile("/(?:\\{([^{}|]+)(?:\\|([a-z|]+))?}|([^/{}]+))(?=/|$)");
   private static final Pattern VALID_SEGMENT = Pattern.compile("(?!\\.{1,2}$)[A-Za-z0-9._-]{1,255}");
 
   private final SpiffeId prefix;
   private final List<Segment> remainingSegments;
 
   /** Literal text if {@code filter} is null; otherwise a claim's selector. */
-  private record Segment(String text, @Nullable UnaryOperator<String> filter, boolean lossy) {}
+  private record Segment(String text, @Nullable UnaryOperator<String> filter, List<String> filters) {}
 
   private IdentityTemplate(SpiffeId prefix, List<Segment> remainingSegments) {
     this.prefix = prefix;
@@ -56,12 +55,14 @@ final class IdentityTemplate {
             "each segment must be one {claim}, or consist of letters, digits, '.', '_' and '-'");
       }
       if (segmentMatcher.group(3) == null) {
-        remainingSegments.add(new Segment(segmentMatcher.group(1), filter(segmentMatcher.group(2)),
-            "basename".equals(segmentMatcher.group(2))));
+        List<String> filters = segmentMatcher.group(2) == null
+            ? List.of()
+            : List.of(segmentMatcher.group(2).split("\\|", -1));
+        remainingSegments.add(new Segment(segmentMatcher.group(1), chain(filters), filters));
       } else if (remainingSegments.isEmpty()) {
         literal.append(segmentMatcher.group());
       } else {
-        remainingSegments.add(new Segment(segmentMatcher.group(3), null, false));
+        remainingSegments.add(new Segment(segmentMatcher.group(3), null, List.of()));
       }
     }
     if (literal.isEmpty()) {
@@ -72,29 +73,41 @@ final class IdentityTemplate {
         List.copyOf(remainingSegments));
   }
 
-  private static UnaryOperator<String> filter(@Nullable String name) {
+  private static UnaryOperator<String> chain(List<String> names) {
+    return names.stream().map(IdentityTemplate::filter)
+        .reduce(UnaryOperator.identity(), (first, second) -> value -> second.apply(first.apply(value)));
+  }
+
+  private static UnaryOperator<String> filter(String name) {
     return switch (name) {
-      case null -> UnaryOperator.identity();
+      case "lower" -> IdentityTemplate::lower;
       case "basename" -> value -> value.substring(value.lastIndexOf('/') + 1);
-      case "escape" -> IdentityTemplate::escape;
-      default -> throw new IllegalArgumentException("filter '" + name + "' is unknown; use basename or escape");
+      case "escape" -> EscapedIds::escape;
+      default -> throw new IllegalArgumentException("filter '" + name + "' is unknown; use basename, escape or lower");
     };
   }
 
-  /** Different values yield different segments, because the underscore itself is escaped. */
-  private static String escape(String value) {
-    if (!UTF_8.newEncoder().canEncode(value)) {
-      return "";
+  /** ASCII only: Unicode case mapping would turn the Kelvin sign into k, and so one address into another. */
+  private static String lower(String value) {
+    StringBuilder lower = new StringBuilder();
+    value.chars().forEach(c -> lower.append((char) (c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c)));
+    return lower.toString();
+  }
+
+  /** Whether it has filters that nodes below the feature level of groups cannot parse. */
+  boolean hasNewerFilters() {
+    return remainingSegments.stream()
+        .anyMatch(segment -> segment.filters.size() > 1 || segment.filters.contains("lower"));
+  }
+
+  /** Whether the ID has this template's literal segments, and one segment for each claim. */
+  boolean canYield(SpiffeId id) {
+    if (!id.isAtOrBelow(prefix)) {
+      return false;
     }
-    StringBuilder escaped = new StringBuilder();
-    for (byte b : value.getBytes(UTF_8)) {
-      if (b > 0 && (Character.isLetterOrDigit(b) || b == '.' || b == '-')) {
-        escaped.append((char) b);
-      } else {
-        escaped.append('_').append(HexFormat.of().toHexDigits(b));
-      }
-    }
-    return escaped.toString();
+    String[] rest = id.path().substring(prefix.path().length()).split("/", -1);
+    return rest.length == remainingSegments.size() + 1 && IntStream.range(0, remainingSegments.size())
+        .allMatch(i -> remainingSegments.get(i).filter != null || remainingSegments.get(i).text.equals(rest[i + 1]));
   }
 
   /** The segments before the first claim. */
@@ -110,9 +123,9 @@ final class IdentityTemplate {
     return segmentsOf(claim).findAny().isPresent();
   }
 
-  /** Whether different values of the claim always yield different IDs. */
+  /** Whether values of the claim that differ in more than case always yield different IDs. */
   boolean distinguishes(String claim) {
-    return segmentsOf(claim).anyMatch(segment -> !segment.lossy);
+    return segmentsOf(claim).anyMatch(segment -> !segment.filters.contains("basename"));
   }
 
   private Stream<Segment> segmentsOf(String claim) {

@@ -60,6 +60,17 @@ public final class IssuerRegistry {
     return head.exists() ? Optional.of(loadFromEntry(head.lastSequence())) : Optional.empty();
   }
 
+  /** The issuer as of the entry at {@code upTo}; empty also if its tenant is sealed or erased. */
+  Optional<TrustedIssuer> findReadable(String tenant, String name, long upTo) {
+    return readableTenant(tenant).map(number -> store.issuers().definitionSequence(number, name, upTo))
+        .filter(sequence -> sequence != 0).map(this::loadFromEntry);
+  }
+
+  /** The number of a tenant whose keys this node has. */
+  Optional<Integer> readableTenant(String name) {
+    return store.tenants().number(name).filter(store.keys()::isTenantLoaded);
+  }
+
   /** A tenant's issuers, sorted by name. */
   List<Issuer> list(int tenant) {
     return store.issuers().definitionSequences(tenant).stream().map(entry -> loadFromEntry(entry).definition())

@@ -7,6 +7,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
+import io.spike.store.cluster.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +74,24 @@ final class IssuerRoleBinding {
     return (template.uses("email") || bound.contains("email")) && !bound.contains("email_verified");
   }
 
+  /** The feature level from which every node reads the role in the same way. */
+  int minFeatureLevel() {
+    return !role.groupsClaim().isEmpty() || template.hasNewerFilters()
+        || (privileges.scope.isPresent() && !privileges.scope.get().auditor()
+            && Scope.isNamedPilot(template.prefix().path()))
+                ? FeatureLevel.GROUPS
+                : FeatureLevel.FIRST;
+  }
+
+  boolean canYield(SpiffeId id) {
+    return template.canYield(id) && hasOnlyLiteralPrivileges(id);
+  }
+
+  /** Whether the ID is built from {@code sub} or from the issuer's subject claim. */
+  boolean identifiesSubject(String subjectClaim) {
+    return template.distinguishes("sub") || template.distinguishes(JwtClaims.claimName(subjectClaim));
+  }
+
   SpiffeId identityFor(JwtClaims claims) throws InvalidJwtException {
     claims.requireBoundClaims(role.boundClaims());
     SpiffeId id = template.expand(claims);
@@ -97,7 +116,8 @@ final class IssuerRoleBinding {
       return "a login can never have the Nexus, Keeper, bootstrap, recover or restore role";
     }
     if (!hasOnlyLiteralPrivileges(template.example())) {
-      return "a claim cannot select a built-in role or a scope; write those segments out";
+      return "a claim cannot select a built-in role or a scope; write those segments out"
+          + (privileges.scope.isPresent() ? ", and put /role/pilot before a claim that names the pilot" : "");
     }
     if (isPrivileged()) {
       return privilegedError(tenant);

@@ -5,6 +5,7 @@ import io.spike.api.IssuerRole;
 import io.spike.identity.ExternalTls;
 import io.spike.identity.Roles;
 import io.spike.nexus.call.Failure;
+import io.spike.store.cluster.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -93,6 +94,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     requireParseable(errorPrefix + "spiffeId", role.spiffeId(), _ -> new IssuerRoleBinding(role, trustRoots));
     String error = new IssuerRoleBinding(role, trustRoots).validationError(issuer.tenant(), issuer.boundClaims());
     require(error == null, errorPrefix + error);
+    if (!role.groupsClaim().isEmpty()) {
+      validateGroups(errorPrefix, issuer, role);
+    }
     require(TOKEN_TYPES.contains(role.tokenType()), errorPrefix + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
         errorPrefix + "the TTL must be at most " + maxTtl.toSeconds()
@@ -100,6 +104,28 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(role.maxTtlSeconds() == 0
         || (role.maxTtlSeconds() >= Math.max(1, role.ttlSeconds()) && role.maxTtlSeconds() <= maxRenewal.toSeconds()),
         errorPrefix + "the maximum TTL must be between the TTL and " + maxRenewal.toSeconds() + " seconds");
+  }
+
+  private void validateGroups(String errorPrefix, Issuer issuer, IssuerRole role) throws Failure {
+    IssuerRoleBinding binding = new IssuerRoleBinding(role, trustRoots);
+    require(SELECTOR.matcher(role.groupsClaim()).matches(),
+        errorPrefix + "groupsClaim must be a claim's name or a JSON pointer");
+    require(
+        issuer.roles().stream().map(IssuerRole::groupsClaim)
+            .allMatch(claim -> claim.isEmpty() || claim.equals(role.groupsClaim())),
+        errorPrefix + "an issuer's roles share its groups; use the same groupsClaim in all roles that have one");
+    require(!binding.isPrivileged(),
+        errorPrefix + "a built-in role cannot have groups; omit groupsClaim, and bind the group as a claim");
+    require(binding.identifiesSubject(issuer.subjectClaim()), errorPrefix + "people who share a SPIFFE ID would share"
+        + " their groups; build the ID from 'sub' or the issuer's subject claim, as in /people/{sub|escape}");
+    require(!role.tokenType().equals("periodic") || role.maxTtlSeconds() > 0,
+        errorPrefix + "a periodic token would keep its groups indefinitely; set a maximum TTL");
+  }
+
+  /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
+  int minFeatureLevel(Issuer issuer) {
+    return issuer.roles().stream().mapToInt(role -> new IssuerRoleBinding(role, trustRoots).minFeatureLevel()).max()
+        .orElse(FeatureLevel.FIRST);
   }
 
   /**

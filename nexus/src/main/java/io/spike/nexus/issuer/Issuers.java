@@ -12,8 +12,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -84,6 +84,7 @@ public final class Issuers {
         throw Failure.conflict(version);
       }
       requireAllowed(call, tenant, old, requested);
+      writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
       try {
         LogPosition written = write(call, tenant, head, requested);
@@ -176,7 +177,8 @@ public final class Issuers {
     return draft.with(draft.roles().stream().sorted(Comparator.comparing(IssuerRole::name))
         .map(role -> role.withId(reusableRoles.stream()
             .filter(previous -> previous.name().equals(role.name()) && previous.spiffeId().equals(role.spiffeId())
-                && previous.boundClaims().equals(role.boundClaims()))
+                && previous.boundClaims().equals(role.boundClaims())
+                && previous.groupsClaim().equals(role.groupsClaim()))
             .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
         .toList(), 0);
   }

@@ -31,7 +31,8 @@ record JwtClaims(Map<String, Object> valuesByName) {
     }
   }
 
-  private @Nullable Object select(String selector) throws InvalidJwtException {
+  @Nullable
+  Object select(String selector) throws InvalidJwtException {
     if (claimName(selector).equals("email")) {
       // Some providers let users enter any address.
       if (scalar(valuesByName.get("email_verified")).filter(verified -> !verified.equals("true")).isPresent()) {

@@ -11,6 +11,7 @@ import io.spike.nexus.call.Failure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An external JWT issuer that is trusted for login: verifies its JWTs and maps them to SPIFFE IDs through its roles.
@@ -24,8 +25,8 @@ public final class TrustedIssuer {
   private final KeySource keys;
   private final List<IssuerRoleBinding> bindings;
 
-  /** What a JWT authenticates. */
-  public record Identity(SpiffeId id, IssuerRole role, String subject) {}
+  /** What a JWT authenticates; {@code groups} is null if the role has no groups claim. */
+  public record Identity(SpiffeId id, IssuerRole role, String subject, @Nullable ClaimedGroups groups) {}
 
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
@@ -55,7 +56,9 @@ public final class TrustedIssuer {
         throw new InvalidJwtException("the role is disabled until an administrator changes it: "
             + PublicIdentityProvider.findIfAdmitsOutsiders(definition, binding.role()).orElseThrow().advice());
       }
-      return new Identity(binding.identityFor(claims), binding.role(), subject);
+      String groupsClaim = binding.role().groupsClaim();
+      return new Identity(binding.identityFor(claims), binding.role(), subject,
+          groupsClaim.isEmpty() ? null : ClaimedGroups.read(claims, groupsClaim, now));
     } catch (InvalidJwtException e) {
       throw e.withValidSignature(subject);
     }
@@ -81,5 +84,16 @@ public final class TrustedIssuer {
         .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id)
             && !PublicIdentityProvider.isRoleDisabled(definition, binding))
         .map(IssuerRoleBinding::role).findFirst();
+  }
+
+  /** Whether some role could still give a login this ID. */
+  boolean canYield(SpiffeId id) {
+    return bindings.stream()
+        .anyMatch(binding -> binding.canYield(id) && !PublicIdentityProvider.isRoleDisabled(definition, binding));
+  }
+
+  /** Whether the role with this ID still exists and gives its logins groups. */
+  boolean hasGroupsRole(long role, SpiffeId id) {
+    return role(role, id).filter(found -> !found.groupsClaim().isEmpty()).isPresent();
   }
 }

@@ -93,7 +93,8 @@ public final class MountResolver {
     String prefix = new TenantPath(tenant, folder).fullPath();
     if (caller.isAuthorizedByPolicies()) {
       return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
-          .anyMatch(permission -> store.policies().allowsAnyPathUnder(caller.toString(), prefix, permission));
+          .anyMatch(permission -> caller.grantees().stream()
+              .anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, prefix, permission)));
     }
     return caller.scope()
         .map(scope -> !tenant.isEmpty()

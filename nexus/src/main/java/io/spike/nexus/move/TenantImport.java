@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.SecretAttributes;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -12,8 +13,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.ImportedVersion;
@@ -29,17 +30,17 @@ import io.spike.store.audit.RetentionState;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
-import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
-import io.spike.store.metadata.MetadataCommand;
-import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -353,7 +354,11 @@ public final class TenantImport {
         }
         policyCount.add(true);
       }
-      checkTrustDomain("policy " + policy.name(), policy.text().spiffeIdPattern());
+      IssuerScopedName.ofGrantee(policy.text().spiffeIdPattern()).ifPresentOrElse(
+          group -> warnings
+              .add("policy " + policy.name() + " grants to a group of the issuer " + group.qualifiedIssuer()
+                  + "; check that this cluster's issuer of that name has the same provider"),
+          () -> checkTrustDomain("policy " + policy.name(), policy.text().spiffeIdPattern()));
     }
 
     private void checkTrustDomain(String what, String idOrPattern) {

@@ -1,15 +1,18 @@
 package io.spike.nexus.policy;
 
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
@@ -17,6 +20,7 @@ import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
+import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyLint;
@@ -38,14 +42,16 @@ public final class PolicyChecks {
   private final Tenants tenants;
   private final LogReader reader;
   private final Authorizer authorizer;
+  private final KnownCallers callers;
   private final SecretBindingLookup bindings;
 
-  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer,
+  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer, KnownCallers callers,
       SecretBindingLookup bindings) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.authorizer = authorizer;
+    this.callers = callers;
     this.bindings = bindings;
   }
 
@@ -62,14 +68,33 @@ public final class PolicyChecks {
       throws Exception {
     call.permissions().requireWithinScope(path);
     return reader.read(call, view -> {
-      Explanation explanation = filterToCallerScope(call, view.explain(caller.toString(), path, permission));
-      Principal principal = authorizer.principal(caller);
-      AuthorizationDecision decision = authorizer.authorize(principal, path, permission,
-          (_, _, _) -> explanation.allowing());
-      return new ExplainedDecision(
-          WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
-          explanation);
+      List<ExplainedDecision> decisions = callers.withId(caller, view.position().sequence()).stream()
+          .map(principal -> explain(call, view, principal, path, permission)).toList();
+      return decisions.stream().filter(each -> each.decision instanceof AuthorizationDecision.Allowed).findFirst()
+          .orElse(decisions.getLast());
     });
+  }
+
+  private ExplainedDecision explain(Call call, ReadView view, Principal principal, String path, Permission permission) {
+    Explanation explanation = Explanation
+        .combine(principal.grantees().stream().map(grantee -> view.explain(grantee, path, permission)).toList());
+    AuthorizationDecision decision = authorizer.evaluate(principal, path, permission,
+        (_, _, _) -> explanation.allowing());
+    if (decision instanceof AuthorizationDecision.Denied(String rule, boolean isPermanent) && !isPermanent
+        && !Authorizer.isDueToToken(rule)
+        && principal.isAuthorizedByPolicies() && isGrantedToGroup(view, path, permission)) {
+      decision = new AuthorizationDecision.Denied(
+          rule + ", except to groups that no login has shown this identity to be in", false);
+    }
+    return new ExplainedDecision(
+        WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
+        filterToCallerScope(call, explanation));
+  }
+
+  /** A group without a name matches no policy, so group policies lead its near misses and are never cut off. */
+  private static boolean isGrantedToGroup(ReadView view, String path, Permission permission) {
+    return view.explain(GroupGrantee.of("", ""), path, permission).nearMisses().stream()
+        .anyMatch(near -> near.mismatch() == Explanation.Mismatch.GROUP);
   }
 
   /** A caller confined to a tenant sees the deciding policy and its own tenant's near misses, but no other tenant's. */
@@ -119,6 +144,15 @@ public final class PolicyChecks {
     MatchesAnyResource matchesAnyResource = new MatchesAnyResource(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
     List<PolicyLint.Finding> findings = new ArrayList<>(
         PolicyLint.of(linted, active.with(proposed.values()), matchesAnyResource));
+    for (ActivePolicy policy : linted) {
+      // Another tenant's issuer is reported whether or not it exists: its tokens are confined to that tenant.
+      IssuerScopedName.ofGrantee(policy.text().spiffeIdPattern())
+          .filter(group -> !(tenant.isEmpty() || group.tenant().isEmpty() || group.tenant().equals(tenant))
+              || !callers.canHaveMembers(group))
+          .ifPresent(group -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.UNKNOWN_ISSUER,
+              "no issuer '" + group.qualifiedIssuer() + "' provides groups here; give one of its roles a groups claim,"
+                  + " and write a tenant's issuer as tenants/TENANT/ISSUER")));
+    }
     if (proposed.isEmpty() && OperatorLockout.isClosedToOperators(view, tenants.requireNumber(tenant))) {
       linted.stream().filter(policy -> OperatorLockout.isWrittenByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,

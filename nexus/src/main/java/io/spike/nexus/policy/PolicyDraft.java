@@ -2,6 +2,10 @@ package io.spike.nexus.policy;
 
 import io.spike.api.Limits;
 import io.spike.api.Validation;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.issuer.ClaimedGroups;
+import io.spike.nexus.issuer.IssuerNames;
+import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyPattern;
@@ -29,8 +33,7 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
         () -> Validation.pathPattern(pathPattern), this::permissionError,
-        () -> PolicyPattern.validationError("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES),
-        () -> SpiffeIdPatterns.validationError(spiffeIdPattern),
+        this::granteeError,
         () -> PolicyPattern.validationError("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
         () -> ReservedPaths.validationError(spiffeIdPattern, pathPattern))
         .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
@@ -39,6 +42,18 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   private interface Check {
     @Nullable
     String validationError();
+  }
+
+  private @Nullable String granteeError() {
+    if (GroupGrantee.isGroup(spiffeIdPattern)) {
+      return IssuerScopedName.ofGrantee(spiffeIdPattern)
+          .filter(group -> IssuerNames.isValidIssuerName(group.issuer()) && ClaimedGroups.isValidName(group.name()))
+          .isPresent()
+              ? null
+              : "a group must be ISSUER:NAME, or tenants/TENANT/ISSUER:NAME for a tenant's issuer, such as sso:payments";
+    }
+    String error = PolicyPattern.validationError("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES);
+    return error != null ? error : SpiffeIdPatterns.validationError(spiffeIdPattern);
   }
 
   private @Nullable String permissionError() {

@@ -6,12 +6,13 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
@@ -52,6 +53,7 @@ public final class Tokens {
   private final LogReader reader;
   private final LogWriter writer;
   private final IssuerRegistry issuers;
+  private final GroupDirectory groups;
   private final InstantSource clock;
   private final Duration defaultTtl;
 
@@ -62,6 +64,7 @@ public final class Tokens {
     this.reader = reader;
     this.writer = writer;
     this.issuers = issuers;
+    this.groups = new GroupDirectory(store, writer, issuers);
     this.clock = clock;
     this.defaultTtl = defaultTtl;
   }
@@ -186,7 +189,7 @@ public final class Tokens {
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
     return parse(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-        new TokenValidity(token, TokenExpiry.recordName(hash(text)))));
+        new TokenValidity(token, TokenExpiry.recordName(hash(text))), new TokenGroups(store, groups, token)));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */

@@ -223,8 +223,9 @@ final class ExpirySchedule {
   private boolean mayReadWithin(int tenant, String prefix) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
         .anyMatch(
-            owner -> store.policies().activePolicies(owner).allowsAnyPathUnder(call.principal().toString(), prefix,
-                Permission.READ));
+            owner -> call.principal().grantees().stream()
+                .anyMatch(grantee -> store.policies().activePolicies(owner).allowsAnyPathUnder(grantee, prefix,
+                    Permission.READ)));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */

@@ -47,6 +47,8 @@ public final class Watch implements AutoCloseable {
   private final EventStore store;
   private final DecryptedChangeCache changes;
   private final Call call;
+  /** As of the start. The watch ends when they change. */
+  private final List<String> grantees;
   private final String path;
   /** The common prefix of all paths that the caller may see. */
   private final String visiblePrefix;
@@ -71,6 +73,7 @@ public final class Watch implements AutoCloseable {
     this.store = store;
     this.changes = changes;
     this.call = call;
+    this.grantees = call.principal().grantees();
     this.path = path;
     String folderPrefix = path.isEmpty() || path.endsWith("/") ? path : path + "/";
     String own = call.principal().scope().map(Scope::pathPrefix)
@@ -142,7 +145,7 @@ public final class Watch implements AutoCloseable {
   private boolean hasValidCredential() {
     try {
       call.permissions().requireValidCredential();
-      return true;
+      return grantees.equals(call.principal().grantees());
     } catch (DeniedException | TenantClosedException _) {
       return false;
     }
@@ -179,12 +182,12 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean mayReadAny() {
-    return store.policies().allowsAnyPathUnder(call.principal().toString(), path, Permission.READ);
+    return grantees.stream().anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, path, Permission.READ));
   }
 
   private boolean grantedAccess(PolicySet endedPolicy) {
     return call.principal().isAuthorizedByPolicies()
-        && endedPolicy.allowsAnyPathUnder(call.principal().toString(), path, Permission.READ);
+        && grantees.stream().anyMatch(grantee -> endedPolicy.allowsAnyPathUnder(grantee, path, Permission.READ));
   }
 
   /** Changes before an entry that cannot be evaluated now are still sent. */

@@ -39,7 +39,9 @@ public final class ActivePolicy {
     this.text = text;
     this.permissions = EnumSet.allOf(Permission.class);
     this.permissions.removeIf(permission -> !text.permits(permission));
-    this.spiffeId = PolicyPattern.of(text.spiffeIdPattern());
+    this.spiffeId = text.isForGroup()
+        ? PolicyPattern.literal(text.spiffeIdPattern())
+        : PolicyPattern.of(text.spiffeIdPattern());
     this.path = PolicyPattern.of(text.pathPattern());
     this.reservedPaths = ReservedPaths.accessibleBy(path, text.spiffeIdPattern(), text.pathPattern());
   }
@@ -103,7 +105,7 @@ public final class ActivePolicy {
    */
   boolean matches(String caller, String fullPath, String relativePath) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
-    return spiffeId.matches(caller) && path.matches(matched) && (!ReservedPaths.contains(fullPath)
+    return matchesCaller(caller) && path.matches(matched) && (!ReservedPaths.contains(fullPath)
         || reservedPaths.contains(fullPath));
   }
 
@@ -114,7 +116,7 @@ public final class ActivePolicy {
    * @param relativePath the prefix relative to the policy's tenant
    */
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {
-    return spiffeId.matches(caller)
+    return matchesCaller(caller)
         && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? fullPath : relativePath);
   }
 
@@ -125,8 +127,8 @@ public final class ActivePolicy {
     if (!permits(permission)) {
       mismatches.add(Explanation.Mismatch.PERMISSION);
     }
-    if (!spiffeId.matches(caller)) {
-      mismatches.add(Explanation.Mismatch.CALLER);
+    if (!matchesCaller(caller)) {
+      mismatches.add(text.isForGroup() ? Explanation.Mismatch.GROUP : Explanation.Mismatch.CALLER);
     }
     if (!path.matches(text.form() == PatternForm.FULL ? fullPath : relativePath)) {
       mismatches.add(Explanation.Mismatch.PATH);
@@ -138,7 +140,8 @@ public final class ActivePolicy {
 
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
-    return text.form() == other.text.form() && other.permissions.stream().allMatch(this::permits)
+    return text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
+        && other.permissions.stream().allMatch(this::permits)
         && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
@@ -151,7 +154,8 @@ public final class ActivePolicy {
 
   /** Whether its SPIFFE ID pattern matches {@code caller}. */
   public boolean matchesCaller(String caller) {
-    return spiffeId.matches(caller);
+    // An unanchored ID pattern must not match a group that someone has named after a SPIFFE ID.
+    return text.isForGroup() == GroupGrantee.isGroup(caller) && spiffeId.matches(caller);
   }
 
   /** The reserved paths that it may act on. */

@@ -3,8 +3,10 @@ package io.spike.store.policy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Explains why policies allow or deny a request.
@@ -23,6 +25,8 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     PERMISSION("does not grant this permission"),
     /** It does not match the path. */
     PATH("does not match this path"),
+    /** It is for a group that the caller is not known to be in. */
+    GROUP("is for a group that this caller is not known to be in"),
     /** It does not match the caller. */
     CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
@@ -60,5 +64,15 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     }
     return new Explanation(Optional.empty(),
         nearMisses.stream().sorted(Comparator.comparing(NearMiss::mismatch)).limit(MAX_NEAR_MISSES).toList());
+  }
+
+  /** Combines the explanations for a caller's SPIFFE ID and for each of its groups, in that order. */
+  public static Explanation combine(List<Explanation> explanations) {
+    return explanations.stream().filter(each -> each.allowing.isPresent()).findFirst().orElseGet(() -> {
+      Set<Long> listed = new HashSet<>();
+      return new Explanation(Optional.empty(), explanations.stream().flatMap(each -> each.nearMisses.stream())
+          .sorted(Comparator.comparing(NearMiss::mismatch)).filter(near -> listed.add(near.policy.sequence()))
+          .limit(MAX_NEAR_MISSES).toList());
+    });
   }
 }

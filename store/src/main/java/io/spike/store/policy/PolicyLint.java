@@ -25,6 +25,8 @@ public final class PolicyLint {
     SHADOWED("shadowed"),
     /** No secret's path matches. */
     UNUSED("unused"),
+    /** No issuer provides the policy's group. Found from the issuers, not by this class. */
+    UNKNOWN_ISSUER("unknown-issuer"),
     /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
     OPERATOR_WRITTEN("operator-written");
 
@@ -59,11 +61,13 @@ public final class PolicyLint {
     for (ActivePolicy policy : policies) {
       String id = policy.text().spiffeIdPattern();
       String path = policy.text().pathPattern();
-      checkAnchors("spiffeidPattern", id)
-          .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+      if (!policy.text().isForGroup()) {
+        checkAnchors("spiffeidPattern", id)
+            .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+      }
       checkAnchors("pathPattern", path)
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
-      if (hasBareDot(PatternTree.of(id))) {
+      if (!policy.text().isForGroup() && hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }

@@ -69,6 +69,12 @@ public final class PolicyPattern {
     return new PolicyPattern(pattern, shape, shape.exact() ? null : compile(pattern));
   }
 
+  /** Matches only {@code text} itself. */
+  static PolicyPattern literal(String text) {
+    return new PolicyPattern("^" + Pattern.quote(text) + "$", new PatternShape(0, 1, text.length(), text, text, true),
+        null);
+  }
+
   private static Pattern compile(String pattern) {
     try {
       return Pattern.compile(pattern);

@@ -18,9 +18,14 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return permissions.stream().anyMatch(granted -> granted.includes(requested));
   }
 
+  /** Whether {@code spiffeIdPattern} is a {@link GroupGrantee}. */
+  public boolean isForGroup() {
+    return GroupGrantee.isGroup(spiffeIdPattern);
+  }
+
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
-    return Math.max(SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
+    return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
         permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
   }
 

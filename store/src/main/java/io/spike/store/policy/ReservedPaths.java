@@ -57,6 +57,9 @@ public final class ReservedPaths {
   }
 
   private static boolean isAnchoredOrWildcard(String spiffeIdPattern) {
+    if (GroupGrantee.isGroup(spiffeIdPattern)) {
+      return true;
+    }
     PatternTree tree = PatternTree.of(spiffeIdPattern);
     return (tree.isAnchored(false) && tree.isAnchored(true)) || WILDCARD_PATTERNS.contains(spiffeIdPattern);
   }

@@ -23,6 +23,9 @@ public final class SpiffeIdPatterns {
    * @param pattern without a {@linkplain PolicyPattern#validationError validation error}
    */
   public static @Nullable String validationError(String pattern) {
+    if (pattern.contains("@")) {
+      return "spiffeidPattern contains '@', which no SPIFFE ID has; write _40, as the escape filter does";
+    }
     return RESTRICTED.matches(pattern) || schemeLength(PatternTree.of(pattern), 0) == SCHEME.length()
         ? null
         : "spiffeidPattern must begin with 'spiffe://' or '^spiffe://' in every alternative; put alternatives in "

@@ -25,6 +25,7 @@ import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
+import io.spike.store.policy.GroupGrantee;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,7 @@ public final class SessionRoutes {
   public static List<SpikeRoute<?>> of(Logins logins, Tokens tokens, OidcCodeFlow codeFlow) {
     SessionRoutes routes = new SessionRoutes(logins, tokens, codeFlow);
     return List.of(
-        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGIN, routes::verify, (_, login) -> routes.login(login))
+        SpikeRoute.httpRequestRoute(AuthEndpoints.LOGIN, routes::verify, routes::login)
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
             (_, request) -> routes.loginOptions(request))
@@ -59,7 +60,7 @@ public final class SessionRoutes {
             .authenticatedBy(_ -> Optional.empty()),
         SpikeRoute
             .httpRequestRoute(AuthEndpoints.CODE_LOGIN, routes::redeemAuthorizationCode,
-                (_, login) -> routes.login(login))
+                routes::login)
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.httpRequestRoute(AuthEndpoints.LOGOUT, (request, _) -> {
           var _ = Route.bodyReader(AuthEndpoints.LOGOUT.requestCodec()::decode).read(request, Map.of());
@@ -101,8 +102,8 @@ public final class SessionRoutes {
         codeFlow.redeemForIdToken(issuer.definition(), logins.needsMixUpDefense(issuer.definition()), login));
   }
 
-  private HttpResponse login(Logins.VerifiedLogin login) {
-    Tokens.IssuedToken issued = logins.issue(login, Token.Type.SERVICE);
+  private HttpResponse login(Call call, Logins.VerifiedLogin login) throws Exception {
+    Tokens.IssuedToken issued = logins.issue(call, login, Token.Type.SERVICE);
     return json(AuthEndpoints.LOGIN,
         new LoginAnswer(issued.text(), issued.token().id().toString(), expiry(issued.token()), null));
   }
@@ -140,7 +141,8 @@ public final class SessionRoutes {
     List<String> roles = Stream.concat(principal.roles().stream().map(SessionRoutes::toKebabCase).sorted(),
         principal.scope().map(Object::toString).stream()).toList();
     return json(AuthEndpoints.WHOAMI, new WhoAmIAnswer(principal.toString(), toKebabCase(credential.method()), roles,
-        credential.tenant(), principal.login(), expires, null));
+        credential.tenant(), principal.login(), expires, null,
+        credential.groups().get().stream().map(GroupGrantee::qualifiedName).toList()));
   }
 
   private static Optional<String> token(Call call, HttpRequest request) {

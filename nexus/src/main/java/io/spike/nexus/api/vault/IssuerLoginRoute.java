@@ -9,8 +9,8 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
@@ -100,11 +100,11 @@ final class IssuerLoginRoute {
   }
 
   /** Batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. */
-  private HttpResponse issue(Call call, Login login) throws Failure {
+  private HttpResponse issue(Call call, Login login) throws Exception {
     Logins.VerifiedLogin verified = login.verified;
     return LoginRoutes.authResponse(call, login.request, verified == null
         ? tokens.issue(login.credential, TokenParameters.loginLifetime(login.request), Token.UNLIMITED)
-        : logins.issue(verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
+        : logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
   }
 
   /** Unlike other denials, a rejected login says why. */

@@ -1,0 +1,86 @@
+package io.spike.nexus.issuer;
+
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.Principal;
+import io.spike.store.metadata.GroupMembership;
+import io.spike.store.policy.GroupGrantee;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rebuilds callers for reports, with the groups and restrictions that their requests would have. Thread-safe. */
+public final class KnownCallers {
+
+  /** One more day than the refresh interval, which is how long a token with groups can last. */
+  private static final Duration CONFIRMED_FOR = GroupDirectory.REFRESH_INTERVAL.plusDays(1);
+
+  private final IssuerRegistry issuers;
+  private final GroupDirectory directory;
+  private final Roles trustRoots;
+  private final InstantSource clock;
+
+  /**
+   * The caller of a recorded request.
+   *
+   * @param principal with the groups that a request would have
+   * @param canAuthenticate false if it used an issuer that can no longer give it this ID
+   * @param hasConfirmedGroups whether a recent login has reported its groups
+   */
+  public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups) {}
+
+  public KnownCallers(IssuerRegistry issuers, GroupDirectory directory, Roles trustRoots, InstantSource clock) {
+    this.issuers = issuers;
+    this.directory = directory;
+    this.trustRoots = trustRoots;
+    this.clock = clock;
+  }
+
+  /** The holder of a certificate with this ID, then each of its logins with groups, as of the entry at {@code upTo}. */
+  public List<Principal> withId(SpiffeId id, long upTo) {
+    Principal holder = Principal.of(trustRoots, id);
+    // A tenant's issuer yields only that tenant's IDs.
+    return Stream.concat(Stream.of(holder), Stream.of("", holder.tenant()).distinct()
+        .flatMap(tenant -> directory.list(id, tenant, upTo).stream()
+            .filter(each -> directory.isActive(id, tenant, each, upTo))
+            .map(each -> principal(id, new IssuerScopedName(tenant, each.issuer(), ""),
+                GroupDirectory.grantees(tenant, each)))))
+        .toList();
+  }
+
+  /** The caller with a record's actor and login, as of the entry at {@code upTo}. */
+  public RecordedCaller ofRecord(SpiffeId id, String recordedLogin, long upTo) {
+    IssuerScopedName login = IssuerScopedName.parse(recordedLogin).orElse(null);
+    if (login == null) {
+      return new RecordedCaller(Principal.of(trustRoots, id), true, true);
+    }
+    Optional<GroupMembership> membership = directory.find(id, login.tenant(), login.issuer(), upTo)
+        .filter(found -> directory.isActive(id, login.tenant(), found, upTo));
+    return new RecordedCaller(
+        principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
+        issuers.findReadable(login.tenant(), login.issuer(), upTo).filter(issuer -> issuer.canYield(id)).isPresent(),
+        membership.filter(found -> found.confirmedAt().plus(CONFIRMED_FOR).isAfter(clock.instant())).isPresent());
+  }
+
+  /** The same caller, if it were in exactly those of {@code grantees} that are groups of its issuer. */
+  public Principal assumingGroups(Principal caller, List<String> grantees) {
+    return IssuerScopedName.parse(caller.login()).map(login -> principal(caller.credential().id(), login,
+        grantees.stream().filter(each -> each.startsWith(GroupGrantee.of(login.qualifiedIssuer(), ""))).toList()))
+        .orElse(caller);
+  }
+
+  /** Whether the group's issuer exists and has a role with a groups claim. */
+  public boolean canHaveMembers(IssuerScopedName group) {
+    return issuers.findReadable(group.tenant(), group.issuer(), GroupDirectory.LATEST).stream()
+        .flatMap(issuer -> issuer.definition().roles().stream()).anyMatch(role -> !role.groupsClaim().isEmpty());
+  }
+
+  private Principal principal(SpiffeId id, IssuerScopedName login, List<String> groups) {
+    return Principal.of(trustRoots, new Credential(id, Credential.Method.TOKEN, login.tenant(),
+        new Credential.Login(login.issuer(), 0, login.name()), Optional::empty, () -> groups));
+  }
+}
