@@ -35,7 +35,9 @@ export function WhoCan({ path, asOf }: { path: string; asOf?: string }) {
               rows={patterns}
               empty="No policy grants access."
               columns={{
-                "Any identity that matches": (row) => <code>{row.pattern}</code>,
+                "Any identity that matches": (row) => (
+                  <code>{row.condition ? `${row.pattern} where ${row.condition}` : row.pattern}</code>
+                ),
                 Policy: (row) => row.policy,
               }}
             />

@@ -45,7 +45,13 @@ public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nul
    * @param policy its name and version
    * @param pattern its SPIFFE ID pattern, or {@code group:ISSUER:NAME}
    * @param grant the position of the entry that wrote it
+   * @param condition what the pattern's named groups must capture for this path, such as {@code ns=web}; empty if nothing
    */
   @Json
-  public record Admitting(String tenant, String policy, String pattern, Position grant) {}
+  public record Admitting(String tenant, String policy, String pattern, Position grant, @OmitEmpty String condition) {
+
+    public Admitting(String tenant, String policy, String pattern, Position grant) {
+      this(tenant, policy, pattern, grant, "");
+    }
+  }
 }

@@ -50,7 +50,8 @@ public final class AuditWhoCan extends ClusterVerb {
           "seen");
       response.identities().forEach(identity -> rows.printRow("identity", identity.actor(), identity.policy(),
           identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
-      response.patterns().forEach(pattern -> rows.printRow("pattern", pattern.pattern(),
+      response.patterns().forEach(pattern -> rows.printRow("pattern",
+          pattern.pattern() + (pattern.condition().isEmpty() ? "" : " where " + pattern.condition()),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
       return rows.finish(console, "no identity has this permission", gaps);

@@ -307,7 +307,7 @@ public final class SecretUsageReport {
               policy -> boundSpiffeId.isEmpty() || policy.text().isForGroup() || policy.matchesCaller(boundSpiffeId))
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
-              position(policy)))
+              position(policy), policy.callerCondition(matchedPath(policy, path))))
           .forEach(patterns::add));
       // The patterns define who has access; the identities are only those seen so far. So only unreadable
       // policies make the result incomplete.
@@ -356,9 +356,11 @@ public final class SecretUsageReport {
   }
 
   private static boolean grantsOnPath(ActivePolicy policy, String path, Permission permission) {
-    String inner = TenantPath.find(path).map(TenantPath::path).orElse(path);
-    return policy.text().permits(permission)
-        && policy.matchesPath(policy.text().form() == PatternForm.FULL ? path : inner);
+    return policy.text().permits(permission) && policy.matchesPath(matchedPath(policy, path));
+  }
+
+  private static String matchedPath(ActivePolicy policy, String path) {
+    return policy.text().form() == PatternForm.FULL ? path : TenantPath.find(path).map(TenantPath::path).orElse(path);
   }
 
   /** When each identity was last seen. */

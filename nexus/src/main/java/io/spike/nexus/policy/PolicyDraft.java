@@ -5,6 +5,7 @@ import io.spike.api.Validation;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.issuer.ClaimedGroups;
 import io.spike.nexus.issuer.IssuerNames;
+import io.spike.store.policy.CallerSegments;
 import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
@@ -34,8 +35,11 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
         () -> Validation.pathPattern(pathPattern), this::permissionError,
         this::granteeError,
-        () -> PolicyPattern.validationError("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
-        () -> ReservedPaths.validationError(spiffeIdPattern, pathPattern))
+        () -> PolicyPattern.validationError("pathPattern", CallerSegments.widen(spiffeIdPattern, pathPattern),
+            Limits.MAX_PATH_PATTERN_BYTES),
+        () -> CallerSegments.isUsedBy(spiffeIdPattern, pathPattern)
+            ? CallerSegments.validationError(spiffeIdPattern, pathPattern)
+            : ReservedPaths.validationError(spiffeIdPattern, pathPattern))
         .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
   }
 
@@ -69,6 +73,6 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   public PolicyText toPolicyText(String tenant) {
     return new PolicyText(spiffeIdPattern, pathPattern,
         permissions.stream().distinct().map(word -> Permission.ofWireName(word).orElseThrow()).toList(),
-        PatternForm.of(tenant, pathPattern));
+        PatternForm.of(tenant, CallerSegments.widen(spiffeIdPattern, pathPattern)));
   }
 }

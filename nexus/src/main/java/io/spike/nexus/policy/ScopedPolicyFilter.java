@@ -49,7 +49,7 @@ final class ScopedPolicyFilter {
   }
 
   private static PatternReach patternReach(Scope scope, PolicyText text) {
-    return PatternReach.of(text.pathPattern(),
+    return PatternReach.of(text.widestPathPattern(),
         text.form() == PatternForm.FULL ? scope.pathPrefix() : scope.prefixInTenant(),
         text.form());
   }

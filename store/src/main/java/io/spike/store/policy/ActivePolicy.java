@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A policy with its patterns compiled, ready to decide requests. Reserved paths stand for operations, such as managing
@@ -19,6 +20,7 @@ public final class ActivePolicy {
   private final Set<Permission> permissions;
   private final PolicyPattern spiffeId;
   private final PolicyPattern path;
+  private final @Nullable CallerSegments callerSegments;
   private final Set<String> reservedPaths;
 
   /**
@@ -42,8 +44,12 @@ public final class ActivePolicy {
     this.spiffeId = text.isForGroup()
         ? PolicyPattern.literal(text.spiffeIdPattern())
         : PolicyPattern.of(text.spiffeIdPattern());
-    this.path = PolicyPattern.of(text.pathPattern());
-    this.reservedPaths = ReservedPaths.accessibleBy(path, text.spiffeIdPattern(), text.pathPattern());
+    this.path = PolicyPattern.of(text.widestPathPattern());
+    this.callerSegments = CallerSegments.of(text.spiffeIdPattern(), text.pathPattern());
+    // Otherwise a namespace named spike could manage policies.
+    this.reservedPaths = callerSegments != null
+        ? Set.of()
+        : ReservedPaths.accessibleBy(path, text.spiffeIdPattern(), text.pathPattern());
   }
 
   private ActivePolicy(ActivePolicy original, long created) {
@@ -56,6 +62,7 @@ public final class ActivePolicy {
     this.permissions = original.permissions;
     this.spiffeId = original.spiffeId;
     this.path = original.path;
+    this.callerSegments = original.callerSegments;
     this.reservedPaths = original.reservedPaths;
   }
 
@@ -105,8 +112,9 @@ public final class ActivePolicy {
    */
   boolean matches(String caller, String fullPath, String relativePath) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
-    return matchesCaller(caller) && path.matches(matched) && (!ReservedPaths.contains(fullPath)
-        || reservedPaths.contains(fullPath));
+    return matchesCaller(caller) && path.matches(matched) && hasSegmentsOf(caller, matched)
+        && (!ReservedPaths.contains(fullPath)
+            || reservedPaths.contains(fullPath));
   }
 
   /**
@@ -116,8 +124,18 @@ public final class ActivePolicy {
    * @param relativePath the prefix relative to the policy's tenant
    */
   boolean matchesPrefix(String caller, String fullPath, String relativePath) {
-    return matchesCaller(caller)
-        && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? fullPath : relativePath);
+    String prefix = text.form() == PatternForm.FULL ? fullPath : relativePath;
+    return matchesCaller(caller) && path.matchesAnyWithPrefix(prefix)
+        && (callerSegments == null || callerSegments.matchesPrefix(caller, prefix));
+  }
+
+  private boolean hasSegmentsOf(String caller, String matched) {
+    return callerSegments == null || callerSegments.matches(caller, matched);
+  }
+
+  /** What the ID pattern must capture for a path that {@link #matchesPath} accepts; empty if nothing. */
+  public String callerCondition(String matched) {
+    return callerSegments == null ? "" : callerSegments.condition(matched);
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */
@@ -130,7 +148,8 @@ public final class ActivePolicy {
     if (!matchesCaller(caller)) {
       mismatches.add(text.isForGroup() ? Explanation.Mismatch.GROUP : Explanation.Mismatch.CALLER);
     }
-    if (!path.matches(text.form() == PatternForm.FULL ? fullPath : relativePath)) {
+    String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
+    if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
       mismatches.add(Explanation.Mismatch.PATH);
     } else if (ReservedPaths.contains(fullPath) && !reservedPaths.contains(fullPath)) {
       mismatches.add(Explanation.Mismatch.PRECISION);
@@ -140,13 +159,14 @@ public final class ActivePolicy {
 
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
-    return text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
+    return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
         && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
   /**
-   * Whether its path pattern matches a secret path (full or tenant-relative, according to its form) or a reserved path.
+   * Whether its path pattern matches a secret path (full or tenant-relative, according to its form) or a reserved path,
+   * for any caller.
    */
   public boolean matchesPath(String matched) {
     return path.matches(matched);

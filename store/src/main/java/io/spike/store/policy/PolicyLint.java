@@ -60,7 +60,7 @@ public final class PolicyLint {
     List<Finding> findings = new ArrayList<>();
     for (ActivePolicy policy : policies) {
       String id = policy.text().spiffeIdPattern();
-      String path = policy.text().pathPattern();
+      String path = policy.text().widestPathPattern();
       if (!policy.text().isForGroup()) {
         checkAnchors("spiffeidPattern", id)
             .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
@@ -82,7 +82,10 @@ public final class PolicyLint {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern names a cipher path of SPIKE 0.8.0, "
             + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
       } else if (!isUsed.test(policy)) {
-        findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern does not match any existing secret"));
+        findings.add(new Finding(policy.name(), Rule.UNUSED,
+            "pathPattern does not match any existing secret" + (CallerSegments.hasReference(path)
+                ? "; {{name}} is literal text unless spiffeidPattern has (?P<name>...)"
+                : "")));
       }
     }
     return findings;

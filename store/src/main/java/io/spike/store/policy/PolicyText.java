@@ -23,6 +23,11 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return GroupGrantee.isGroup(spiffeIdPattern);
   }
 
+  /** A plain RE2 pattern for the paths that it could grant to any caller; see {@link CallerSegments}. */
+  public String widestPathPattern() {
+    return CallerSegments.widen(spiffeIdPattern, pathPattern);
+  }
+
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
     return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),

@@ -1,0 +1,58 @@
+package io.spike.store.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CallerSegmentsTest {
+
+  private static final String ID = "^spiffe://a/x(?P<n>.*)$";
+
+  private static ActivePolicy policy(String id, String path) {
+    return new ActivePolicy("p", 1, 1, 0, 0, new PolicyText(id, path, List.of(Permission.SUPER), PatternForm.FULL));
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      ^ns/{{n}}/.*$,       web,   ns/web/db,        true
+      ^ns/{{n}}/.*$,       web,   ns/web2/db,       false
+      ^ns/{{n}}/?.*$,      web,   ns/web2/db,       false
+      ^ns/{{n}}/.*$,       w.b,   ns/web/db,        false
+      ^ns/{{n}}/.*$,       a/b,   ns/a/b/db,        false
+      ^ns/{{n}}/.*$,       '',    ns//db,           false
+      ^[^/]+/{{n}}/{{n}}$, web,   any/web/web,      true
+      ^[^/]+/{{n}}/{{n}}$, web,   any/web/pay,      false
+      ^{{n}}/.*$,          spike, spike/system/acl, false
+      """)
+  void captureIsOneLiteralSegment(String pattern, String captured, String path, boolean matches) {
+    assertThat(policy(ID, pattern).matches("spiffe://a/x" + captured, path, path)).isEqualTo(matches);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ns/{{n}}/x", "^.*/{{n}}/x", "^a{{n}}/x", "^{{n}}.*", "^{{n}}", "^{{n}}/x|^y", "^a/?{{n}}/x",
+      "^({{n}}|a)/x", "^{{ n }}/x", "^{{other}}/x"})
+  void ambiguousReferenceIsRejected(String pattern) {
+    assertThat(CallerSegments.validationError(ID, pattern)).isNotNull();
+  }
+
+  @Test
+  void bracesStayLiteralWithoutNamedGroup() {
+    ActivePolicy literal = policy("^spiffe://a/(.*)$", "^{{n}}$");
+    assertThat(literal.matches("spiffe://a/b", "{{n}}", "{{n}}")).isTrue();
+    assertThat(literal.text().minFeatureLevel()).isEqualTo(1);
+    assertThat(policy(ID, "^{{n}}$").text().minFeatureLevel()).isEqualTo(5);
+  }
+
+  @Test
+  void otherFoldersAreNeitherWatchedNorShadowed() {
+    ActivePolicy own = policy(ID, "^ns/{{n}}/.*$");
+    assertThat(List.of("", "ns/", "ns/web/", "ns/pay/"))
+        .filteredOn(prefix -> own.matchesPrefix("spiffe://a/xweb", prefix, prefix))
+        .containsExactly("", "ns/", "ns/web/");
+    assertThat(own.covers(policy(ID, "^ns/[^/]+/.*$"))).isFalse();
+  }
+}
