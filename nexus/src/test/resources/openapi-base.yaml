@@ -75,7 +75,7 @@ components:
         requests: { type: integer, format: int64, description: Requests per second on each node }
 # Keywords that are added to generated fields whose Java type does not say what they contain.
 x-refinements:
-  PutPolicyRequest.permissions: { items: { type: string, enum: [read, write, list, execute, super, put] } }
+  PutPolicyRequest.permissions: { items: { type: string, enum: [read, write, list, execute, super, put, metadata] } }
   TenantRequest.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.limits: { $ref: '#/components/schemas/TenantLimits' }
   TenantDetails.use: { $ref: '#/components/schemas/TenantLimits' }

@@ -33,7 +33,15 @@ export function AccessPage({ route }: { route: Route }) {
           <Select
             label="Action"
             name="action"
-            options={{ "": "read", list: "list", put: "put", write: "write", execute: "execute", super: "super" }}
+            options={{
+              "": "read",
+              metadata: "metadata",
+              list: "list",
+              put: "put",
+              write: "write",
+              execute: "execute",
+              super: "super",
+            }}
           />
           <Input label="Path" name="path" required wide />
           <Input label="As of (UTC)" name="asOf" type="datetime-local" step={1} />

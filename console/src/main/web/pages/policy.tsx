@@ -9,7 +9,7 @@ import { useLoad } from "../lib/load";
 import type { Route } from "../lib/route";
 import { type Change, type Draft, Review } from "./policy-review";
 
-const PERMISSIONS: Draft["permissions"] = ["read", "list", "put", "write", "execute", "super"];
+const PERMISSIONS: Draft["permissions"] = ["read", "metadata", "list", "put", "write", "execute", "super"];
 
 export function PolicyPage({ route }: { route: Route }) {
   const { name } = route.params;

@@ -5,12 +5,12 @@ package io.spike.api;
  *
  * @param spiffeId the identity
  * @param path a SPIKE path, or a path that stands for an operation
- * @param action {@code read}, {@code write}, {@code list}, {@code execute}, {@code super} or {@code put}
+ * @param action {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put} or {@code metadata}
  */
 @Json
 public record ExplainRequest(@JsonField(name = "spiffeid") String spiffeId, String path,
     @JsonField(oneOf = {
-        "read", "write", "list", "execute", "super", "put"}) String action) {
+        "read", "write", "list", "execute", "super", "put", "metadata"}) String action) {
 
   /** Without the path. */
   @Override

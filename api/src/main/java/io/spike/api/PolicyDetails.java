@@ -9,7 +9,7 @@ import java.util.List;
  * @param name unique; SPIKE's requests call it the id
  * @param spiffeIdPattern an unanchored RE2 pattern for SPIFFE IDs, or {@code group:ISSUER:NAME}
  * @param pathPattern an unanchored RE2 pattern for paths
- * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put}
+ * @param permissions any of {@code read}, {@code write}, {@code list}, {@code execute}, {@code super}, {@code put}, {@code metadata}
  * @param createdAt when it became active
  * @param updatedAt when this version was written
  * @param version the version for check-and-set (extension), from 1; 0 if the server does not report it

@@ -58,7 +58,7 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
    * @param createdTime when it was written
    * @param endedTime when it was deleted or destroyed; null while live
    * @param writtenBy the SPIFFE ID that wrote it; empty if no longer known
-   * @param keys the key names in byte order; empty if the caller may not read the secret or the values were removed
+   * @param keys the key names in byte order; empty if the caller may not see them or the values were removed
    * @param expiryTime when it expires or expired; null if it has no expiry. An expired version is {@link State#DELETED}
    */
   @Json

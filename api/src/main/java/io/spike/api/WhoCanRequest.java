@@ -4,8 +4,8 @@ package io.spike.api;
  * {@code POST /v1/audit/who-can}, which returns a {@link WhoCanAnswer}. Supports point-in-time reads.
  *
  * @param path a secret's path, which need not exist
- * @param action {@code read}, {@code write}, {@code put} or {@code list}; empty for {@code read}
+ * @param action {@code read}, {@code write}, {@code put}, {@code list} or {@code metadata}; empty for {@code read}
  */
 @Json
 public record WhoCanRequest(String path,
-    @OmitEmpty @JsonField(oneOf = {"", "read", "write", "put", "list"}) String action) {}
+    @OmitEmpty @JsonField(oneOf = {"", "read", "write", "put", "list", "metadata"}) String action) {}

@@ -25,7 +25,8 @@ final class PolicyArguments {
   static final String PERMISSIONS = "--permissions";
 
   private static final List<String> ALL_FLAGS = List.of(NAME, SPIFFE_ID_PATTERN, PATH_PATTERN, PERMISSIONS);
-  private static final List<String> VALID_PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
+  private static final List<String> VALID_PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put",
+      "metadata");
 
   private PolicyArguments() {}
 
@@ -37,6 +38,7 @@ final class PolicyArguments {
         .with(Flag.value("RE", "RE2 pattern for paths, such as ^tenants/acme/.*$", PATH_PATTERN))
         .with(Flag
             .value("LIST", "comma-separated permissions: read, write, list, put (write without delete), "
+                + "metadata (read without values), "
                 + "execute (encrypt and decrypt with 'spike cipher'), super (all permissions)",
                 PERMISSIONS)
             .commaSeparated());

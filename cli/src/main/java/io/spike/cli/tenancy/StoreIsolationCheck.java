@@ -51,7 +51,8 @@ enum StoreIsolationCheck {
         List<String> paths = store.pathsToProbe(tenant);
         for (String idPath : List.of("/tenant/" + store.otherTenantName(tenant) + "/workload/tenancy-check",
             "/tenancy-check")) {
-          store.describeAllowedAccess(idPath, paths, "read").ifPresent(violations::add);
+          store.describeAllowedAccess(idPath, paths, "read")
+              .or(() -> store.describeAllowedAccess(idPath, paths, "metadata")).ifPresent(violations::add);
           store.describeAllowedAccess(idPath, paths, "write")
               .or(() -> store.describeAllowedAccess(idPath, paths, "put")).ifPresent(violations::add);
         }
@@ -102,7 +103,7 @@ enum StoreIsolationCheck {
     }
   };
 
-  /** Secrets sampled per tenant; each takes up to four calls. */
+  /** Secrets sampled per tenant; each takes up to eight calls. */
   private static final int MAX_SECRETS = 10;
   private static final String ACTIVE = "active";
 
@@ -167,7 +168,7 @@ enum StoreIsolationCheck {
         return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action)).allowed();
       } catch (SpikeException e) {
         // While a node does not know this permission, no policy can grant it.
-        if (action.equals("put") && e.kind() == SpikeException.Kind.INVALID)
+        if ((action.equals("put") || action.equals("metadata")) && e.kind() == SpikeException.Kind.INVALID)
           return false;
         throw e;
       }

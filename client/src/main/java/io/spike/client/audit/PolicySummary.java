@@ -9,7 +9,8 @@ final class PolicySummary {
   static final int PAYLOAD_NUMBER = 2;
   private static final int POLICY_ENCODING = 2;
   private static final int TENANT_RELATIVE = 2;
-  private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
+  private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put",
+      "metadata");
 
   private PolicySummary() {}
 

@@ -5,8 +5,8 @@ import static io.spike.nexus.access.Operation.ScopedRoles.NOBODY;
 import static io.spike.nexus.access.Operation.ScopedRoles.PILOT;
 import static io.spike.nexus.access.Operation.ScopedRoles.PILOT_AND_AUDITOR;
 import static io.spike.nexus.access.Operation.Trait.AS_OF;
-import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
 import static io.spike.nexus.access.Operation.Trait.NESTED_SCOPES;
+import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
 import static io.spike.nexus.access.Operation.Trait.UNRECORDED;
 import static io.spike.nexus.access.Operation.Trait.VALUES;
 import static io.spike.nexus.access.RequiredPermissions.policy;
@@ -29,7 +29,7 @@ public enum Operation {
   /** Read the values of a version. */
   SECRET_GET("secret get", policy(Permission.READ), PILOT, ONE_SECRET, AS_OF),
   /** Read the key names of a version, without their values. */
-  SECRET_SUBKEYS("secret subkeys", policy(Permission.READ), PILOT, ONE_SECRET),
+  SECRET_SUBKEYS("secret subkeys", policy(Permission.METADATA), PILOT, ONE_SECRET),
   /** Soft-delete versions. */
   SECRET_DELETE("secret delete", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Restore deleted versions. */
@@ -41,7 +41,7 @@ public enum Operation {
   /** List the paths that the caller may see; each is authorized separately. */
   SECRET_NAMES("secret names", RequiredPermissions.NOTHING, AS_OTHERS, AS_OF),
   /** Read version numbers and timestamps. */
-  SECRET_METADATA("secret metadata", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
+  SECRET_METADATA("secret metadata", policy(Permission.METADATA, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
   /** Update a secret's metadata: custom metadata, limits and version expiry. */
   SECRET_METADATA_UPDATE("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Update the metadata defaults for all secrets of a tenant. */

@@ -91,7 +91,7 @@ public final class AllowingPolicyFinder {
     // A listing records its prefix, and is allowed name by name.
     return (permission.isPresent() && !access.operation().equals(Operation.SECRET_LIST.auditName()))
         ? singlePolicy.findAllowingPolicy(grantee, authorizedPath(access), permission.get()).isPresent()
-        : Stream.of(Permission.LIST, Permission.READ).anyMatch(
+        : Stream.of(Permission.LIST, Permission.METADATA).anyMatch(
             each -> singlePolicy.allowsAnyPathUnder(grantee,
                 access.path().substring(0, access.path().lastIndexOf('/') + 1), each));
   }

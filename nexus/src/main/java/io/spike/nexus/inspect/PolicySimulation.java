@@ -194,7 +194,8 @@ public final class PolicySimulation {
       AuthorizationDecision proposedDecision = authorizer.evaluate(principal, path, permission, proposedPolicies);
       if (currentDecision instanceof AuthorizationDecision.Allowed == proposedDecision instanceof AuthorizationDecision.Allowed
           || (!access.operation().equals(Operation.SECRET_METADATA.auditName())
-              && !WorkloadBinding.allows(principal, bindings.attributesOf(path, permission)))) {
+              && !WorkloadBinding.allows(principal,
+                  bindings.attributesOf(path, permission == Permission.METADATA ? Permission.READ : permission)))) {
         return Optional.empty();
       }
       boolean gains = proposedDecision instanceof AuthorizationDecision.Allowed;

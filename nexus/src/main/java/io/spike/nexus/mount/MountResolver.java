@@ -92,7 +92,7 @@ public final class MountResolver {
     }
     String prefix = new TenantPath(tenant, folder).fullPath();
     if (caller.isAuthorizedByPolicies()) {
-      return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
+      return Stream.of(Permission.METADATA, Permission.PUT, Permission.LIST)
           .anyMatch(permission -> caller.grantees().stream()
               .anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, prefix, permission)));
     }

@@ -20,7 +20,7 @@ public record SecretDescription(SecretState secret, int maxVersions, @Nullable I
    *
    * @param writtenBy a SPIFFE ID; empty if the log no longer has it
    * @param restorable whether it is deleted or expired and its value is still stored
-   * @param value null if it is destroyed or expired, or the caller may not read the secret
+   * @param value only for its key names; null if it is destroyed or expired, or the caller may not see those
    */
   public record Version(SecretState.Version state, String writtenBy, boolean restorable, @Nullable SecretValue value) {}
 

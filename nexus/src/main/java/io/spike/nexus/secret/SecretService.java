@@ -10,9 +10,9 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
-import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.ReadView;
 import io.spike.nexus.secret.WriteExecutor.CommittedWrite;
 import io.spike.nexus.secret.WriteExecutor.Request;
 import io.spike.nexus.tenant.Tenants;
@@ -212,12 +212,12 @@ public final class SecretService {
         throw names.secretNotFound(call, path);
       }
       SecretState latestState = metadata.latest().secretWithoutVersions(tenant, path.path());
-      boolean mayRead = mayReadNow(call, latestState);
+      boolean maySeeKeyNames = ValueAccess.maySeeKeyNames(call, latestState, store.state());
       List<SecretDescription.Version> versions = new ArrayList<>();
       secret.versions(selection).reversed().stream().limit(detailedVersionCount).forEach(version -> {
         Optional<SecretValue> value = SecretValue.read(store, version.stored());
         long expiry = latestState.describe(version.stored()).expiry();
-        boolean includesValue = mayRead && (expiry == 0 || expiry > latestState.time());
+        boolean includesValue = maySeeKeyNames && (expiry == 0 || expiry > latestState.time());
         if (!includesValue) {
           value.ifPresent(SecretValue::close);
         }

@@ -23,6 +23,13 @@ final class ValueAccess {
         && call.permissions().allows(Operation.SECRET_GET, call.permissions().access().resource(), state);
   }
 
+  /** Whether the caller may see the secret's key names now. */
+  static boolean maySeeKeyNames(Call call, SecretState secret, LogState state) {
+    return WorkloadBinding.allows(call.principal(), secret.attributes())
+        && secret.attributes().isValid(secret.instant())
+        && call.permissions().allows(Operation.SECRET_SUBKEYS, call.permissions().access().resource(), state);
+  }
+
   static void requireBoundWorkload(Call call, SecretState secret) throws DeniedException {
     if (!WorkloadBinding.allows(call.principal(), secret.attributes())) {
       throw call.permissions().explainedDenial(WorkloadBinding.DENIAL_REASON);

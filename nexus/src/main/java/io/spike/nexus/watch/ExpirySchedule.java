@@ -225,7 +225,7 @@ final class ExpirySchedule {
         .anyMatch(
             owner -> call.principal().grantees().stream()
                 .anyMatch(grantee -> store.policies().activePolicies(owner).allowsAnyPathUnder(grantee, prefix,
-                    Permission.READ)));
+                    Permission.METADATA)));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */

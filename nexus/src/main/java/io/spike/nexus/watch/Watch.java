@@ -182,12 +182,13 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean mayReadAny() {
-    return grantees.stream().anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, path, Permission.READ));
+    return grantees.stream()
+        .anyMatch(grantee -> store.policies().allowsAnyPathUnder(grantee, path, Permission.METADATA));
   }
 
   private boolean grantedAccess(PolicySet endedPolicy) {
     return call.principal().isAuthorizedByPolicies()
-        && grantees.stream().anyMatch(grantee -> endedPolicy.allowsAnyPathUnder(grantee, path, Permission.READ));
+        && grantees.stream().anyMatch(grantee -> endedPolicy.allowsAnyPathUnder(grantee, path, Permission.METADATA));
   }
 
   /** Changes before an entry that cannot be evaluated now are still sent. */

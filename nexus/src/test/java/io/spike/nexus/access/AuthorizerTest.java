@@ -6,10 +6,10 @@ import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.store.log.LogState;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
@@ -42,7 +42,8 @@ class AuthorizerTest {
       case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
-      case SECRET_GET, SECRET_SUBKEYS, SECRET_METADATA, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
+      case SECRET_SUBKEYS, SECRET_METADATA -> Permission.METADATA;
+      case SECRET_GET, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
       case SECRET_LIST, POLICY_LIST -> Permission.LIST;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> Permission.EXECUTE;
       case SECRET_IMPORT, POLICY_LINT, CIPHER_KEY_IMPORT, BOOTSTRAP_VERIFY, OPERATOR_SEAL, OPERATOR_UNSEAL,
@@ -166,7 +167,8 @@ class AuthorizerTest {
     }
     Permission required = requiredPermission(operation);
     boolean permits = required != null && (policy.permission == required || policy.permission == Permission.SUPER
-        || (policy.permission == Permission.WRITE && required == Permission.PUT));
+        || (policy.permission == Permission.WRITE && required == Permission.PUT)
+        || (policy.permission == Permission.READ && required == Permission.METADATA));
     boolean reaches = policy.tenant.isEmpty() || targetsOneSecret(operation) && policy.tenant.equals(tenant);
     return permits && reaches && role != Role.LITE;
   }
@@ -202,7 +204,7 @@ class AuthorizerTest {
         }
       }
     }
-    assertThat(cells).isEqualTo(19 * (9 + 4) * Operation.values().length * 3);
+    assertThat(cells).isEqualTo(22 * (9 + 4) * Operation.values().length * 3);
     assertThat(allowed).isBetween(cells / 10, cells / 2);
     System.out
         .println("truth table of authorization: " + cells + " cells, " + allowed + " of them allowed, none wrong");

@@ -20,6 +20,8 @@ public final class FeatureLevel {
   public static final int EXPECTED_VERSIONS = 3;
   /** From this level on, a policy can grant {@code put}. */
   public static final int PUT_PERMISSION = 4;
+  /** From this level on, a policy can grant {@code metadata}. */
+  public static final int METADATA_PERMISSION = 5;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */

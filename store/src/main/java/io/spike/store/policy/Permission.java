@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a policy can grant: the five permissions of Go SPIKE, and {@link #PUT}. Codes are part of the storage format and
+ * What a policy can grant: the five permissions of Go SPIKE, {@link #PUT} and {@link #METADATA}.
+ * Codes are part of the storage format and
  * never reused.
  */
 public enum Permission {
@@ -22,7 +23,9 @@ public enum Permission {
    * Put or patch a secret: the part of {@link #WRITE} that cannot delete. Metadata is excluded, because it can expire
    * versions.
    */
-  PUT(6, "put");
+  PUT(6, "put"),
+  /** Get a secret's metadata and key names: {@link #READ} without the values. */
+  METADATA(7, "metadata");
 
   private final int code;
   private final String wireName;
@@ -44,7 +47,7 @@ public enum Permission {
 
   /** Whether a policy that grants this permission also grants {@code other}. */
   public boolean includes(Permission other) {
-    return this == other || this == SUPER || (this == WRITE && other == PUT);
+    return this == other || this == SUPER || (this == WRITE && other == PUT) || (this == READ && other == METADATA);
   }
 
   /** The permission of a stored code; throws {@link IllegalArgumentException} for an unknown one. */

@@ -31,7 +31,9 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
     return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
-        permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
+        permissions.contains(Permission.METADATA)
+            ? FeatureLevel.METADATA_PERMISSION
+            : permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
   }
 
   /** The content of the value payload: deterministic protobuf. */

@@ -31,7 +31,8 @@ class PolicySetTest {
           one("^spiffe://spike\\.ist/alice$", "^a$", named).findAllowingPolicy(ALICE, "a", requested).isPresent())
           .isEqualTo(
               named == requested || named == Permission.SUPER
-                  || (named == Permission.WRITE && requested == Permission.PUT));
+                  || (named == Permission.WRITE && requested == Permission.PUT)
+                  || (named == Permission.READ && requested == Permission.METADATA));
     }
     assertThat(PolicySet.of("", List.of()).findAllowingPolicy(ALICE, "a", requested)).isEmpty();
   }

@@ -10,8 +10,8 @@ import io.spike.api.WhoCanRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.AuditQueryValidator;
+import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.SecretUsageReport;
 import io.spike.nexus.inspect.UnusedItemReport;
 import io.spike.nexus.journal.RecordingMode;
@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
-      Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST));
+      Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST,
+          "metadata", Permission.METADATA));
 
   private static final SortedMap<String, RecordingMode> MODES = new TreeMap<>(
       Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::apiName, mode -> mode)));

@@ -80,7 +80,11 @@ final class CapabilityRoutes {
     String secret = namespace.isEmpty() ? parts[1] : "tenants/" + namespace + "/" + parts[1];
     LogState state = node.logState();
     boolean canRead = call.permissions().allows(
-        parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
+        switch (parts[0]) {
+          case "metadata" -> Operation.SECRET_METADATA;
+          case "subkeys" -> Operation.SECRET_SUBKEYS;
+          default -> Operation.SECRET_GET;
+        }, secret, state);
     boolean canPut = call.permissions().allows(Operation.SECRET_PUT, secret, state);
     boolean canDelete = call.permissions().allows(Operation.SECRET_DELETE, secret, state);
     List<String> capabilities = new ArrayList<>();
