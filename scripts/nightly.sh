@@ -60,6 +60,16 @@ tests() {
   mvn -B -pl "$1" -am verify -Pfaults,packaging,clients,nightly -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
 }
 
+# Only the nightly tests need Keycloak, which is a large download.
+with_keycloak() {
+  local version=26.7.3 directory=$root/target/tools
+  if [ ! -d "$directory/keycloak-$version" ]; then
+    mvn -B -q -N dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$version:tar.gz" -DoutputDirectory="$directory" &&
+      tar -xzf "$directory/keycloak-quarkus-dist-$version.tar.gz" -C "$directory"
+  fi
+  KEYCLOAK_HOME=$directory/keycloak-$version "$@"
+}
+
 # Uses the image of the previous step, if that ran.
 kubernetes() {
   if ! scripts/kube-node.sh check target/kube; then
@@ -76,7 +86,7 @@ spire() {
 }
 
 step build ./spike version
-step faults tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
+step faults with_keycloak tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
 step long-tests mvn -B -pl store,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"

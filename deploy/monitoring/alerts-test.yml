@@ -288,3 +288,16 @@ tests:
               summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
               description: "Run 'spike operator recover' and store the shards offline."
       - {eval_time: 25m, alertname: SpikeNoRecoveryShards}
+  - name: rejected logins alert when they continue, but not after one burst
+    interval: 1m
+    input_series:
+      - {series: 'spike_request_duration_seconds_count{instance="a", operation="login", outcome="denied"}', values: '0 20x39 20+1x40'}
+    alert_rule_test:
+      - {eval_time: 22m, alertname: SpikeLoginsRejected}
+      - eval_time: 75m
+        alertname: SpikeLoginsRejected
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Logins are being rejected"
+              description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."

@@ -171,3 +171,10 @@ groups:
         annotations:
           summary: "No backup from the last two days has been verified by a test restore"
           description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
+      - alert: SpikeLoginsRejected
+        expr: sum by (cluster, namespace) (increase(spike_request_duration_seconds_count{operation="login", outcome="denied"}[15m])) > 5
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: "Logins are being rejected"
+          description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."

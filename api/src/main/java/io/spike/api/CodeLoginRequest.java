@@ -10,10 +10,17 @@ package io.spike.api;
  * @param codeVerifier the PKCE code verifier
  * @param iss the {@code iss} parameter of the provider's redirect, if it has one
  * @param redirectPath the path at which the redirect arrived
+ * @param callbackPort the port on 127.0.0.1 at which it arrived, for a confidential client; 0 for the console
  */
 @Json
 public record CodeLoginRequest(@OmitEmpty String tenant, String issuer, @OmitEmpty String role, String code,
-    String codeVerifier, @OmitEmpty String iss, @OmitEmpty String redirectPath) {
+    String codeVerifier, @OmitEmpty String iss, @OmitEmpty String redirectPath,
+    @OmitEmpty @JsonField(min = 0, max = 65535) long callbackPort) {
+
+  public CodeLoginRequest(String tenant, String issuer, String role, String code, String codeVerifier, String iss,
+      String redirectPath) {
+    this(tenant, issuer, role, code, codeVerifier, iss, redirectPath, 0);
+  }
 
   public CodeLoginRequest(String tenant, String issuer, String role, String code, String codeVerifier) {
     this(tenant, issuer, role, code, codeVerifier, "", "");

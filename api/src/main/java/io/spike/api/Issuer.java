@@ -16,20 +16,51 @@ import java.util.Map;
  * @param caBundle PEM certificates to trust for the URLs; empty for the JDK's trust store
  * @param boundClaims claims that every JWT must match; see {@link IssuerRole}
  * @param subjectClaim the claim that audit records show as the subject; empty for {@code sub}
- * @param clientId the public OAuth client that {@code spike login} uses; empty to disable interactive login
+ * @param clientId the OAuth client that {@code spike login} uses; empty to disable interactive login
  * @param scopes the OAuth scopes that {@code spike login} requests in addition to {@code openid}
  * @param roles the roles that a login can request
  * @param version set by the server; increases with every change
+ * @param clientSecret the OAuth client's secret, which only a superuser can set. Responses have {@code (stored)} in its place; send
+ *     that text to keep it
+ * @param clientSecretPublic whether anyone may get the secret, so that {@code spike login} can send it to the provider itself
  */
 @Json(strict = "an issuer")
 public record Issuer(String name, @OmitEmpty String tenant, String issuer, List<String> audiences,
     @OmitEmpty String discoveryUrl, @OmitEmpty String jwksUrl, @OmitEmpty String keys, @OmitEmpty String caBundle,
     @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String subjectClaim, @OmitEmpty String clientId,
-    @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version) {
+    @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version,
+    @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic) {
+
+  /** Stands for the client secret that the server has. */
+  public static final String STORED_SECRET = "(stored)";
+
+  /** An issuer without a client secret. */
+  public Issuer(String name, String tenant, String issuer, List<String> audiences, String discoveryUrl, String jwksUrl,
+      String keys, String caBundle, Map<String, List<String>> boundClaims, String subjectClaim, String clientId,
+      List<String> scopes, List<IssuerRole> roles, long version) {
+    this(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim, clientId,
+        scopes, roles, version, "", false);
+  }
 
   /** Returns a copy with other roles and another version. */
   public Issuer with(List<IssuerRole> otherRoles, long otherVersion) {
     return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
-        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion);
+        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic);
+  }
+
+  public Issuer withClientSecret(String other) {
+    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim,
+        clientId, scopes, roles, version, other, clientSecretPublic);
+  }
+
+  /** Whether it contains a client secret itself, and not {@link #STORED_SECRET}. */
+  public boolean hasLiteralClientSecret() {
+    return !clientSecret.isEmpty() && !clientSecret.equals(STORED_SECRET);
+  }
+
+  /** Omits the client secret. */
+  @Override
+  public String toString() {
+    return "Issuer[" + name + ", version " + version + "]";
   }
 }

@@ -161,7 +161,9 @@ class JwtIssuerLoginIT {
     jwts.put("claim 'iss' does not match the issuer", issuer.sign(claims("a").issuer("https://other.example.org")));
     jwts.put("the JWT must be signed with an RSA or ECDSA algorithm", new PlainJWT(claims("a").build()).serialize());
     jwts.put("the JWT has expired", issuer.sign(claims("a").expirationTime(Date.from(Instant.EPOCH))));
-    jwts.put("the JWT is not signed by a key of the issuer", new TestIssuer().jwt("a"));
+    jwts.put("the JWT is not signed by a key of the issuer; its static keys do not include the JWT's 'kid', so if the"
+        + " provider has rotated its keys, run 'spike auth issuer update' with --discovery-url or new --keys",
+        new TestIssuer().jwt("a"));
     jwts.put("claim 'sub' is not a valid SPIFFE ID segment", issuer.jwt("../../../spike/pilot/role/superuser"));
 
     for (Map.Entry<String, String> jwt : jwts.entrySet()) {

@@ -30,7 +30,7 @@ public final class AuthEndpoints {
       .read(Routes.LOGIN, AuthorizeRequest.class, AuthorizeResponse.class, "login options")
       .withAction(Routes.ACTION_AUTHORIZE);
 
-  /** Exchange the authorization code of a console login for a token. Needs no other credential. */
+  /** Exchange the authorization code of a console login or a confidential client for a token. Needs no other credential. */
   public static final Endpoint<CodeLoginRequest, LoginAnswer> CODE_LOGIN = Endpoint
       .read(Routes.LOGIN, CodeLoginRequest.class, LoginAnswer.class, "login").withAction(Routes.ACTION_CODE);
 

@@ -28,6 +28,8 @@ final class IssuerFlags {
   private static final String CA_FILE = "--ca-file";
   private static final String SUBJECT_CLAIM = "--subject-claim";
   private static final String CLIENT_ID = "--client-id";
+  private static final String CLIENT_SECRET_FILE = "--client-secret-file";
+  private static final String CLIENT_SECRET_PUBLIC = "--client-secret-public";
   private static final String SCOPE = "--scope";
 
   private IssuerFlags() {}
@@ -52,7 +54,10 @@ final class IssuerFlags {
         .with(Flag.value("FILE", "use these signing keys: a JWK set or PEM public keys; - for standard input", KEYS))
         .with(Flag.value("FILE", "trust these CA certificates for the issuer's URLs", CA_FILE))
         .with(Flag.value("CLAIM", "the claim that audit records show as the subject (default: sub)", SUBJECT_CLAIM))
-        .with(Flag.value("ID", "the public OAuth client for 'spike login'; also accepted as an audience", CLIENT_ID))
+        .with(Flag.value("ID", "the OAuth client for 'spike login'; also accepted as an audience", CLIENT_ID))
+        .with(Flag.value("FILE", "the OAuth client's secret; - for standard input", CLIENT_SECRET_FILE))
+        .with(Flag.toggle("give that secret to anyone who starts 'spike login', as desktop and device clients need",
+            CLIENT_SECRET_PUBLIC))
         .with(Flag.value("SCOPE", "an OAuth scope for 'spike login' to request, besides openid", SCOPE).repeatable());
   }
 
@@ -81,6 +86,7 @@ final class IssuerFlags {
     String keys = readNonSecretFile(parsed, KEYS, console);
     String caCertificates = readNonSecretFile(parsed, CA_FILE, console);
     Map<String, List<String>> claims = boundClaims(parsed);
+    String clientSecret = readClientSecret(parsed, console);
     return old -> {
       String clientId = parsed.value(CLIENT_ID, old.clientId());
       List<String> audiences = new ArrayList<>(parsed.has(AUDIENCE) ? parsed.values(AUDIENCE) : old.audiences());
@@ -92,7 +98,9 @@ final class IssuerFlags {
           hasNewKeySource ? parsed.value(JWKS_URL, "") : old.jwksUrl(), hasNewKeySource ? keys : old.keys(),
           keepsCaCertificates ? old.caBundle() : caCertificates, claims.isEmpty() ? old.boundClaims() : claims,
           parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
-          parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version());
+          parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version(),
+          clientSecret.isEmpty() ? old.clientSecret() : clientSecret,
+          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC));
     };
   }
 
@@ -106,5 +114,21 @@ final class IssuerFlags {
     if (text.contains("PRIVATE KEY"))
       throw CommandException.usage("the file for " + flag + " contains a private key; give only the public part.");
     return text;
+  }
+
+  private static String readClientSecret(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.rejectDependentsWithout(CLIENT_SECRET_FILE, CLIENT_SECRET_PUBLIC);
+    if (!parsed.has(CLIENT_SECRET_FILE))
+      return "";
+    String secret;
+    try {
+      secret = TextFile.read(parsed.value(CLIENT_SECRET_FILE, ""), console).strip();
+    } catch (CommandException _) {
+      // That error names the file, and would reveal a secret that was passed by mistake.
+      throw CommandException.usage(CLIENT_SECRET_FILE + " must name a readable text file, or be - for standard input.");
+    }
+    if (secret.isEmpty())
+      throw CommandException.usage("the file for " + CLIENT_SECRET_FILE + " is empty.");
+    return secret;
   }
 }

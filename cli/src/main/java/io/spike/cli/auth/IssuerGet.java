@@ -64,7 +64,9 @@ final class IssuerGet extends ClusterVerb {
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
         {"Groups claim:", issuer.roles().stream().filter(role -> !role.groupsClaim().isEmpty())
             .map(role -> role.groupsClaim() + " (role " + role.name() + ")").collect(Collectors.joining(", "))},
-        {"Client ID:", issuer.clientId()}, {"Scopes:", String.join(", ", issuer.scopes())}}) {
+        {"Client ID:", issuer.clientId()},
+        {"Client secret:", issuer.clientSecretPublic() ? "(stored, public)" : issuer.clientSecret()},
+        {"Scopes:", String.join(", ", issuer.scopes())}}) {
       if (!row[1].isEmpty())
         settings.row(row);
     }

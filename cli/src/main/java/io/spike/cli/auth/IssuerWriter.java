@@ -74,7 +74,8 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
     IssuersAnswer response = send(desired, old.version());
     Issuer updated = response.issuers().getFirst();
     String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
-    console.out().println("Issuer '" + updated.name() + "' " + (updated.equals(old) ? "is unchanged" : outcome) + ".");
+    console.out().println("Issuer '" + updated.name() + "' "
+        + (updated.equals(old) && !(isDryRun() && desired.hasLiteralClientSecret()) ? "is unchanged" : outcome) + ".");
     List<String> revoked = old.roles().stream()
         .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name)
         .toList();

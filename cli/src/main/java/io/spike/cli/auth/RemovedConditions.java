@@ -21,6 +21,8 @@ final class RemovedConditions {
         && desired.audiences().contains(old.clientId()))
       removed.add(
           "issuer: client ID " + old.clientId() + " (it remains an audience, and then accepts other clients' JWTs)");
+    if (!old.clientSecret().isEmpty() && desired.clientSecret().isEmpty())
+      removed.add("issuer: client secret");
     for (IssuerRole oldRole : old.roles()) {
       removed.addAll(desired.roles().stream().filter(role -> role.name().equals(oldRole.name())).findFirst()
           .map(role -> removedFromRole(oldRole, role)).orElse(List.of("role '" + oldRole.name() + "'")));

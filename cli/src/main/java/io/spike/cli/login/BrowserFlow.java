@@ -19,13 +19,35 @@ final class BrowserFlow {
 
   private BrowserFlow() {}
 
+  /** An authorization code that has passed the mix-up check, and what redeems it. */
+  record Authorization(String code, String verifier, String iss, URI redirectUri) {
+
+    /** Omits the code and the verifier. */
+    @Override
+    public String toString() {
+      return "Authorization[" + redirectUri + "]";
+    }
+  }
+
   static String idToken(OidcProvider provider, int port, boolean openBrowser, Console console)
       throws CommandException, InterruptedException {
-    URI authorizationEndpoint = provider.endpoint("authorization_endpoint");
     URI tokenEndpoint = provider.endpoint("token_endpoint");
+    Authorization granted = authorize(provider, port, openBrowser, console);
+    String idToken = provider.post(tokenEndpoint, Map.of("grant_type", "authorization_code", "code", granted.code,
+        "redirect_uri", granted.redirectUri.toString(), "code_verifier", granted.verifier)).requireSuccess()
+        .require("id_token");
+    if (!Pkce.challenge(granted.verifier).equals(nonceOf(idToken)))
+      throw OidcProvider.providerError("its ID token does not have the nonce of this login");
+    return idToken;
+  }
+
+  static Authorization authorize(OidcProvider provider, int port, boolean openBrowser, Console console)
+      throws CommandException, InterruptedException {
+    URI authorizationEndpoint = provider.endpoint("authorization_endpoint");
     String state = randomToken();
-    String nonce = randomToken();
     String verifier = randomToken();
+    // So that Nexus can check the nonce too, if it redeems the code.
+    String nonce = Pkce.challenge(verifier);
     boolean needsIssuerSpecificUri = provider.isUntrusted() && !provider.supportsIssParameter();
     String path = needsIssuerSpecificUri
         ? "/" + MixUpDefense.redirectSegment(provider.issuer())
@@ -37,7 +59,9 @@ final class BrowserFlow {
               "code_challenge",
               Pkce.challenge(verifier), "code_challenge_method", "S256"));
       console.err().println("To log in, open this URL in a browser on this machine"
-          + (provider.isUntrusted() ? ":" : ", or run 'spike login " + Login.DEVICE + "':"));
+          + (provider.isUntrusted() || provider.isConfidential()
+              ? ":"
+              : ", or run 'spike login " + Login.DEVICE + "':"));
       console.err().println("  " + url);
       if (needsIssuerSpecificUri)
         console.err().println("The provider must allow the redirect URI " + callback.uri() + ".");
@@ -51,12 +75,7 @@ final class BrowserFlow {
             ? "the redirect does not name its issuer and may be from another one"
             : "the redirect came from another issuer, '" + iss + "'")
             + ", so its code was not used; tell the cluster's administrator");
-      String idToken = provider.post(tokenEndpoint, Map.of("grant_type", "authorization_code", "code",
-          redirect.requireSuccess().require("code"), "redirect_uri", callback.uri(), "code_verifier", verifier))
-          .requireSuccess().require("id_token");
-      if (!nonce.equals(nonceOf(idToken)))
-        throw OidcProvider.providerError("its ID token does not have the nonce of this login");
-      return idToken;
+      return new Authorization(redirect.requireSuccess().require("code"), verifier, iss, URI.create(callback.uri()));
     }
   }
 
@@ -72,7 +91,7 @@ final class BrowserFlow {
     }
   }
 
-  private static String randomToken() {
+  static String randomToken() {
     byte[] bytes = new byte[32];
     new SecureRandom().nextBytes(bytes);
     return BASE64.encodeToString(bytes);

@@ -1,11 +1,13 @@
 package io.spike.cli.login;
 
+import io.spike.api.Pkce;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Gets an ID token for {@code spike login --device} through the OAuth device authorization grant (RFC 8628). */
 final class DeviceFlow {
@@ -30,18 +32,27 @@ final class DeviceFlow {
       throw CommandException.usage("the device flow is disabled for a tenant's own provider, which could relay another "
           + "provider's code; omit " + Login.DEVICE
           + ". In an SSH session, forward the callback port and use --no-browser.");
+    if (provider.isConfidential())
+      throw CommandException
+          .usage("the device flow needs a public client, and this issuer's client secret is confidential; omit "
+              + Login.DEVICE + ". In an SSH session, forward the callback port and use --no-browser.");
     if (!provider.hasEndpoint(ENDPOINT))
       throw CommandException
           .usage("the identity provider does not support the device flow; omit " + Login.DEVICE + ".");
     URI tokenEndpoint = provider.endpoint("token_endpoint");
-    OAuthResponse grant = provider.post(provider.endpoint(ENDPOINT), Map.of("scope", provider.scope()))
+    // Keycloak applies a client's PKCE requirement to this grant too. Other providers ignore the parameters.
+    String verifier = BrowserFlow.randomToken();
+    OAuthResponse grant = provider
+        .post(provider.endpoint(ENDPOINT),
+            Map.of("scope", provider.scope(), "code_challenge", Pkce.challenge(verifier), "code_challenge_method",
+                "S256"))
         .requireSuccess();
     Map<String, String> pollParameters = Map.of("grant_type", "urn:ietf:params:oauth:grant-type:device_code",
         "device_code",
-        grant.require("device_code"));
-    String uriField = grant.get("verification_uri_complete").isEmpty()
-        ? "verification_uri"
-        : "verification_uri_complete";
+        grant.require("device_code"), "code_verifier", verifier);
+    // The last name is Google's.
+    String uriField = Stream.of("verification_uri_complete", "verification_uri", "verification_url")
+        .filter(field -> !grant.get(field).isEmpty()).findFirst().orElse("verification_uri");
     console.err().println(
         "To log in, open this URL on any device, and enter or confirm the code " + grant.require("user_code") + ":");
     console.err().println("  " + OidcProvider.secureUrl(uriField, grant.require(uriField)));

@@ -7,6 +7,7 @@ import static io.spike.cli.context.Setting.ROLE;
 import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
 
+import io.spike.api.CodeLoginRequest;
 import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRequest;
 import io.spike.api.LoginAnswer;
@@ -138,13 +139,9 @@ public final class Login implements Verb {
     try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of())
         .open("")
         .with(options)) {
-      String jwt = parsed.has(JWT_FILE)
-          ? readJwt(parsed.value(JWT_FILE, ""), console)
-          : idToken(
-              client.call(AuthEndpoints.LOGIN_OPTIONS,
-                  new IssuerRequest(context.get(TENANT), context.get(ISSUER), true)),
-              parsed, console);
-      return client.login(new LoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE), jwt));
+      return parsed.has(JWT_FILE)
+          ? exchange(client, context, readJwt(parsed.value(JWT_FILE, ""), console))
+          : signIn(client, context, parsed, console);
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
@@ -164,12 +161,25 @@ public final class Login implements Verb {
     return jwt;
   }
 
-  private static String idToken(LoginOptionsAnswer settings, ParsedArguments parsed, Console console)
+  private static LoginAnswer exchange(SpikeClient client, Context context, String jwt) {
+    return client.login(new LoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE), jwt));
+  }
+
+  private static LoginAnswer signIn(SpikeClient client, Context context, ParsedArguments parsed, Console console)
       throws CommandException {
+    LoginOptionsAnswer settings = client.call(AuthEndpoints.LOGIN_OPTIONS,
+        new IssuerRequest(context.get(TENANT), context.get(ISSUER), true));
     try (OidcProvider provider = OidcProvider.discover(settings, console)) {
-      return parsed.has(DEVICE)
-          ? DeviceFlow.idToken(provider, console, Thread::sleep)
-          : BrowserFlow.idToken(provider, parsed.number(CALLBACK_PORT), !parsed.has(NO_BROWSER), console);
+      if (parsed.has(DEVICE))
+        return exchange(client, context, DeviceFlow.idToken(provider, console, Thread::sleep));
+      int port = parsed.number(CALLBACK_PORT);
+      if (!provider.isConfidential())
+        return exchange(client, context, BrowserFlow.idToken(provider, port, !parsed.has(NO_BROWSER), console));
+      BrowserFlow.Authorization granted = BrowserFlow.authorize(provider, port, !parsed.has(NO_BROWSER), console);
+      return client.call(AuthEndpoints.CODE_LOGIN,
+          new CodeLoginRequest(context.get(TENANT), context.get(ISSUER), context.get(ROLE),
+              granted.code(), granted.verifier(), granted.iss(), granted.redirectUri().getPath(),
+              granted.redirectUri().getPort()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.UNAVAILABLE, "The login was interrupted.");

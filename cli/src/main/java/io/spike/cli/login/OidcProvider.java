@@ -78,6 +78,11 @@ final class OidcProvider implements AutoCloseable {
     return settings.untrusted();
   }
 
+  /** Whether only Nexus has the client secret. */
+  boolean isConfidential() {
+    return settings.confidential();
+  }
+
   boolean supportsIssParameter() {
     return metadata.get(MixUpDefense.ISS_SUPPORTED).equals("true");
   }
@@ -105,8 +110,11 @@ final class OidcProvider implements AutoCloseable {
 
   /** Returns the response, also if it is an error. */
   OAuthResponse post(URI endpoint, Map<String, String> parameters) throws CommandException, InterruptedException {
+    Map<String, String> form = new TreeMap<>(parameters);
+    if (!settings.clientSecret().isEmpty())
+      form.put("client_secret", settings.clientSecret());
     return send(client, HttpRequest.newBuilder(endpoint).header("Content-Type", "application/x-www-form-urlencoded")
-        .POST(BodyPublishers.ofString(encodeForm(parameters))));
+        .POST(BodyPublishers.ofString(encodeForm(form))));
   }
 
   private static OAuthResponse send(HttpClient client, HttpRequest.Builder builder)

@@ -63,7 +63,7 @@ class OidcFlowsTest {
     server.createContext("/", exchange -> respond(exchange, switch (exchange.getRequestURI().getPath()) {
       case "/token" -> responses.remove();
       case "/device" ->
-        "200 {'device_code':'d','user_code':'AB-CD','verification_uri':'@/enter','interval':2,'expires_in':40}";
+        "200 {'device_code':'d','user_code':'AB-CD','verification_url':'@/enter','interval':2,'expires_in':40}";
       default -> "200 {'issuer':'@','authorization_endpoint':'@/auth?p=1','token_endpoint':'@/token',"
           + "'device_authorization_endpoint':'@/device','authorization_response_iss_parameter_supported':" + sendsIss
           + "}";

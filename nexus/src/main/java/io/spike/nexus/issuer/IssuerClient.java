@@ -84,11 +84,11 @@ final class IssuerClient implements AutoCloseable {
     return response.body();
   }
 
-  /** Returns the response, whatever its status. */
-  HttpResponse<String> post(URI url, String form) throws IOException {
-    return send(HttpRequest.newBuilder(url).header("Accept", "application/json")
-        .header("Content-Type", "application/x-www-form-urlencoded").POST(HttpRequest.BodyPublishers.ofString(form))
-        .build());
+  /** Returns the response, whatever its status. {@code authorization} is that header's value, or empty. */
+  HttpResponse<String> post(URI url, String form, String authorization) throws IOException {
+    HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Accept", "application/json")
+        .header("Content-Type", "application/x-www-form-urlencoded").POST(HttpRequest.BodyPublishers.ofString(form));
+    return send((authorization.isEmpty() ? request : request.header("Authorization", authorization)).build());
   }
 
   private HttpResponse<String> send(HttpRequest request) throws IOException {

@@ -119,6 +119,11 @@ public final class IssuerRegistry {
         public List<JWK> refetchKeys() throws Failure {
           return remoteKeys(location.get()).refetchKeys();
         }
+
+        @Override
+        public boolean isStatic() {
+          return false;
+        }
       };
     }
     List<JWK> keys = PublicKeys.parseStatic(issuer.keys());

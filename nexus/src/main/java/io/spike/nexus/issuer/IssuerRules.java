@@ -67,6 +67,14 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
   }
 
   private static void validateClient(Issuer issuer) throws Failure {
+    if (issuer.clientSecret().isEmpty()) {
+      require(!issuer.clientSecretPublic(), "clientSecretPublic has no effect without clientSecret");
+    } else {
+      require(!issuer.clientId().isEmpty() && !issuer.discoveryUrl().isEmpty(),
+          "clientSecret needs clientId and discoveryUrl");
+      require(issuer.clientSecret().matches("[ -~]{1,1024}"),
+          "clientSecret must be one line of at most 1024 ASCII characters");
+    }
     if (issuer.clientId().isEmpty()) {
       require(issuer.scopes().isEmpty(), "scopes have no effect without clientId");
       return;
@@ -124,6 +132,10 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    if (!issuer.clientSecret().isEmpty()
+        || issuer.roles().stream().anyMatch(role -> PublicIdentityProvider.isForGitLabPeople(issuer, role))) {
+      return FeatureLevel.PROVIDER_OPTIONS;
+    }
     return issuer.roles().stream().mapToInt(role -> new IssuerRoleBinding(role, trustRoots).minFeatureLevel()).max()
         .orElse(FeatureLevel.FIRST);
   }

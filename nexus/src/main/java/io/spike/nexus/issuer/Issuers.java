@@ -75,9 +75,9 @@ public final class Issuers {
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = withRoleIds(draft, old);
+      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
-        return new Result<>(old, store.state().position());
+        return new Result<>(ClientSecrets.redact(old), store.state().position());
       }
       long version = old == null ? 0 : old.version();
       if (cas.orElse(version) != version) {
@@ -88,7 +88,7 @@ public final class Issuers {
       requireFetchableKeys(old, requested);
       try {
         LogPosition written = write(call, tenant, head, requested);
-        return new Result<>(requested.with(requested.roles(), written.sequence()), written);
+        return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
       } catch (RefusedException e) {
         // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
         Await.on(store.log().await(e.sequence()), call.deadline());
@@ -109,7 +109,7 @@ public final class Issuers {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
-      Issuer requested = withRoleIds(draft, old);
+      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
       requested = requested.with(requested.roles(), version);
       if (!requested.equals(old)) {
         if (cas.orElse(version) != version) {
@@ -118,7 +118,7 @@ public final class Issuers {
         requireAllowed(call, tenant, old, requested);
         requireOpenToCaller(call, store.state(), tenant);
       }
-      return requested;
+      return ClientSecrets.redact(requested);
     });
   }
 
@@ -195,12 +195,13 @@ public final class Issuers {
       if (!head.exists()) {
         throw issuerNotFound();
       }
-      return registry.loadFromEntry(head.lastSequence()).definition();
+      return ClientSecrets.redact(registry.loadFromEntry(head.lastSequence()).definition());
     });
   }
 
   public Result<List<Issuer>> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> registry.list(requireTenantWithKeys(tenantOf(call, tenant))));
+    return reader.read(call,
+        _ -> registry.list(requireTenantWithKeys(tenantOf(call, tenant))).stream().map(ClientSecrets::redact).toList());
   }
 
   /**
@@ -255,7 +256,7 @@ public final class Issuers {
   private static Issuer inTenant(Issuer issuer, String tenant) {
     return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
         issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
-        issuer.clientId(), issuer.scopes(), issuer.roles(), 0);
+        issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic());
   }
 
   private static Failure issuerNotFound() {

@@ -37,7 +37,11 @@ final class JwtVerifier {
       }
       if (!isSignedByAny(jwt, keys.currentKeys())
           && (hasNamedKey(jwt, keys.currentKeys()) || !isSignedByAny(jwt, keys.refetchKeys()))) {
-        throw new InvalidJwtException("the JWT is not signed by a key of the issuer");
+        throw new InvalidJwtException(
+            "the JWT is not signed by a key of the issuer" + (keys.isStatic() && !hasNamedKey(jwt, keys.currentKeys())
+                ? "; its static keys do not include the JWT's 'kid', so if the provider has rotated its keys, run"
+                    + " 'spike auth issuer update' with --discovery-url or new --keys"
+                : ""));
       }
       return jwt.getJWTClaimsSet();
     } catch (ParseException | RuntimeException _) {

@@ -14,4 +14,9 @@ interface KeySource {
   default List<JWK> refetchKeys() throws Failure {
     return List.of();
   }
+
+  /** Whether the keys change only when an administrator replaces them. */
+  default boolean isStatic() {
+    return true;
+  }
 }

@@ -8,6 +8,7 @@ import io.spike.api.CodeLoginRequest;
 import io.spike.api.Issuer;
 import io.spike.api.MixUpDefense;
 import io.spike.api.Pkce;
+import io.spike.api.Printable;
 import io.spike.api.Reason;
 import io.spike.nexus.call.Failure;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.text.ParseException;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -27,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Signs users in to the web console, through the OAuth authorization code grant with PKCE. The node calls the provider,
  * so that the page needs no other origin. The browser keeps the state and the verifier, so any node can finish a login.
+ * It also redeems the CLI's codes if the client secret is confidential.
  * Thread-safe.
  */
 public final class OidcCodeFlow {
@@ -34,13 +38,15 @@ public final class OidcCodeFlow {
   private static final Logger LOG = LoggerFactory.getLogger(OidcCodeFlow.class);
   /** Anyone who reaches the token listener can cause a request to the provider. */
   private static final int MAX_CONCURRENT = 16;
+  private static final int MAX_PORT = 65_535;
+  private static final int MAX_LOGGED_CHARACTERS = 300;
 
   private final @Nullable String redirectUri;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
   @FunctionalInterface
   private interface ProviderCall {
-    String run(IssuerClient provider, String console) throws IOException, Failure;
+    String run(IssuerClient provider) throws IOException, Failure;
   }
 
   /** @param redirectUri the console's URL; null if it is disabled */
@@ -51,7 +57,8 @@ public final class OidcCodeFlow {
   /** The provider's sign-in page. The challenge is also the nonce, which binds the ID token to the verifier. */
   public String authorizationUrl(Issuer issuer, boolean needsMixUpDefense, String state, String challenge)
       throws Failure {
-    return withProvider(issuer, (provider, console) -> {
+    String console = requireConsole();
+    return withProvider(issuer, provider -> {
       String redirect = redirectUri(console, issuer,
           needsMixUpDefense && !Boolean.TRUE.equals(provider.metadata().get(MixUpDefense.ISS_SUPPORTED)));
       URI page = provider.discover("authorization_endpoint");
@@ -71,18 +78,19 @@ public final class OidcCodeFlow {
           + " console and sign in again, and if this recurs, tell the cluster's administrator");
     }
     String verifier = login.codeVerifier();
-    return withProvider(issuer, (provider, console) -> {
-      String redirect = redirectUri(console, issuer,
-          MixUpDefense.arrivedAtOwnUri(issuer.issuer(), login.redirectPath()));
+    String redirect = redirectUri(issuer, login);
+    return withProvider(issuer, provider -> {
       URI endpoint = provider.discover("token_endpoint");
-      HttpResponse<String> response = provider.post(endpoint, formEncode(Map.of("grant_type", "authorization_code",
-          "client_id", issuer.clientId(), "code", login.code(), "redirect_uri", redirect, "code_verifier", verifier)));
+      HttpResponse<String> response = postAsClient(provider, endpoint, issuer,
+          Map.of("grant_type", "authorization_code", "code", login.code(), "redirect_uri", redirect, "code_verifier",
+              verifier));
       try {
         Map<String, Object> fields = JSONObjectUtils.parse(response.body());
         if (fields.get("error") instanceof String error && response.statusCode() < 500) {
+          logRejection(issuer, login, fields);
           throw Failure.badRequest("the identity provider rejected the authorization code"
               + (error.matches("[a-z_]{1,40}") ? " with " + error : "")
-              + "; sign in again, and check that the client is public");
+              + "; sign in again, and check that the client is public or the issuer has its current secret");
         }
         if (!(fields.get("id_token") instanceof String idToken)) {
           throw new IOException(endpoint + " responded with status " + response.statusCode() + " and no ID token");
@@ -101,10 +109,57 @@ public final class OidcCodeFlow {
     return usesIssuerSpecificPath ? console + MixUpDefense.redirectSegment(issuer.issuer()) : console;
   }
 
-  private String withProvider(Issuer issuer, ProviderCall step) throws Failure {
+  private String redirectUri(Issuer issuer, CodeLoginRequest login) throws Failure {
+    boolean isOwnUri = MixUpDefense.arrivedAtOwnUri(issuer.issuer(), login.redirectPath());
+    if (login.callbackPort() == 0) {
+      return redirectUri(requireConsole(), issuer, isOwnUri);
+    }
+    if (!ClientSecrets.isConfidential(issuer) || login.callbackPort() < 0 || login.callbackPort() > MAX_PORT) {
+      throw Failure.badRequest(
+          "callbackPort must be 1 to " + MAX_PORT + ", and is only for an issuer with a confidential client secret");
+    }
+    return "http://127.0.0.1:" + login.callbackPort() + "/"
+        + (isOwnUri ? MixUpDefense.redirectSegment(issuer.issuer()) : "callback");
+  }
+
+  /** Uses HTTP Basic, the default of RFC 6749, unless the provider lists only other methods. */
+  private static HttpResponse<String> postAsClient(IssuerClient provider, URI endpoint, Issuer issuer,
+      Map<String, String> parameters) throws IOException {
+    Map<String, String> form = new TreeMap<>(parameters);
+    if (!issuer.clientSecret().isEmpty()) {
+      if (!(provider.metadata().get("token_endpoint_auth_methods_supported") instanceof List<?> methods)
+          || methods.contains("client_secret_basic")) {
+        String client = URLEncoder.encode(issuer.clientId(), UTF_8) + ":"
+            + URLEncoder.encode(issuer.clientSecret(), UTF_8);
+        return provider.post(endpoint, formEncode(form),
+            "Basic " + Base64.getEncoder().encodeToString(client.getBytes(UTF_8)));
+      }
+      form.put("client_secret", issuer.clientSecret());
+    }
+    form.put("client_id", issuer.clientId());
+    return provider.post(endpoint, formEncode(form), "");
+  }
+
+  /** The description names a wrong registration, but some providers repeat the request's credentials in it. */
+  private static void logRejection(Issuer issuer, CodeLoginRequest login, Map<String, Object> response) {
+    if (response.get("error_description") instanceof String description) {
+      String text = description;
+      for (String secret : List.of(issuer.clientSecret(), login.code(), login.codeVerifier())) {
+        text = secret.isEmpty() ? text : text.replace(secret, "***").replace(URLEncoder.encode(secret, UTF_8), "***");
+      }
+      LOG.warn("an identity provider rejected an authorization code: {}",
+          Printable.line(text.substring(0, Math.min(text.length(), MAX_LOGGED_CHARACTERS))));
+    }
+  }
+
+  private String requireConsole() throws Failure {
     if (redirectUri == null) {
       throw Failure.badRequest("the console is disabled on this node; set SPIKE_NEXUS_CONSOLE_URL");
     }
+    return redirectUri;
+  }
+
+  private String withProvider(Issuer issuer, ProviderCall step) throws Failure {
     // Only a superuser can set a discovery URL, so a tenant cannot make nodes call a host of its choice.
     KeyLocation location = KeyLocation.of(issuer).filter(found -> found.jwksUrl().isEmpty()).orElse(null);
     if (location == null || issuer.clientId().isEmpty()) {
@@ -115,9 +170,9 @@ public final class OidcCodeFlow {
       throw Failure.notReady(Reason.OVERLOADED, "too many logins are in progress; retry");
     }
     try (IssuerClient provider = new IssuerClient(location)) {
-      return step.run(provider, redirectUri);
+      return step.run(provider);
     } catch (IOException e) {
-      LOG.warn("a console login failed: {}", e.getMessage());
+      LOG.warn("an interactive login failed: {}", e.getMessage());
       throw Failure.notReady(Reason.TIMEOUT, "cannot reach the identity provider; this node's log has the cause");
     } finally {
       permits.release();

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<String> ownerClaims) {
 
+  private static final String GITLAB_GROUPS = "groups_direct";
   private static final Pattern FIRST_SEGMENT = Pattern.compile("[^*/]+/");
   private static final Pattern FIRST_FIELD = Pattern.compile("(organization|account):[^*:]+:");
   private static final Pattern NO_PREFIX = Pattern.compile("(?!)");
@@ -29,7 +30,7 @@ record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<St
           List.of("repository_owner", "repository_owner_id", "repository", "repository_id", "enterprise",
               "enterprise_id", "sub")),
       new PublicIdentityProvider(List.of("https://gitlab.com"), FIRST_SEGMENT,
-          List.of("namespace_path", "namespace_id", "project_path", "project_id", "sub")),
+          List.of("namespace_path", "namespace_id", "project_path", "project_id", "sub", GITLAB_GROUPS)),
       new PublicIdentityProvider(List.of("https://app.terraform.io", "https://app.eu.terraform.io"), FIRST_FIELD,
           List.of("terraform_organization_name", "terraform_organization_id", "terraform_project_id",
               "terraform_workspace_id", "terraform_full_workspace", "sub")),
@@ -47,9 +48,25 @@ record PublicIdentityProvider(List<String> issuers, Pattern ownerPrefix, List<St
 
   /** The issuer's service, if the bound claims of the issuer and the role do not exclude its other customers. */
   static Optional<PublicIdentityProvider> findIfAdmitsOutsiders(Issuer issuer, IssuerRole role) {
+    return findIfAdmitsOutsiders(issuer, role, "");
+  }
+
+  /**
+   * Whether a role relies on a person's GitLab groups. It must reject CI jobs: a job in anyone's project gets a JWT with the
+   * groups of the person who started it, for an audience of its choice.
+   */
+  static boolean isForGitLabPeople(Issuer issuer, IssuerRole role) {
+    return JwtClaims.claimName(role.groupsClaim()).equals(GITLAB_GROUPS)
+        || (findIfAdmitsOutsiders(issuer, role).isEmpty()
+            && findIfAdmitsOutsiders(issuer, role, GITLAB_GROUPS).isPresent());
+  }
+
+  private static Optional<PublicIdentityProvider> findIfAdmitsOutsiders(Issuer issuer, IssuerRole role,
+      String ignoredClaim) {
     return ALL.stream().filter(service -> service.issuers.contains(issuer.issuer()))
         .filter(
             service -> Stream.concat(issuer.boundClaims().entrySet().stream(), role.boundClaims().entrySet().stream())
+                .filter(claim -> !JwtClaims.claimName(claim.getKey()).equals(ignoredClaim))
                 .noneMatch(claim -> service.bindsOwner(JwtClaims.claimName(claim.getKey()), claim.getValue())))
         .findFirst();
   }

@@ -60,6 +60,11 @@ final class RemoteKeys implements KeySource {
     return latest.keys;
   }
 
+  @Override
+  public boolean isStatic() {
+    return false;
+  }
+
   /** Fetches the keys if they are due. Logins leave this to a periodic task, so that they never wait during an outage. */
   void refresh() {
     if (!isWithin(state.fetchedAt, REFRESH_INTERVAL)) {

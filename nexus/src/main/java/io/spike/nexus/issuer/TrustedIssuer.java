@@ -56,6 +56,10 @@ public final class TrustedIssuer {
         throw new InvalidJwtException("the role is disabled until an administrator changes it: "
             + PublicIdentityProvider.findIfAdmitsOutsiders(definition, binding.role()).orElseThrow().advice());
       }
+      if (claims.select("job_id") != null && PublicIdentityProvider.isForGitLabPeople(definition, binding.role())) {
+        throw new InvalidJwtException(
+            "the role is for people, and this is a CI job's JWT; use an issuer that binds the job's namespace");
+      }
       String groupsClaim = binding.role().groupsClaim();
       return new Identity(binding.identityFor(claims), binding.role(), subject,
           groupsClaim.isEmpty() ? null : ClaimedGroups.read(claims, groupsClaim, now));

@@ -38,7 +38,8 @@ class OidcCodeFlowTest {
     url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/.well-known/", exchange -> respond(exchange, 200, """
         {"issuer":"%1$s","authorization_endpoint":"%1$s/auth?a=b","token_endpoint":"%1$s/token",
-         "authorization_response_iss_parameter_supported":%2$s}""".formatted(url, sendsIss)));
+         "token_endpoint_auth_methods_supported":["client_secret_post"],
+        "authorization_response_iss_parameter_supported":%2$s}""".formatted(url, sendsIss)));
     provider.createContext("/token", exchange -> {
       tokenRequests.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
       respond(exchange, tokenStatus, tokenResponse);
@@ -97,6 +98,19 @@ class OidcCodeFlowTest {
     redeemUntrusted("", "/ui/" + own);
     assertThat(tokenRequests).satisfiesExactly(first -> assertThat(first).endsWith("%2Fui%2F"),
         second -> assertThat(second).endsWith("%2Fui%2F" + own));
+  }
+
+  @Test
+  void nodeRedeemsLoopbackCodeOnlyForConfidentialClient() throws Failure {
+    tokenResponse = "{\"id_token\":\""
+        + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("v")).build()).serialize() + "\"}";
+    OidcCodeFlow withoutConsole = new OidcCodeFlow(null);
+    CodeLoginRequest login = new CodeLoginRequest("", "sso", "", "code", "v", "", "/callback", 8250);
+    assertThatThrownBy(() -> withoutConsole.redeemForIdToken(issuer(url, ""), false, login))
+        .hasMessageContaining("confidential");
+    withoutConsole.redeemForIdToken(issuer(url, "").withClientSecret("s3cret"), false, login);
+    assertThat(tokenRequests).singleElement().asString().contains("client_secret=s3cret",
+        "127.0.0.1%3A8250%2Fcallback");
   }
 
   private void redeemUntrusted(String iss, String path) throws Failure {

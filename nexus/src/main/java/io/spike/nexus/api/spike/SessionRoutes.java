@@ -21,6 +21,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.issuer.ClientSecrets;
 import io.spike.nexus.issuer.OidcCodeFlow;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
@@ -116,7 +117,8 @@ public final class SessionRoutes {
     }
     return json(AuthEndpoints.LOGIN_OPTIONS,
         new LoginOptionsAnswer(issuer.issuer(), issuer.clientId(), issuer.scopes(), issuer.caBundle(), untrusted,
-            null));
+            null,
+            issuer.clientSecretPublic() ? issuer.clientSecret() : "", ClientSecrets.isConfidential(issuer)));
   }
 
   private HttpResponse logout(Call call, HttpRequest request) throws Exception {
