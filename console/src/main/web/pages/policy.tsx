@@ -9,7 +9,7 @@ import { useLoad } from "../lib/load";
 import type { Route } from "../lib/route";
 import { type Change, type Draft, Review } from "./policy-review";
 
-const PERMISSIONS: Draft["permissions"] = ["read", "list", "put", "write", "execute", "super"];
+const PERMISSIONS: Draft["permissions"] = ["read", "metadata", "list", "put", "write", "execute", "super"];
 
 export function PolicyPage({ route }: { route: Route }) {
   const { name } = route.params;
@@ -74,7 +74,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
           {!stored && <Input label="Name" {...field("name")} />}
           <Input
             label="Identities (RE2 pattern)"
-            placeholder="^spiffe://example\.org/workload/shop$"
+            placeholder="^spiffe://example\.org/workload/shop$ or group:sso:payments"
             {...field("spiffeidPattern")}
           />
           <Input label="Paths (RE2 pattern)" placeholder="^shop/.*$" {...field("pathPattern")} />

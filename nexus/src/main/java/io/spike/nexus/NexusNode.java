@@ -269,14 +269,15 @@ public final class NexusNode implements AutoCloseable {
         new Tenants(store, reader, writer, config.autoCreateTenants()));
     AuditFeature auditing = new AuditFeature(node, index);
     SecretFeature secrets = new SecretFeature(node, auditing);
-    PolicyFeature policies = new PolicyFeature(node, authorizer);
-    TenantFeature tenants = new TenantFeature(node);
     AuthFeature auth = new AuthFeature(node, identity);
+    PolicyFeature policies = new PolicyFeature(node, authorizer, auth.callers());
+    TenantFeature tenants = new TenantFeature(node);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
-        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
+        auditing.routes(authorizer, auth.callers(), tenants),
+        tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage),
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
         ClusterRoutes.of(state,

@@ -28,9 +28,10 @@ public final class AuditWhoCan extends ClusterVerb {
         "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
             + "\n\nExample:"
             + "\n  spike audit who-can tenants/acme/db/creds --action write")
-        .with(Flag.value("ACTION", "permission to check: read, write, put or list (default: read)", ACTION).withChoices(
-            "read", "write", "put",
-            "list"))));
+        .with(Flag.value("ACTION", "permission to check: read, write, put, list or metadata (default: read)", ACTION)
+            .withChoices(
+                "read", "write", "put",
+                "list", "metadata"))));
   }
 
   @Override
@@ -50,7 +51,8 @@ public final class AuditWhoCan extends ClusterVerb {
           "seen");
       response.identities().forEach(identity -> rows.printRow("identity", identity.actor(), identity.policy(),
           identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
-      response.patterns().forEach(pattern -> rows.printRow("pattern", pattern.pattern(),
+      response.patterns().forEach(pattern -> rows.printRow("pattern",
+          pattern.pattern() + (pattern.condition().isEmpty() ? "" : " where " + pattern.condition()),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
       return rows.finish(console, "no identity has this permission", gaps);

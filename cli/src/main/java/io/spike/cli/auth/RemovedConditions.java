@@ -21,6 +21,8 @@ final class RemovedConditions {
         && desired.audiences().contains(old.clientId()))
       removed.add(
           "issuer: client ID " + old.clientId() + " (it remains an audience, and then accepts other clients' JWTs)");
+    if (!old.clientSecret().isEmpty() && desired.clientSecret().isEmpty())
+      removed.add("issuer: client secret");
     for (IssuerRole oldRole : old.roles()) {
       removed.addAll(desired.roles().stream().filter(role -> role.name().equals(oldRole.name())).findFirst()
           .map(role -> removedFromRole(oldRole, role)).orElse(List.of("role '" + oldRole.name() + "'")));
@@ -31,6 +33,8 @@ final class RemovedConditions {
   private static List<String> removedFromRole(IssuerRole old, IssuerRole desired) {
     String linePrefix = "role '" + old.name() + "': ";
     List<String> removed = new ArrayList<>(removedClaims(linePrefix, old.boundClaims(), desired.boundClaims()));
+    if (!old.groupsClaim().isEmpty() && desired.groupsClaim().isEmpty())
+      removed.add(linePrefix + "groups claim " + old.groupsClaim());
     if (!old.tokenType().isEmpty() && desired.tokenType().isEmpty())
       removed.add(linePrefix + "token type " + old.tokenType());
     if (old.ttlSeconds() > 0 && desired.ttlSeconds() == 0)

@@ -1,5 +1,6 @@
 package io.spike.cli.policy;
 
+import io.spike.api.EscapedIds;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
 import io.spike.api.wire.PolicyCheckCodecs;
@@ -40,7 +41,7 @@ public final class PolicyExplain extends ClusterVerb {
             "a secret path, spike/system/acl (manage policies), spike/system/secret (list all secrets) or "
                 + "spike/system/cipher/exec (encrypt and decrypt); required",
             PATH))
-        .with(Flag.value("WORD", "permission to check: read, list, put (add versions), write (also delete), "
+        .with(Flag.value("WORD", "permission to check: read, metadata, list, put (add versions), write (also delete), "
             + "execute (encrypt and decrypt) or super (all); required", ACTION))));
   }
 
@@ -56,7 +57,8 @@ public final class PolicyExplain extends ClusterVerb {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
-    ExplainRequest request = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
+    ExplainRequest request = new ExplainRequest(EscapedIds.fromReadable(parsed.value(SPIFFE_ID, "")),
+        parsed.value(PATH, ""),
         PolicyArguments.requirePermission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);
     return client -> {

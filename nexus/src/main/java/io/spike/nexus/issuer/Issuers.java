@@ -12,8 +12,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -75,19 +75,20 @@ public final class Issuers {
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = withRoleIds(draft, old);
+      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
-        return new Result<>(old, store.state().position());
+        return new Result<>(ClientSecrets.redact(old), store.state().position());
       }
       long version = old == null ? 0 : old.version();
       if (cas.orElse(version) != version) {
         throw Failure.conflict(version);
       }
       requireAllowed(call, tenant, old, requested);
+      writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
       try {
         LogPosition written = write(call, tenant, head, requested);
-        return new Result<>(requested.with(requested.roles(), written.sequence()), written);
+        return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
       } catch (RefusedException e) {
         // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
         Await.on(store.log().await(e.sequence()), call.deadline());
@@ -108,7 +109,7 @@ public final class Issuers {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
-      Issuer requested = withRoleIds(draft, old);
+      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
       requested = requested.with(requested.roles(), version);
       if (!requested.equals(old)) {
         if (cas.orElse(version) != version) {
@@ -117,7 +118,7 @@ public final class Issuers {
         requireAllowed(call, tenant, old, requested);
         requireOpenToCaller(call, store.state(), tenant);
       }
-      return requested;
+      return ClientSecrets.redact(requested);
     });
   }
 
@@ -176,7 +177,8 @@ public final class Issuers {
     return draft.with(draft.roles().stream().sorted(Comparator.comparing(IssuerRole::name))
         .map(role -> role.withId(reusableRoles.stream()
             .filter(previous -> previous.name().equals(role.name()) && previous.spiffeId().equals(role.spiffeId())
-                && previous.boundClaims().equals(role.boundClaims()))
+                && previous.boundClaims().equals(role.boundClaims())
+                && previous.groupsClaim().equals(role.groupsClaim()))
             .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
         .toList(), 0);
   }
@@ -193,12 +195,13 @@ public final class Issuers {
       if (!head.exists()) {
         throw issuerNotFound();
       }
-      return registry.loadFromEntry(head.lastSequence()).definition();
+      return ClientSecrets.redact(registry.loadFromEntry(head.lastSequence()).definition());
     });
   }
 
   public Result<List<Issuer>> list(Call call, String tenant) throws Exception {
-    return reader.read(call, _ -> registry.list(requireTenantWithKeys(tenantOf(call, tenant))));
+    return reader.read(call,
+        _ -> registry.list(requireTenantWithKeys(tenantOf(call, tenant))).stream().map(ClientSecrets::redact).toList());
   }
 
   /**
@@ -253,7 +256,7 @@ public final class Issuers {
   private static Issuer inTenant(Issuer issuer, String tenant) {
     return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
         issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
-        issuer.clientId(), issuer.scopes(), issuer.roles(), 0);
+        issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic());
   }
 
   private static Failure issuerNotFound() {
