@@ -74,9 +74,16 @@ echo "== A change that keeps the password is not a rotation."
 spike secret patch db/creds user=payments
 expect 'still in version 2: password' spike audit rotation-debt
 
-echo "== Rotate the password. The user name is not secret, so nothing is left to rotate."
-spike secret put db/creds user=app password=new
-expect '!db/creds' spike audit rotation-debt --ignore-key user
+echo "== Neither is a move. The user name is not secret, so it need not change."
+spike secret metadata put db/creds --non-secret-key user
+spike secret move db/creds shop/db
+expect 'known from db/creds version 1: password' spike audit rotation-debt
+expect 'Non-secret Keys : user' spike secret metadata get shop/db
+
+echo "== Rotate the password. A rollback would expose it again."
+spike secret put shop/db user=app password=new
+expect '!shop/db' spike audit rotation-debt
+expect 'the restored values are exposed' spike secret rollback shop/db -v 1
 
 echo "== Prove the read, and verify the proof offline."
 spike audit key > log.key

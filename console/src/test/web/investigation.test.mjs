@@ -194,6 +194,15 @@ test("hostile names stay text, and values keep their types through an edit and a
   assert.equal(stored(), original);
 });
 
+test("an identity without records is shown as unknown", async () => {
+  const { page } = admin;
+  const before = page.url();
+  await page.goto(`${before.split("#")[0]}#/incident?actor=${PAYMENTS}-typo`);
+  await page.getByText("Unknown identity").waitFor();
+  assert.equal(await page.getByText("Left to rotate").count(), 0);
+  await page.goto(before);
+});
+
 test("lists are paged, and a secret can be created", async () => {
   const { page } = admin;
   await link(page, "globex").click();

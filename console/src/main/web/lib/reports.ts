@@ -6,13 +6,20 @@ export type Use = Schema["SecretUse"];
 export type Group = Schema["AuditPageGroup"];
 export type Effect = Schema["SimulateAnswerEffect"];
 
+const OLD_NODE = {
+  reason: "values_not_compared",
+  tenant: "",
+  message: "the responding node does not follow values into other secrets; upgrade it",
+};
+
 export function loadUses(request: Schema["SecretUsesRequest"]): Loader<Page<Use>> {
   return mergePages(
     async (after, signal) => {
-      const { uses, next, gaps } = await api.uses({ ...request, after }, { signal });
-      return { items: uses, next, gaps };
+      const { uses, next, gaps = [], copies } = await api.uses({ ...request, after }, { signal });
+      const lacksCopies = (request.copies ?? !request.path) && !copies;
+      return { items: uses, next, gaps: lacksCopies ? [...gaps, OLD_NODE] : gaps };
     },
-    (use) => [use.path, use.actor, use.version, use.read, use.exported, use.tokenOf],
+    (use) => [use.path, use.actor, use.version, use.read, use.exported, use.tokenOf, use.source],
     (a, b) => ({
       ...(Date.parse(b.last) > Date.parse(a.last) ? b : a),
       first: Date.parse(b.first) < Date.parse(a.first) ? b.first : a.first,

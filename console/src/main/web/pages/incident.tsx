@@ -1,7 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { Filters, Input } from "../components/forms";
 import { Heading, Panel, Tile } from "../components/layout";
-import { Failure, Notice } from "../components/states";
+import { Failure, Gaps, Notice } from "../components/states";
 import { Report } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
@@ -81,6 +81,17 @@ function BlastRadius({ request }: { request: Request }) {
   const rules = [...new Set(readable.map((use) => use.policy))];
   const since = request.since ? Math.min(Date.parse(request.since), range.until - MINUTE) : range.since;
   if (load.error) return <Failure error={load.error} retry={load.reload} />;
+  if (all.length === 0 && load.data?.gaps?.some((gap) => gap.reason === "identity_unknown")) {
+    return (
+      <>
+        <Notice tone="warning" title="Unknown identity">
+          This does not mean that nothing is exposed. Check the ID against the{" "}
+          <a href={href("audit", {})}>audit records</a>.
+        </Notice>
+        <Gaps gaps={load.data.gaps} />
+      </>
+    );
+  }
   return (
     <>
       <dl class="tiles">

@@ -11,6 +11,7 @@ import { href, type Route } from "../lib/route";
 import { sentence, showSpaces } from "../lib/text";
 import { asOfHeader } from "../lib/time";
 import { expiry, invalidity } from "../lib/validity";
+import { RollbackExposure } from "./rollback-exposure";
 import { Readers, WhoCan } from "./secret-access";
 import { SecretRenewal } from "./secret-renewal";
 import { SecretValues } from "./secret-values";
@@ -108,6 +109,7 @@ function Metadata({ details, asOf }: { details: Details; asOf?: string }) {
           "Version lifetime": details.deleteVersionAfter,
           "Versions kept": details.maxVersions,
           "Check-and-set": details.casRequired && "Required",
+          "Keys that are not secret": details.nonSecretKeys?.join(", "),
           Type: attributes?.type,
           Workload: attributes?.spiffeId && <Identity id={attributes.spiffeId} />,
           Labels: labels(attributes?.labels),
@@ -175,6 +177,7 @@ function Versions(props: {
 
 function Rollback(props: { details: Details; version: number; onWritten: OnWritten; onClose(): void }) {
   const { details, version, onClose } = props;
+  const { seesAudit } = useCaller();
   const action = useAction();
   const rollBack = async () => {
     props.onWritten(await api.write(details.path, await api.read(details.path, version), details.currentVersion));
@@ -183,6 +186,11 @@ function Rollback(props: { details: Details; version: number; onWritten: OnWritt
   return (
     <Dialog title={`Roll back to version ${version}?`} onClose={onClose}>
       <p>This writes its values as a new version. They are not shown, but the audit log records that you read them.</p>
+      {seesAudit ? (
+        <RollbackExposure path={details.path} version={version} />
+      ) : (
+        <p>Only an administrator or auditor can check whether these values are exposed.</p>
+      )}
       <Failure error={action.error} />
       <div class="row">
         <button type="button" onClick={onClose}>

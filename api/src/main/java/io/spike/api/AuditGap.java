@@ -4,7 +4,8 @@ package io.spike.api;
  * Audit records that could change a result but were unavailable. A result without gaps is complete.
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
- *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED},
+ *     {@link #VALUES_NOT_COMPARED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
@@ -25,6 +26,14 @@ public record AuditGap(String reason, String tenant, String message) {
   public static final String ARCHIVE_UNAVAILABLE = "archive_unavailable";
   /** Records never reached the log, may have been lost with a node, or cannot be decrypted. */
   public static final String RECORDS_MISSING = "records_missing";
+  /** Some secrets were not searched for copies, because a match could confirm a guess or the node is too old. */
+  public static final String VALUES_NOT_COMPARED = "values_not_compared";
+  /** An exposed value was destroyed or pruned, so it cannot be searched for. */
+  public static final String VALUES_REMOVED = "values_removed";
+  /** Only some copies of a value are listed. */
+  public static final String COPIES_TRUNCATED = "copies_truncated";
+  /** No record names the identity. */
+  public static final String IDENTITY_UNKNOWN = "identity_unknown";
 
   /** Denials above the rate limit were only counted, and the query needs their details. */
   public static final String DENIALS_AGGREGATED = "denials_aggregated";

@@ -24,16 +24,27 @@ import org.jspecify.annotations.Nullable;
  * @param attributes its type, labels and validity period; null if none are set
  * @param versions newest first
  * @param err null on success
+ * @param nonSecretKeys the keys whose values exposure reports ignore, sorted
  */
 @Json
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
     Instant updatedTime, @OmitEmpty @Nullable Instant readTime, @OmitEmpty boolean casRequired,
     @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata,
-    @OmitEmpty @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err) {
+    @OmitEmpty @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
+    @OmitEmpty List<String> nonSecretKeys) {
 
   public SecretDetails {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     versions = List.copyOf(versions);
+    nonSecretKeys = List.copyOf(nonSecretKeys);
+  }
+
+  /** A secret without non-secret keys. */
+  public SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime, Instant updatedTime,
+      @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter, Map<String, String> customMetadata,
+      @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err) {
+    this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, casRequired, deleteVersionAfter,
+        customMetadata, attributes, versions, err, List.of());
   }
 
   /** A secret with default settings and no custom metadata. */

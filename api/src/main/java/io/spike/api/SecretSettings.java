@@ -1,6 +1,7 @@
 package io.spike.api;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,14 +13,22 @@ import java.util.TreeMap;
  * @param casRequired whether writes must use check-and-set
  * @param deleteVersionAfter the lifetime of new versions, as a {@link GoDuration}; empty if not set
  * @param customMetadata user-defined keys and values, sorted by key
+ * @param nonSecretKeys the keys whose values exposure reports ignore, sorted
  */
 @Json
 public record SecretSettings(long maxVersions, boolean casRequired, String deleteVersionAfter,
-    Map<String, String> customMetadata) {
+    Map<String, String> customMetadata, @OmitEmpty List<String> nonSecretKeys) {
 
   public static final SecretSettings NONE = new SecretSettings(0, false, "", Map.of());
 
   public SecretSettings {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
+    nonSecretKeys = List.copyOf(nonSecretKeys);
+  }
+
+  /** Without non-secret keys. */
+  public SecretSettings(long maxVersions, boolean casRequired, String deleteVersionAfter,
+      Map<String, String> customMetadata) {
+    this(maxVersions, casRequired, deleteVersionAfter, customMetadata, List.of());
   }
 }

@@ -23,11 +23,21 @@ import org.jspecify.annotations.Nullable;
  * @param carried the other version that {@code state} is about; null if it is about this version itself
  * @param tokenOf SPIFFE ID of the identity whose token {@code actor} presented, which has these uses too; otherwise
  *     empty
+ * @param source the other secret that the identity used, from which it knows values of this one; otherwise null
  */
 @Json
 public record SecretUse(String path, String actor, boolean read, @OmitEmpty boolean exported, long version, long count,
     Instant first, Instant last, String policy, Position grant, @JsonField(absent = "GONE") State state,
-    boolean allowed, @OmitEmpty @Nullable Carried carried, @OmitEmpty String tokenOf) {
+    boolean allowed, @OmitEmpty @Nullable Carried carried, @OmitEmpty String tokenOf,
+    @OmitEmpty @Nullable Source source) {
+
+  /** A use of the secret itself. */
+  public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
+      Instant last, String policy, Position grant, State state, boolean allowed, @Nullable Carried carried,
+      String tokenOf) {
+    this(path, actor, read, exported, version, count, first, last, policy, grant, state, allowed, carried, tokenOf,
+        null);
+  }
 
   /** A use whose state is that of its own version. */
   public SecretUse(String path, String actor, boolean read, boolean exported, long version, long count, Instant first,
@@ -51,12 +61,21 @@ public record SecretUse(String path, String actor, boolean read, @OmitEmpty bool
     }
   }
 
+  /**
+   * The version that the identity read or wrote. The count, times and policy of the use refer to it.
+   *
+   * @param path its secret's path
+   * @param version its number
+   */
+  @Json
+  public record Source(String path, long version) {}
+
   /** Merges two uses of the same version by the same identity. */
   public SecretUse and(SecretUse other) {
     SecretUse newest = other.last.isAfter(last) ? other : this;
     return new SecretUse(path, actor, read, exported, version, count + other.count,
         other.first.isBefore(first) ? other.first : first, newest.last, newest.policy, newest.grant, state, allowed,
-        carried, tokenOf);
+        carried, tokenOf, source);
   }
 
   /** Whether the values of a version are still served. */

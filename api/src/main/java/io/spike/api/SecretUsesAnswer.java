@@ -10,14 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param copies whether values were followed into other secrets, which earlier versions never do
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty boolean copies) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
     gaps = List.copyOf(gaps);
+  }
+
+  /** A result without copies. */
+  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps) {
+    this(uses, next, err, gaps, false);
   }
 
   /** A complete result. */

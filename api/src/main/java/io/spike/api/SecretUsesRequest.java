@@ -15,14 +15,23 @@ import org.jspecify.annotations.Nullable;
  * @param after {@code next} of the previous page
  * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other
  *     versions
+ * @param copies whether to follow values into other secrets; by default, only if there is no {@code path}
+ * @param allKeys whether to count keys that a secret stores as not secret
+ * @param asCurrent with {@code path}, a live version to treat as the current one, to check it before a rollback
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
-    String after, List<String> ignoreKeys) {
+    String after, List<String> ignoreKeys, @Nullable Boolean copies, boolean allKeys, long asCurrent) {
 
   public SecretUsesRequest {
     ignoreKeys = List.copyOf(ignoreKeys);
+  }
+
+  /** With the default options. */
+  public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
+      List<String> ignoreKeys) {
+    this(path, actor, since, until, after, ignoreKeys, null, false, 0);
   }
 
   /** Follows the values of all keys. */
@@ -32,6 +41,15 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
 
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
-    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys);
+    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, copies, allKeys, asCurrent);
+  }
+
+  public SecretUsesRequest withCopies(boolean follow) {
+    return new SecretUsesRequest(path, actor, since, until, after, ignoreKeys, follow, allKeys, asCurrent);
+  }
+
+  /** {@link #copies}, or its default. */
+  public boolean followsCopies() {
+    return copies == null ? path.isEmpty() : copies;
   }
 }

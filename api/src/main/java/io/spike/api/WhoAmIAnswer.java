@@ -26,4 +26,9 @@ public record WhoAmIAnswer(String spiffeId, @JsonField(oneOf = {
       @Nullable Instant expires, @Nullable ErrorCode err) {
     this(spiffeId, method, roles, tenant, login, expires, err, List.of());
   }
+
+  /** Whether it is a superuser or the pilot of a whole tenant. */
+  public boolean isAdministrator() {
+    return roles.stream().anyMatch(role -> role.matches("superuser|scope tenants/[^/]+"));
+  }
 }

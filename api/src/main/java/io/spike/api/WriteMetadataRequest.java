@@ -16,20 +16,32 @@ import org.jspecify.annotations.Nullable;
  * @param deleteVersionAfter the lifetime of versions written from now on, as a {@link GoDuration}; {@code 0} unsets it
  * @param customMetadata the keys to add or replace; other keys are kept
  * @param removedCustomMetadata the keys to remove from the custom metadata
+ * @param nonSecretKeys keys of the values to mark as not secret, which only a superuser or the tenant's pilot may do
+ * @param secretKeys keys from which to remove that mark
  */
 @Json
 public record WriteMetadataRequest(String path, @OmitEmpty @Nullable Long maxVersions,
     @OmitEmpty @Nullable Boolean casRequired, @OmitEmpty @Nullable String deleteVersionAfter,
-    @OmitEmpty Map<String, String> customMetadata, @OmitEmpty List<String> removedCustomMetadata) {
+    @OmitEmpty Map<String, String> customMetadata, @OmitEmpty List<String> removedCustomMetadata,
+    @OmitEmpty List<String> nonSecretKeys, @OmitEmpty List<String> secretKeys) {
 
   public WriteMetadataRequest {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
     removedCustomMetadata = List.copyOf(removedCustomMetadata);
+    nonSecretKeys = List.copyOf(nonSecretKeys);
+    secretKeys = List.copyOf(secretKeys);
+  }
+
+  /** Leaves the non-secret keys as they are. */
+  public WriteMetadataRequest(String path, @Nullable Long maxVersions, @Nullable Boolean casRequired,
+      @Nullable String deleteVersionAfter, Map<String, String> customMetadata, List<String> removedCustomMetadata) {
+    this(path, maxVersions, casRequired, deleteVersionAfter, customMetadata, removedCustomMetadata, List.of(),
+        List.of());
   }
 
   /** Whether it names nothing to change. */
   public boolean isEmpty() {
     return maxVersions == null && casRequired == null && deleteVersionAfter == null && customMetadata.isEmpty()
-        && removedCustomMetadata.isEmpty();
+        && removedCustomMetadata.isEmpty() && nonSecretKeys.isEmpty() && secretKeys.isEmpty();
   }
 }

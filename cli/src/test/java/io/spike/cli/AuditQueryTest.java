@@ -98,7 +98,7 @@ class AuditQueryTest {
   @Test
   void emptyResultPrintsHintOnTerminal() {
     shell.terminal = true;
-    nexus.respond(QUERY, 200, "{'records':[],'next':''}").respond(USES, 200, "{'uses':[],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[],'next':''}").respond(USES, 200, "{'copies':true,'uses':[],'next':''}");
     assertThat(shell.run("audit query").err()).isEqualTo("spike: no matching records\n");
     assertThat(shell.run("audit who-read a").err()).isEqualTo("spike: no reads of this secret are recorded\n");
     assertThat(shell.run("audit rotation-debt").err()).isEqualTo("spike: no secrets need rotation\n");
@@ -109,11 +109,19 @@ class AuditQueryTest {
   }
 
   @Test
+  void debtFromNodeThatIgnoresCopiesIsIncomplete() {
+    nexus.respond(USES, 200, "{'uses':[]}");
+    assertThat(shell.run("audit rotation-debt").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
+    assertThat(shell.run("audit rotation-debt --no-copies").exitCode()).isZero();
+  }
+
+  @Test
   void blastRadiusReportIncludesTenantExportedByIdentity() {
     nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
-        .respond(USES, 200, "{'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
-            + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
-            + "'grant':'0.0','state':'current','allowed':true}],'next':''}");
+        .respond(USES, 200,
+            "{'copies':true,'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
+                + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
+                + "'grant':'0.0','state':'current','allowed':true}],'next':''}");
     Result radius = shell.run("audit blast-radius spiffe://a/b -f json");
     assertThat(radius.out()).startsWith(
         "{\"path\":\"tenants/acme/\",\"version\":0,\"state\":\"current\",\"how\":\"exported\",");
@@ -132,7 +140,8 @@ class AuditQueryTest {
   void incompleteResultIsMarkedInOutputAndExitCode(String command) {
     for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
         "/v1/acl/simulate")) {
-      nexus.respond(route, 200, "{'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
+      nexus.respond(route, 200,
+          "{'copies':true,'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
     }
     nexus.respond("/v1/audit/why", 404, "{'err':'api_not_found'}");
     shell.terminal = true;
@@ -151,10 +160,11 @@ class AuditQueryTest {
 
   @Test
   void rotationReportShowsOldValuesStillPresentInNewerVersions() {
-    nexus.respond(USES + " {'ignoreKeys':['user','host']}", 200, """
-        {'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
-          {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
-          {'path':'c','version':1,'state':'current','carried':{'version':4,'assumed':true}}]}""");
+    nexus.respond(USES + " {'ignoreKeys':['user','host']}", 200,
+        """
+            {'copies':true,'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
+              {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
+              {'path':'c','version':1,'state':'current','carried':{'version':4,'assumed':true}}]}""");
     assertThat(shell.run("audit rotation-debt --ignore-key user --ignore-key host").out()).contains("  NOTE\n",
         "still in version 2: password\n", "still in version 3: 2 keys\n",
         "assumed in version 4: version 1 was destroyed or pruned, so values cannot be compared\n");

@@ -381,6 +381,14 @@ class SecretEditingCommandsTest {
   }
 
   @Test
+  void rollbackWarnsOfExposedValues() {
+    nexus.respond(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{}}")
+        .respond("/v1/acl/whoami", 200, "{'method':'token','roles':['superuser']}")
+        .respond("/v1/audit/uses", 200, "{'copies':true,'uses':[{'actor':'spiffe://a/b','state':'current'}]}");
+    assertThat(shell.run("secret rollback a/x -v 1").err()).contains("exposed to 1 identity without access");
+  }
+
+  @Test
   void generatedValuesFollowAlphabetAndAreNotPrinted() {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
 

@@ -117,15 +117,20 @@ public final class Audit {
 
   /** Fetches and merges all pages of a usage query, newest first. */
   public List<SecretUse> uses(SecretUsesRequest request) {
-    record UseKey(String path, String actor, String tokenOf, boolean read, boolean exported, long version) {}
+    record UseKey(String path, String actor, String tokenOf, boolean read, boolean exported, long version,
+        SecretUse.@Nullable Source source) {}
     Map<UseKey, SecretUse> uses = new LinkedHashMap<>();
     String next = "";
     do {
       SecretUsesAnswer page = client.call(AuditEndpoints.AUDIT_USES, request.after(next));
       page.gaps().forEach(gapListener);
+      if (request.followsCopies() && !page.copies())
+        gapListener.accept(new AuditGap(AuditGap.VALUES_NOT_COMPARED, "",
+            "the responding node does not follow values into other secrets; upgrade it, or use --no-copies"));
       page.uses()
           .forEach(use -> uses.merge(
-              new UseKey(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version()),
+              new UseKey(use.path(), use.actor(), use.tokenOf(), use.read(), use.exported(), use.version(),
+                  use.source()),
               use, SecretUse::and));
       next = page.next();
     } while (!next.isEmpty());

@@ -92,6 +92,9 @@ class CompactedLogQueriesIT {
     assertThat(reads().gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.RECORDS_TRIMMED);
     assertPermanentResults(read);
 
+    admin.put("copy", "{'password':'first'}");
+    assertThat(admin.uses("{}").uses()).as("a read that only the summary has").extracting(SecretUse::path).contains("copy");
+
     client.tenants().erase("acme");
     TestCluster.await("the erasure is certified", () -> client.tenants().get("acme").certificate() > 0);
   }

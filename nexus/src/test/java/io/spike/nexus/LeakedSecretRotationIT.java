@@ -6,6 +6,7 @@ import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.Carried;
 import io.spike.api.SecretUse.State;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -13,8 +14,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 class LeakedSecretRotationIT {
 
-  private static final String LEAKED = "{'password':'canary-leaked','note':'a'}";
   private static final String ROTATED = "{'password':'canary-new','note':'z'}";
+
+/** Keeps the values of different tests from being copies of each other. */
+private final String unique = UUID.randomUUID().toString();
+private final String leakedValues = "{'password':'canary-" + unique + "','note':'" + unique + "'}";
 
   private final TestCluster cluster;
   private final AuditCaller admin;
@@ -30,7 +34,7 @@ class LeakedSecretRotationIT {
   private String leak(String name) throws Exception {
     app = "spiffe://spike.ist/workload/exposure-" + name;
     path = "tenants/exposure/" + name;
-    String position = admin.put(path, LEAKED);
+    String position = admin.put(path, leakedValues);
     admin.allowRead("exposure-" + name, app, path);
     new AuditCaller(cluster, app).read(path);
     admin.ok("/v1/acl/policy?action=delete", "{'id':'exposure-" + name + "'}");
@@ -65,7 +69,7 @@ class LeakedSecretRotationIT {
         .containsExactly(new Carried(2, 1, List.of(), false));
     assertThat(auditor.ok("/v1/audit/uses", "{}").body()).doesNotContain("canary", "password");
 
-    admin.put(path, "{'password':'canary-new','note':'a'}");
+    admin.put(path, "{'password':'canary-new','note':'" + unique + "'}");
     assertRotationDebt(3, "note");
     assertThat(rotationDebt(admin, "{'ignoreKeys':['note']}")).isEmpty();
     admin.put(path, ROTATED);
@@ -77,7 +81,7 @@ class LeakedSecretRotationIT {
     String leaked = leak("back");
     admin.put(path, ROTATED);
     assertThat(rotationDebt(admin, "{}")).isEmpty();
-    admin.put(path, "{'renamed':'canary-leaked'}");
+    admin.put(path, "{'renamed':'canary-" + unique + "'}");
     assertRotationDebt(3, "renamed");
 
     change("/v1/store/secrets?action=delete", 3);
@@ -100,7 +104,7 @@ class LeakedSecretRotationIT {
       admin.put(path, ROTATED);
     }
     assertThat(blastRadiusState()).isEqualTo(State.GONE);
-    admin.put(path, LEAKED);
+    admin.put(path, leakedValues);
     assertRotationDebt(14, "note", "password");
   }
 

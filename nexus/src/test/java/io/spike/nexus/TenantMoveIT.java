@@ -370,15 +370,15 @@ class TenantMoveIT {
   void exportIsAuditedAsReadOfAllExistingSecrets(TestCluster source) throws Exception {
     String pilot = SCOPED + "leaked";
     RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
-    put(admin, "tenants/leaked/a", "1");
-    put(admin, "tenants/leaked/a", "2");
+    put(admin, "tenants/leaked/a", "leaked-1");
+    put(admin, "tenants/leaked/a", "leaked-2");
     export(source.client(0, pilot), "leaked",
         line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
       TestCluster.await("all access records are in the log", () -> source.node(each).journalBacklog().bytes() == 0);
     }
-    put(admin, "tenants/leaked/later", "1");
+    put(admin, "tenants/leaked/later", "leaked-1");
 
     assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\"}")).filteredOn(SecretUse::exported)
         .allMatch(use -> use.actor().equals(pilot) && use.read()).extracting(SecretUse::version, SecretUse::state)
@@ -387,15 +387,16 @@ class TenantMoveIT {
     assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
     String radius = "{\"actor\":\"" + pilot + "\"}";
     assertThat(uses(admin, radius)).extracting(SecretUse::path, SecretUse::exported, SecretUse::state)
-        .containsExactly(tuple("tenants/leaked/", true, State.CURRENT));
-    put(admin, "tenants/leaked/a", "3");
+        .containsExactly(tuple("tenants/leaked/", true, State.CURRENT), tuple("tenants/leaked/later", true, State.CURRENT));
+put(admin, "tenants/leaked/later", "leaked-4");
+    put(admin, "tenants/leaked/a", "leaked-3");
     assertThat(uses(admin, radius)).extracting(SecretUse::state).containsExactly(State.LIVE);
   }
 
   @Test
   void secretsExportedByOperatorNeedRotationAfterOperatorLockout(TestCluster source) throws Exception {
     RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
-    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
+    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "owed-1");
     export(admin, "owed", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
@@ -405,7 +406,7 @@ class TenantMoveIT {
     post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
     assertThat(uses(admin, "{}")).filteredOn(SecretUse::exported).extracting(SecretUse::path)
         .contains("tenants/owed/a");
-    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "2");
+    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "owed-2");
     assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
   }
 

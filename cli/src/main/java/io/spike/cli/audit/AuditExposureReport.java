@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class AuditExposureReport extends ClusterVerb {
 
   private static final String IGNORE_KEY = "--ignore-key";
+  private static final String ALL_KEYS = "--all-keys";
+  private static final String COPIES = "--copies";
+  private static final String NO_COPIES = "--no-copies";
   private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
@@ -45,10 +48,11 @@ public final class AuditExposureReport extends ClusterVerb {
   /** @param audit reports to {@code gaps} */
   private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments,
       TimeRangeFlags timeRange,
-      List<String> ignoredKeys) {
+      List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys));
+      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys,
+          copies, allKeys, 0));
     }
   }
 
@@ -149,19 +153,28 @@ public final class AuditExposureReport extends ClusterVerb {
     SecretUse.Carried reusedValues = use.carried();
     if (reusedValues == null)
       return null;
+    SecretUse.Source source = use.source();
+    if (source != null && reusedValues.assumed())
+      return "assumed moved from " + source.path() + ", whose version " + source.version() + " was destroyed or pruned";
     if (reusedValues.assumed())
       return "assumed in version " + reusedValues.version() + ": version " + use.version()
           + " was destroyed or pruned, so values cannot be compared";
-    return "still in version " + reusedValues.version() + ": " + (reusedValues.keys().isEmpty()
-        ? reusedValues.keyCount() + (reusedValues.keyCount() == 1 ? " key" : " keys")
-        : String.join(", ", reusedValues.keys()));
+    return (source == null
+        ? "still in version " + reusedValues.version()
+        : "known from " + source.path() + " version " + source.version()) + ": "
+        + (reusedValues.keys().isEmpty()
+            ? reusedValues.keyCount() + (reusedValues.keyCount() == 1 ? " key" : " keys")
+            : String.join(", ", reusedValues.keys()));
   }
 
   @Override
   protected Command declareCommand() {
     return RowPrinter.addTo(command.get()
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
-            .repeatable()));
+            .repeatable())
+        .with(Flag.toggle("also count keys that a secret stores as not secret", ALL_KEYS))
+        .with(Flag.toggle("follow values into other secrets; the default, except for who-read", COPIES))
+        .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
   @Override
@@ -169,11 +182,15 @@ public final class AuditExposureReport extends ClusterVerb {
     List<String> given = parsed.arguments(argumentCount, argumentCount);
     Format format = RowPrinter.format(parsed);
     TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
+    if (parsed.has(COPIES) && parsed.has(NO_COPIES))
+      throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
+    Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
       List<SecretUse> uses = query
           .run(
-              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
+              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY),
+                  copies, parsed.has(ALL_KEYS)));
       RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
           "last",
           "actor",

@@ -42,6 +42,7 @@ public final class SecretCopy extends ClusterVerb {
             "Copies the current version and the metadata, then soft-deletes all versions of the source.",
             "A source that is modified during the move is not deleted.",
             "Earlier versions are not moved: undelete them at the source within 30 days if you need them.",
+            "A move is not a rotation: values that were exposed stay exposed at the destination.",
             "\nExamples:\n  spike secret move app/db shop/db\n  spike secret move -r app shop --dry-run")
         : Command.named("copy", "<source> <destination>", "Copy a secret or a folder.",
             "Copies the current version, with its JSON types, and the metadata. Earlier versions are not copied.",
@@ -121,6 +122,9 @@ public final class SecretCopy extends ClusterVerb {
         .forEach(plan -> console.notice("the newest version of " + plan.source() + " is deleted, so version "
             + plan.sourceMetadata().currentVersion()
             + " is used; Vault clients will be able to read it at the destination"));
+    if (plans.stream().anyMatch(SecretCopyPlan::omitsNonSecretKeys))
+      console.notice(
+          "keys are not marked as non-secret at the destination: only a superuser or the tenant's pilot may do that");
     boolean dryRun = parsed.has(FolderOperations.DRY_RUN);
     for (int done = 0; done < plans.size(); done++) {
       SecretCopyPlan plan = plans.get(done);

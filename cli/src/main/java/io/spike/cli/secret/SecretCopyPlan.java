@@ -29,10 +29,11 @@ import java.util.OptionalLong;
  * @param destinationMetadata the destination's current version and metadata
  * @param withMetadata whether the destination gets the source's settings and attributes
  * @param identical whether the destination already has the values and that metadata, as after an interrupted run
+ * @param settings those of the source, without non-secret keys that the caller may not mark
  */
 record SecretCopyPlan(String source, String destination, ReadMetadataResponse sourceMetadata,
     ReadMetadataResponse destinationMetadata,
-    boolean withMetadata, boolean identical) {
+    boolean withMetadata, boolean identical, SecretSettings settings) {
 
   /** Changes nothing, and reads values only if the destination has some. */
   static SecretCopyPlan plan(SpikeClient client, String source, String destination, boolean withMetadata)
@@ -45,15 +46,28 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     ReadMetadataResponse destinationMetadata = CurrentSecret.metadata(client, destination);
     CurrentSecret.requireWritable(destination, destinationMetadata.secret());
     SecretCopyPlan plan = new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
-        false);
+        false,
+        settingsToCopy(client, sourceMetadata.settings(), destinationMetadata.settings()));
     plan.checkAttributes();
     if (destinationMetadata.currentVersion() == 0 || plan.changesMetadata())
       return plan;
     try (TypedSecret sourceValues = readPlannedVersion(client, source, sourceMetadata);
         TypedSecret destinationValues = readPlannedVersion(client, destination, destinationMetadata)) {
       return new SecretCopyPlan(source, destination, sourceMetadata, destinationMetadata, withMetadata,
-          sourceValues.json().isEquivalent(destinationValues.json()));
+          sourceValues.json().isEquivalent(destinationValues.json()), plan.settings);
     }
+  }
+
+  private static SecretSettings settingsToCopy(SpikeClient client, SecretSettings source, SecretSettings destination) {
+    List<String> marked = source.nonSecretKeys().stream().filter(destination.nonSecretKeys()::contains).toList();
+    return marked.equals(source.nonSecretKeys()) || client.whoAmI().isAdministrator()
+        ? source
+        : new SecretSettings(source.maxVersions(), source.casRequired(), source.deleteVersionAfter(),
+            source.customMetadata(), marked);
+  }
+
+  boolean omitsNonSecretKeys() {
+    return withMetadata && !settings.equals(sourceMetadata.settings());
   }
 
   private void checkAttributes() throws CommandException {
@@ -114,7 +128,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   }
 
   private boolean changesSettings() {
-    return withMetadata && !destinationMetadata.settings().equals(sourceMetadata.settings());
+    return withMetadata && !destinationMetadata.settings().equals(settings);
   }
 
   private boolean changesAttributes() {
@@ -162,13 +176,14 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   }
 
   private void copySettings(SpikeClient client) throws CommandException {
-    SecretSettings settings = sourceMetadata.settings();
+    List<String> unmarked = destinationMetadata.settings().nonSecretKeys().stream()
+        .filter(key -> !settings.nonSecretKeys().contains(key)).toList();
     List<String> removed = destinationMetadata.settings().customMetadata().keySet().stream()
         .filter(key -> !settings.customMetadata().containsKey(key)).toList();
     try {
       client.writeMetadata(new WriteMetadataRequest(destination, settings.maxVersions(), settings.casRequired(),
           settings.deleteVersionAfter().isEmpty() ? "0" : settings.deleteVersionAfter(), settings.customMetadata(),
-          removed));
+          removed, settings.nonSecretKeys(), unmarked));
     } catch (SpikeException e) {
       throw FolderOperations.writeError(e, destination, e.outcomeUnknown()
           ? "The metadata may have been written to " + destination + "; the values were not."

@@ -118,6 +118,8 @@ public final class SecretMetadataGet extends ClusterVerb {
         .add("readTime", details.readTime());
     if (details.casRequired())
       metadata.add("casRequired", true);
+    if (!details.nonSecretKeys().isEmpty())
+      metadata.add("nonSecretKeys", details.nonSecretKeys());
     if (!details.deleteVersionAfter().isEmpty())
       metadata.add("deleteVersionAfter", details.deleteVersionAfter());
     if (!details.customMetadata().isEmpty())
@@ -145,6 +147,8 @@ public final class SecretMetadataGet extends ClusterVerb {
     out.print("Max Versions    : " + details.maxVersions() + "\n");
     if (details.casRequired())
       out.print("CAS Required    : true\n");
+    if (!details.nonSecretKeys().isEmpty())
+      out.print("Non-secret Keys : " + String.join(", ", details.nonSecretKeys()) + "\n");
     if (!details.deleteVersionAfter().isEmpty())
       out.print("Version Lifetime: " + details.deleteVersionAfter() + "\n");
     SecretAttributes attributes = Objects.requireNonNullElse(details.attributes(), SecretAttributes.NONE);

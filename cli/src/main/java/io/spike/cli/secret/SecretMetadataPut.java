@@ -26,6 +26,8 @@ public final class SecretMetadataPut extends ClusterVerb {
   private static final String DELETE_VERSION_AFTER = "--delete-version-after";
   private static final String CUSTOM = "--custom-metadata";
   private static final String REMOVE_CUSTOM = "--remove-custom-metadata";
+  private static final String NON_SECRET_KEY = "--non-secret-key";
+  private static final String SECRET_KEY = "--secret-key";
 
   public SecretMetadataPut() {
     super(/* write= */ true);
@@ -44,14 +46,18 @@ public final class SecretMetadataPut extends ClusterVerb {
         .with(Flag.value("TIME", "lifetime of versions written from now on, such as 90m, 12h or 30d; 0 unsets it",
             DELETE_VERSION_AFTER))
         .with(Flag.value("KEY=VALUE", "set this key of the custom metadata; repeatable", CUSTOM).repeatable())
-        .with(Flag.value("KEY", "remove this key from the custom metadata; repeatable", REMOVE_CUSTOM).repeatable()));
+        .with(Flag.value("KEY", "remove this key from the custom metadata; repeatable", REMOVE_CUSTOM).repeatable())
+        .with(Flag.value("KEY", "have exposure reports ignore this key, such as port; repeatable", NON_SECRET_KEY)
+            .repeatable())
+        .with(Flag.value("KEY", "undo " + NON_SECRET_KEY + "; repeatable", SECRET_KEY).repeatable()));
   }
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     WriteMetadataRequest request = new WriteMetadataRequest(SecretArguments.path(parsed.arguments(1, 1).getFirst()),
         parsed.has(MAX_VERSIONS) ? Long.valueOf(parsed.number(MAX_VERSIONS)) : null, casRequired(parsed),
-        lifetime(parsed), parsed.pairs(CUSTOM), parsed.values(REMOVE_CUSTOM));
+        lifetime(parsed), parsed.pairs(CUSTOM), parsed.values(REMOVE_CUSTOM), parsed.values(NON_SECRET_KEY),
+        parsed.values(SECRET_KEY));
     Optional<AttributeFlags> flags = AttributeFlags.of(parsed);
     if (request.isEmpty() && flags.isEmpty())
       throw CommandException.usage("nothing to change; see 'spike secret metadata put --help' for the flags.");
@@ -59,10 +65,19 @@ public final class SecretMetadataPut extends ClusterVerb {
       List<String> warnings = flags.isEmpty()
           ? client.writeMetadata(request).warnings()
           : write(client, request, new AttributeUpdate(client, request.path(), flags.get(), console));
+      requireKeysStored(client, request);
       console.out().println("OK");
       warnings.forEach(console::notice);
       return ExitCode.OK;
     };
+  }
+
+  /** A node of an earlier version ignores these fields. */
+  private static void requireKeysStored(SpikeClient client, WriteMetadataRequest request) throws CommandException {
+    if (!request.nonSecretKeys().isEmpty()
+        && !client.readMetadata(request.path()).settings().nonSecretKeys().containsAll(request.nonSecretKeys()))
+      throw new CommandException(ExitCode.CONFLICT,
+          "The non-secret keys were not stored, but any other change was. Upgrade all nodes, then run the command again.");
   }
 
   /** Settings and attributes take one request each. Returns the warnings. */

@@ -24,7 +24,9 @@ public final class SecretRollback extends ClusterVerb {
     return SecretArguments.addCas(Command
         .named("rollback", "<path>", "Write the values of an earlier version as a new version.",
             "Keeps JSON types and deletes no version. Exits with 5 if the secret changes in the meantime.",
-            "Undelete a deleted version before you roll back to it.", "\nExample:\n  spike secret rollback app/db -v 2")
+            "Undelete a deleted version before you roll back to it.",
+            "Warns a superuser or the tenant's pilot if an identity without access knows the values.",
+            "\nExample:\n  spike secret rollback app/db -v 2")
         .with(Flag.value("N", "version to restore; required", "-v", VERSION)));
   }
 
@@ -46,6 +48,7 @@ public final class SecretRollback extends ClusterVerb {
         if (!written.warning().isEmpty())
           console.notice(written.warning());
       }
+      RollbackWarning.find(client, path).ifPresent(console::notice);
       return ExitCode.OK;
     };
   }

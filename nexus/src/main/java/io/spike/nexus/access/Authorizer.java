@@ -68,6 +68,11 @@ public final class Authorizer {
     return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER_REASON);
   }
 
+  /** See {@link TenantLookup#isClosedToOperators}. */
+  public boolean isClosedToOperators(String path) {
+    return tenants.isClosedToOperators(path);
+  }
+
   public Principal principal(SpiffeId id) {
     return Principal.of(trustRoots, id);
   }

@@ -99,6 +99,11 @@ public final class Principal {
     return Optional.ofNullable(scope);
   }
 
+  /** Whether it is a superuser or the pilot of a whole tenant. */
+  public boolean isAdministrator() {
+    return scope == null ? has(Role.SUPERUSER) : !scope.auditor() && !scope.isNested();
+  }
+
   /** Whether only policies determine which secrets it may see: no role or scope shows it any or hides them all. */
   public boolean isAuthorizedByPolicies() {
     return scope == null && !has(Role.SUPERUSER) && !has(Role.AUDITOR) && !has(Role.LITE);

@@ -43,7 +43,8 @@ public final class AuditFeature {
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
         AuditTrailRoutes.of(trail,
-            new SecretUsageReport(store, trail, authorizer, callers, bindings, ValuesJson::forEachScalar),
+            new SecretUsageReport(store, trail, authorizer, callers, bindings, node.newMetadataReader(),
+                ValuesJson::forEachScalar),
             new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(

@@ -47,6 +47,9 @@ public final class AuditQueryValidator {
   public static @Nullable String validationError(SecretUsesRequest request) {
     return firstError(request.path().isEmpty() ? null : SecretPaths.validationError(request.path()),
         actorError(request.actor()),
+        request.asCurrent() < 0 || (request.asCurrent() > 0 && request.path().isEmpty())
+            ? "asCurrent must be a version number, and requires a path"
+            : null,
         timeRangeError(request.since(), request.until()));
   }
 

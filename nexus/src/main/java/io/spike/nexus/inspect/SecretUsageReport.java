@@ -8,6 +8,7 @@ import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
 import io.spike.api.WhoCanAnswer;
+import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.AuthorizationDecision;
@@ -18,10 +19,12 @@ import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.SecretLookup.VersionAt;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.move.TenantRestore;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
@@ -71,6 +74,8 @@ public final class SecretUsageReport {
   private final KnownCallers callers;
   private final SecretBindingLookup bindings;
   private final ValueSplitter values;
+  private final MetadataReader metadata;
+  private final ValueIndexCache valueIndexes;
 
   /** Splits the stored form of a version into its values. */
   @FunctionalInterface
@@ -81,7 +86,9 @@ public final class SecretUsageReport {
 
   public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
       SecretBindingLookup bindings,
-      ValueSplitter values) {
+      MetadataReader metadata, ValueSplitter values) {
+    this.metadata = metadata;
+    this.valueIndexes = new ValueIndexCache(store, values);
     this.values = values;
     this.store = store;
     this.trail = trail;
@@ -114,6 +121,8 @@ public final class SecretUsageReport {
     private final long until;
     private final ExportedSecretFinder exports;
     private final ValueExposureCheck exposure;
+    private final SecretLookup secrets;
+    private final CopyExposure copies;
     private final AllowingPolicyFinder policyFinder = new AllowingPolicyFinder(store);
     private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
     private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
@@ -126,10 +135,18 @@ public final class SecretUsageReport {
       this.since = AuditTrail.nanos(request.since());
       this.until = AuditTrail.nanos(request.until());
       this.exports = new ExportedSecretFinder(store, indexReader, since, until);
-      this.exposure = new ValueExposureCheck(store, values, request.ignoreKeys());
+      this.secrets = new SecretLookup(store, metadata, request);
+      this.exposure = new ValueExposureCheck(store, values, secrets);
+      this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
+          gaps -> new CopyFinder(store, valueIndexes.get(tenant, request.after().isEmpty()),
+              new ComparisonRules(store, authorizer, call.principal()), secrets, gaps, request.path().isEmpty()),
+          this::usesInRange);
     }
 
     SecretUsesAnswer findUses() throws Failure {
+      if (request.asCurrent() != 0 && secrets.find(request.path()).flatMap(secrets::current).isEmpty()) {
+        throw Failure.notFound("asCurrent must be a live version of the secret; undelete it first");
+      }
       AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
           "",
           since, until, 0, 0);
@@ -143,7 +160,38 @@ public final class SecretUsageReport {
           .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
       List<SecretUse> all = new ArrayList<>();
       byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
-      return new SecretUsesAnswer(all, trail.encodeCursor(uses.next()), null, gaps());
+      if (request.followsCopies() && request.path().isEmpty()) {
+        byPath.forEach(this::followUses);
+      } else if (request.followsCopies() && request.after().isEmpty()) {
+        copies.traceBack(request.path(), use -> request.actor().isEmpty() || use.identity().equals(request.actor()));
+      }
+      return page(all, trail.encodeCursor(uses.next()));
+    }
+
+    private void followUses(String path, List<SecretUseSummary> uses) {
+      if (uses.stream().anyMatch(SecretUsageReport::isTenantExport)) {
+        Set<String> exporters = uses.stream().map(SecretUseSummary::identity).collect(Collectors.toSet());
+        store.secrets().paths(path, store.state())
+            .forEach(each -> copies.follow(each, exports.of(each, exporters::contains), (_, _) -> true));
+      } else {
+        copies.follow(path, uses, (_, _) -> true);
+      }
+    }
+
+    private SecretUsesAnswer page(List<SecretUse> direct, String next) {
+      List<SecretUse> uses = Stream.concat(direct.stream(), copies.rows().stream().map(this::describeCopy)).toList();
+      List<AuditGap> gaps = new ArrayList<>(gaps());
+      gaps.addAll(copies.gaps());
+      if (uses.isEmpty() && !request.actor().isEmpty() && request.after().isEmpty()) {
+        UnknownIdentity.findGap(store, indexReader, tenant, request.actor()).ifPresent(gaps::add);
+      }
+      return new SecretUsesAnswer(uses, next, null, gaps, request.followsCopies());
+    }
+
+    private List<SecretUseSummary> usesInRange(String path) {
+      Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
+          .filter(use -> use.newestRecord().position().time() >= since && (until == 0 || use.firstTime() < until));
+      return Stream.concat(direct, exports.of(path, _ -> true).stream()).toList();
     }
 
     /** Per secret, the current values known to an identity that has lost read access. */
@@ -151,27 +199,44 @@ public final class SecretUsageReport {
       String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");
       List<SecretUse> uses = new ArrayList<>();
       String last = request.after();
-      for (int scanned = 0; scanned < MAX_SECRETS; scanned++) {
+      for (int scanned = 0; scanned < MAX_SECRETS && !copies.isPageFull(); scanned++) {
         Optional<String> next = view.firstPath(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0");
         if (next.isEmpty()) {
-          return new SecretUsesAnswer(uses, "", null, gaps());
+          return page(uses, "");
         }
         String path = next.get();
-        Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
-            .filter(use -> use.newestRecord().position().time() >= since && (until == 0 || use.firstTime() < until));
         List<SecretUseSummary> revoked = new ArrayList<>();
-        for (SecretUseSummary use : Stream.concat(direct, exports.of(path, _ -> true).stream()).toList()) {
+        List<SecretUseSummary> allowed = new ArrayList<>();
+        for (SecretUseSummary use : usesInRange(path)) {
           KnownCallers.RecordedCaller caller = callerOf(use).orElse(null);
           if (caller == null || !mayRead(caller.principal(), path)) {
             revoked.add(use);
-          } else if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
+            continue;
+          }
+          // A superuser may read every copy that a report can link.
+          if (!caller.principal().has(Role.SUPERUSER)) {
+            allowed.add(use);
+          }
+          if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
             unconfirmed.add(caller.principal());
           }
         }
         uses.addAll(currentUses(path, revoked));
+        if (request.followsCopies()) {
+          copies.follow(path, revoked, this::lacksAccessToCopy);
+          copies.followIfDeleted(path, allowed, this::lacksAccessToCopy);
+        }
         last = path;
       }
-      return new SecretUsesAnswer(uses, last, null, gaps());
+      return page(uses, last);
+    }
+
+    /** Reports a gap if the identity's access to the copy depends on unconfirmed groups. */
+    private boolean lacksAccessToCopy(SecretUseSummary use, String path) {
+      Optional<KnownCallers.RecordedCaller> reader = callerOf(use).filter(caller -> mayRead(caller.principal(), path));
+      reader.filter(caller -> dependsOnUnconfirmedGroups(caller, path))
+          .ifPresent(caller -> unconfirmed.add(caller.principal()));
+      return reader.isEmpty();
     }
 
     private List<SecretUse> currentUses(String path, List<SecretUseSummary> uses) {
@@ -192,8 +257,10 @@ public final class SecretUsageReport {
     }
 
     private List<AuditGap> gaps() {
+      // A copy's source can be in any tenant.
+      String path = request.followsCopies() ? "" : request.path();
       return unconfirmed.appendTo(trail.gapsInUses(
-          new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since, until, 0, 0),
+          new AuditFilter(tenant, "", path, "", "secret", AuditFilter.DONE, "", "", "", since, until, 0, 0),
           indexReader));
     }
 
@@ -204,7 +271,7 @@ public final class SecretUsageReport {
       Map<Long, ValueExposureCheck.VersionExposure> versions = exposure.checkVersions(path, versions(uses));
       return uses.stream().map(use -> describeUse(use, isTenantExport(use)
           ? new ValueExposureCheck.VersionExposure(worstExportedState(path, use.identity()), null)
-          : Objects.requireNonNull(versions.get(use.newestRecord().access().version())))).toList();
+          : Objects.requireNonNull(versions.get(use.newestRecord().access().version())), null)).toList();
     }
 
     /** The worst state among all versions that an actor exported from the tenant at {@code pathPrefix}. */
@@ -218,24 +285,33 @@ public final class SecretUsageReport {
       return Collections.min(states);
     }
 
-    private SecretUse describeUse(SecretUseSummary use, ValueExposureCheck.VersionExposure exposed) {
+    private SecretUse describeCopy(CopyExposure.Exposed copy) {
+      List<String> keys = copy.assumed() ? List.of() : List.copyOf(copy.keys());
+      return describeUse(copy.use(), new ValueExposureCheck.VersionExposure(State.CURRENT,
+          new SecretUse.Carried(copy.holder().number(), keys.size(), keys, copy.assumed())), copy.holder());
+    }
+
+    /** @param copy the other secret to describe; null for the one that was used */
+    private SecretUse describeUse(SecretUseSummary use, ValueExposureCheck.VersionExposure exposed,
+        @Nullable VersionAt copy) {
       AccessRecord newest = use.newestRecord().access();
+      String path = copy == null ? newest.path() : copy.path();
       boolean exported = use.newestRecord().isExport();
       SecretUse.Carried reusedValues = exposed.carried();
       // Key names are part of a secret's content, which auditors do not get.
-      if (reusedValues != null && !mayRead(call.principal(), newest.path())) {
+      if (reusedValues != null && !mayRead(call.principal(), path)) {
         reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
             reusedValues.assumed());
       }
-      return new SecretUse(newest.path(), use.identity(), exported || use.newestRecord().isRead(), exported,
-          newest.version(), use.count(), Clocks.instant(use.firstTime()),
+      return new SecretUse(path, use.identity(), exported || use.newestRecord().isRead(), exported,
+          copy == null ? newest.version() : copy.number(), use.count(), Clocks.instant(use.firstTime()),
           Clocks.instant(use.newestRecord().position().time()),
           newest.policy(),
           policyFinder.findPolicy(use.newestRecord()).map(SecretUsageReport.this::position).orElse(NO_POSITION),
           exposed.state(),
           callerOf(use).filter(caller -> mayRead(caller.principal(),
-              isTenantExport(use) ? TenantRestore.representativePath(newest.path()) : newest.path())).isPresent(),
-          reusedValues, use.tokenOwner());
+              isTenantExport(use) ? TenantRestore.representativePath(path) : path)).isPresent(),
+          reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()));
     }
   }
 
@@ -260,7 +336,7 @@ public final class SecretUsageReport {
         secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
   }
 
-  private static Optional<SpiffeId> parseId(String actor) {
+  static Optional<SpiffeId> parseId(String actor) {
     try {
       return Optional.of(SpiffeId.parse(actor));
     } catch (IllegalArgumentException _) {

@@ -28,9 +28,8 @@ final class ValueExposureCheck {
   private static final VersionExposure GONE = new VersionExposure(State.GONE, null);
 
   private final EventStore store;
-  private final SecretUsageReport.ValueSplitter valueSplitter;
-  private final Set<String> ignoredKeys;
-  private final byte[] salt = Crypto.random(Crypto.KEY_BYTES);
+  private final ValueFingerprints fingerprints;
+  private final SecretLookup secrets;
 
   /** Whether a version's values are still in use and, if another version has them, which one ({@code carried}). */
   record VersionExposure(State state, @Nullable Carried carried) {}
@@ -44,23 +43,19 @@ final class ValueExposureCheck {
     }
   }
 
-  /** @param ignoredKeys keys of live versions whose values do not count */
-  ValueExposureCheck(EventStore store, SecretUsageReport.ValueSplitter valueSplitter, Collection<String> ignoredKeys) {
-    this.valueSplitter = valueSplitter;
+  ValueExposureCheck(EventStore store, SecretUsageReport.ValueSplitter valueSplitter, SecretLookup secrets) {
     this.store = store;
-    this.ignoredKeys = Set.copyOf(ignoredKeys);
+    this.fingerprints = new ValueFingerprints(store, valueSplitter);
+    this.secrets = secrets;
   }
 
   /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
-    Optional<Secret> secret = TenantPath.find(path)
-        .flatMap(secretPath -> store.tenants().number(secretPath.tenant()).filter(store.keys()::isTenantLoaded)
-            .flatMap(tenant -> store.secrets().find(tenant, secretPath.path())))
-        .filter(Secret::isLive);
+    Optional<Secret> secret = secrets.find(path).filter(Secret::isLive);
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
-      LiveVersions liveVersions = new LiveVersions(secret.get());
+      LiveVersions liveVersions = new LiveVersions(path, secret.get());
       VersionEntries.of(secret.get(), known, store.log()::requireEntry)
           .forEach((version, entry) -> found.put(version, liveVersions.find(version, entry)));
     }
@@ -70,15 +65,17 @@ final class ValueExposureCheck {
   /** The live versions of one secret, each decrypted at most once. */
   private final class LiveVersions {
 
+    private final String path;
     private final Secret secret;
     private final Map<Long, Optional<ValueDigests>> digests = new HashMap<>();
 
-    LiveVersions(Secret secret) {
+    LiveVersions(String path, Secret secret) {
+      this.path = path;
       this.secret = secret;
     }
 
     VersionExposure find(long version, long entry) {
-      if (version == secret.current()) {
+      if (secrets.current(secret).filter(current -> current.number() == version).isPresent()) {
         return new VersionExposure(State.CURRENT, null);
       }
       Optional<ValueDigests> exposedDigests = digests(entry);
@@ -87,7 +84,7 @@ final class ValueExposureCheck {
       }
       Set<ByteBuffer> known = new HashSet<>();
       exposedDigests.get().byKey.values().forEach(known::addAll);
-      Optional<VersionExposure> current = secret.live(0)
+      Optional<VersionExposure> current = secrets.current(secret)
           .flatMap(live -> findReusedValues(live, known, State.CURRENT));
       if (current.isPresent() || secret.live(version).isPresent()) {
         return current.orElse(new VersionExposure(State.LIVE, null));
@@ -102,6 +99,7 @@ final class ValueExposureCheck {
         // Destroyed since the secret was loaded.
         return Optional.of(assumeStillCurrent());
       }
+      Set<String> ignoredKeys = secrets.ignoredKeys(path);
       List<String> keys = liveDigests.get().keysWithAny(known).stream().filter(key -> !ignoredKeys.contains(key))
           .toList();
       return keys.isEmpty()
@@ -116,17 +114,9 @@ final class ValueExposureCheck {
 
   /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
   private Optional<ValueDigests> digests(long entry) {
-    return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
+    return fingerprints.of(entry).map(values -> {
       Map<String, Set<ByteBuffer>> byKey = new TreeMap<>();
-      try {
-        valueSplitter.forEach(json, (key, text) -> {
-          if (text.length > 0) {
-            byKey.computeIfAbsent(key, _ -> new HashSet<>()).add(ByteBuffer.wrap(Crypto.sha256(salt, text)));
-          }
-        });
-      } finally {
-        Crypto.wipe(json);
-      }
+      values.forEach(each -> byKey.computeIfAbsent(each.key(), _ -> new HashSet<>()).add(each.digest()));
       return new ValueDigests(byKey);
     });
   }

@@ -34,6 +34,14 @@ public final class MetadataRules {
 
   /** Checks only what changes, so that a value written under other rules does not block unrelated updates. */
   static void validate(MetadataFields old, MetadataFields next) throws Failure {
+    List<String> keys = next.nonSecretKeys();
+    if (!old.nonSecretKeys().containsAll(keys) && (keys.size() > MAX_KEYS
+        || keys.stream()
+            .anyMatch(key -> key.isEmpty() || key.getBytes(UTF_8).length > MAX_KEY_BYTES || !isPrintable(key)))) {
+      throw Failure
+          .badRequest("a secret can have at most " + MAX_KEYS + " non-secret keys, each of 1 to " + MAX_KEY_BYTES
+              + " bytes of printable text");
+    }
     List<String> violations = next.customMetadata().equals(old.customMetadata())
         ? List.of()
         : violations(next.customMetadata());

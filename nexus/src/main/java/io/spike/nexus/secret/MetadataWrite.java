@@ -1,6 +1,9 @@
 package io.spike.nexus.secret;
 
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Mutation;
@@ -17,6 +20,15 @@ record MetadataWrite(MetadataUpdate update, byte[] argumentsDigest, boolean isDe
   @Override
   public void addToDigest(RequestDigest digest) {
     digest.addText(isDefaults ? "defaults" : "metadata").add(argumentsDigest);
+  }
+
+  /** A writer could otherwise hide the values that it knows from exposure reports. */
+  @Override
+  public void authorize(Call call, SecretState secret, LogState state) throws DeniedException, Failure {
+    if (!isDefaults && !call.principal().isAdministrator()
+        && !secret.metadata().nonSecretKeys().containsAll(update.apply(secret.metadata()).nonSecretKeys())) {
+      throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may mark a key as not secret");
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.spike.nexus.secret;
 
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
 
 /** A request to change a secret or its metadata. {@link WriteExecutor} runs it. */
@@ -18,7 +19,7 @@ sealed interface SecretWrite permits PutWrite, PatchWrite, TypedWrite, VersionCh
   WritePlan plan(WriteContext context) throws Exception;
 
   /** Enforces what the secret's attributes require in addition to the permission for the operation. */
-  default void authorize(Call call, SecretState secret, LogState state) throws DeniedException {}
+  default void authorize(Call call, SecretState secret, LogState state) throws DeniedException, Failure {}
 
   /** Whether the first attempt may be planned on a lagging node, because the precondition covers everything that it depends on. */
   default boolean isOptimistic() {

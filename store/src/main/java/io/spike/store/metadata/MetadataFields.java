@@ -6,12 +6,15 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.SecretTerms;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +140,15 @@ public final class MetadataFields {
     new TreeMap<>(entries).forEach((name, value) -> next.addLabels(
         old.getOrDefault(name, SecretTerms.Label.getDefaultInstance()).toBuilder().setName(name).setValue(value)));
     return new MetadataFields(next);
+  }
+
+  /** The top-level keys whose values exposure reports ignore, sorted. */
+  public List<String> nonSecretKeys() {
+    return List.copyOf(message.getNonSecretKeysList());
+  }
+
+  public MetadataFields withNonSecretKeys(Collection<String> keys) {
+    return new MetadataFields(message.toBuilder().clearNonSecretKeys().addAllNonSecretKeys(new TreeSet<>(keys)));
   }
 
   /** Expiry times by version number, which override the lifetime; 0 means never. */

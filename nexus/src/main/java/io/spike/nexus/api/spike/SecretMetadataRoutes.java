@@ -22,9 +22,12 @@ import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,8 @@ public final class SecretMetadataRoutes {
       return new ReadMetadataResponse(described.secret().currentVersionNumber(),
           described.secret().selectedVersionNumber(VersionSelection.NEWEST),
           new SecretSettings(secretMetadata.maxVersions(),
-              secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata()),
+              secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata(),
+              secretMetadata.nonSecretKeys()),
           described.secret().info(request.path()), null);
     });
   }
@@ -69,6 +73,9 @@ public final class SecretMetadataRoutes {
     }
     if (request.removedCustomMetadata().stream().anyMatch(request.customMetadata()::containsKey)) {
       return "a key of the custom metadata cannot be both set and removed";
+    }
+    if (!Collections.disjoint(new HashSet<>(request.nonSecretKeys()), request.secretKeys())) {
+      return "a key cannot be marked as both secret and not secret";
     }
     return request.isEmpty() ? "the request names no setting to change" : SecretPaths.validationError(request.path());
   }
@@ -87,7 +94,10 @@ public final class SecretMetadataRoutes {
       Map<String, String> custom = new HashMap<>(old.customMetadata());
       request.removedCustomMetadata().forEach(custom::remove);
       custom.putAll(request.customMetadata());
-      return next.withCustomMetadata(custom);
+      Set<String> nonSecret = new HashSet<>(old.nonSecretKeys());
+      request.secretKeys().forEach(nonSecret::remove);
+      nonSecret.addAll(request.nonSecretKeys());
+      return next.withCustomMetadata(custom).withNonSecretKeys(nonSecret);
     }, requestDigest(request));
     return new Result<>(new WriteMetadataResponse(warnings(request, secrets.latest(path)), null), position);
   }
@@ -97,6 +107,9 @@ public final class SecretMetadataRoutes {
         .addText(request.deleteVersionAfter()).add(request.customMetadata().size());
     new TreeMap<>(request.customMetadata()).forEach((key, value) -> digest.addText(key).addText(value));
     request.removedCustomMetadata().forEach(digest::addText);
+    // Without these keys, the digest is the one that earlier versions compute for a retry.
+    request.nonSecretKeys().forEach(key -> digest.add(1).addText(key));
+    request.secretKeys().forEach(key -> digest.add(0).addText(key));
     return digest;
   }
 

@@ -82,7 +82,8 @@ public final class SecretNameRoutes {
           described.lastRead(), secret.casRequired(),
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
           secret.metadata().customMetadata(),
-          secret.attributes().equals(SecretAttributes.NONE) ? null : secret.attributes(), versions, null),
+          secret.attributes().equals(SecretAttributes.NONE) ? null : secret.attributes(), versions, null,
+          secret.metadata().nonSecretKeys()),
           found.position());
     }
   }

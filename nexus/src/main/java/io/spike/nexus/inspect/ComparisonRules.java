@@ -1,0 +1,94 @@
+package io.spike.nexus.inspect;
+
+import io.spike.identity.Role;
+import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.inspect.VersionOrigins.Origin;
+import io.spike.store.EventStore;
+import io.spike.store.policy.Permission;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides which secrets a report may compare. A match between a guess and a secret would confirm the guess, so two
+ * versions are compared only within a {@link Zone}. No decision depends on a value. For one query; not thread-safe.
+ */
+final class ComparisonRules {
+
+  private final EventStore store;
+  private final Authorizer authorizer;
+  private final Principal caller;
+  private final Map<Origin, List<Zone>> zones = new HashMap<>();
+
+  /** Versions among which a match reveals no value to the caller or to a writer. */
+  sealed interface Zone {}
+
+  /** The caller may read them. */
+  private record ReadableByCaller() implements Zone {}
+
+  /** Only superusers wrote them, and superusers may read them. */
+  private record BySuperusers() implements Zone {}
+
+  /** They are in one tenant, and only its administrators wrote them. */
+  private record ByAdministrators(int tenant) implements Zone {}
+
+  /** One identity wrote them, in open tenants (0) or in one closed tenant. */
+  private record ByWriter(String id, int closedTenant) implements Zone {}
+
+  ComparisonRules(EventStore store, Authorizer authorizer, Principal caller) {
+    this.store = store;
+    this.authorizer = authorizer;
+    this.caller = caller;
+  }
+
+  List<Zone> zonesOf(Origin origin) {
+    return zones.computeIfAbsent(origin, this::findZones);
+  }
+
+  boolean isReadable(Origin origin) {
+    return zonesOf(origin).contains(new ReadableByCaller());
+  }
+
+  /** The versions into which a reader may have copied a value of this tenant. */
+  Zone writtenBy(String id, int tenant) {
+    return new ByWriter(id, isClosed(tenant) ? tenant : 0);
+  }
+
+  private List<Zone> findZones(Origin origin) {
+    int tenant = origin.tenant();
+    List<Zone> found = new ArrayList<>();
+    // Without policies, only a role or scope that covers the whole tenant allows this.
+    if (caller.isAdministrator() && authorizer.evaluate(caller, anyPath(tenant), Permission.READ,
+        (_, _, _) -> Optional.empty()) instanceof AuthorizationDecision.Allowed) {
+      found.add(new ReadableByCaller());
+    }
+    List<Principal> writers = origin.writers().stream().flatMap(id -> SecretUsageReport.parseId(id).stream())
+        .map(authorizer::principal).toList();
+    if (writers.size() < origin.writers().size()) {
+      return found;
+    }
+    if (!isClosed(tenant) && writers.stream().allMatch(writer -> writer.has(Role.SUPERUSER))) {
+      found.add(new BySuperusers());
+    }
+    if (writers.stream().allMatch(Principal::isAdministrator)) {
+      found.add(new ByAdministrators(tenant));
+    }
+    if (writers.size() == 1) {
+      found.add(writtenBy(writers.getFirst().toString(), tenant));
+    }
+    return found;
+  }
+
+  private boolean isClosed(int tenant) {
+    return authorizer.isClosedToOperators(anyPath(tenant));
+  }
+
+  private String anyPath(int tenant) {
+    return new TenantPath(store.tenants().name(tenant).orElseThrow(), "-").fullPath();
+  }
+}

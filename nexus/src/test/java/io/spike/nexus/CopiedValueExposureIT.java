@@ -1,0 +1,147 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.spike.api.AuditGap;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesAnswer;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Exposure follows a value into other secrets, without confirming guesses. */
+@ExtendWith(SharedCluster.class)
+class CopiedValueExposureIT {
+
+  private final TestCluster cluster;
+  private final String leaked = "{'password':'" + UUID.randomUUID() + "'}";
+
+  CopiedValueExposureIT(TestCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  private static List<String> toRotate(SecretUsesAnswer response) {
+    return response.uses().stream().filter(use -> use.state() == SecretUse.State.CURRENT).map(SecretUse::path).toList();
+  }
+
+  private static String byLeaver(ExposureTenant tenant) {
+    return "{'actor':'" + tenant.id("leaver") + "'}";
+  }
+
+  @Test
+  void movedSecretIsListedUntilRotated() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-move");
+    tenant.leak("old", leaked);
+    tenant.move("old", "new", leaked);
+    for (AuditCaller caller : List.of(tenant.pilot(), tenant.auditor())) {
+      assertThat(caller.uses("{}").uses()).extracting(SecretUse::source)
+          .containsExactly(new SecretUse.Source(tenant.path("old"), 1));
+      assertThat(caller.uses("{}").gaps()).isEmpty();
+      assertThat(toRotate(caller.uses(byLeaver(tenant)))).containsExactly(tenant.path("new"));
+    }
+    assertThat(tenant.auditor().ok("/v1/audit/uses", "{}").body()).doesNotContain("password");
+    assertThat(tenant.pilot().uses("{'copies':false}").uses()).isEmpty();
+
+    tenant.put("new", "{'password':'rotated'}");
+    assertThat(tenant.pilot().uses("{}").uses()).isEmpty();
+    String rollback = "{'path':'" + tenant.path("new") + "','copies':true,'asCurrent':";
+    assertThat(tenant.pilot().uses(rollback + "1}").uses()).extracting(SecretUse::actor).contains(tenant.id("leaver"));
+    assertThat(tenant.pilot().uses(rollback + "2}").uses()).allMatch(SecretUse::allowed);
+    assertThat(tenant.pilot().post("/v1/audit/uses", rollback + "3}").status()).isEqualTo(404);
+  }
+
+  @Test
+  void movesAreFollowedAfterSourcesAreDestroyed() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-destroy");
+    tenant.leak("a", leaked);
+    tenant.move("a", "b", leaked);
+    tenant.move("b", "c", leaked);
+    tenant.destroy("a");
+    tenant.destroy("b");
+    assertThat(toRotate(tenant.pilot().uses("{}"))).containsExactly(tenant.path("c"));
+
+    tenant.destroy("c");
+    tenant.put("guess", leaked);
+    assertThat(tenant.pilot().uses("{}").uses()).isEmpty();
+    assertThat(tenant.pilot().uses("{}").gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.VALUES_REMOVED);
+  }
+
+  @Test
+  void auditorWithWorkloadCannotTestGuess() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-guess");
+    tenant.leak("db", leaked);
+    tenant.grant("spy", "guess");
+    AuditCaller spy = tenant.workload("spy");
+    spy.put(tenant.path("guess"), "{'password':'wrong'}");
+    SecretUsesAnswer afterWrongGuess = tenant.auditor().uses("{}");
+    assertThat(afterWrongGuess.gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.VALUES_NOT_COMPARED);
+
+    spy.put(tenant.path("guess"), leaked);
+    tenant.pilot().ok("/v1/secrets/write", "{'path':'" + tenant.path("guess") + "','patch':true,'values':{'a':'b'}}");
+    assertThat(tenant.auditor().uses("{}")).isEqualTo(afterWrongGuess);
+    assertThat(tenant.auditor().uses("{'actor':'" + tenant.id("spy") + "'}").uses())
+        .allMatch(use -> use.source() == null);
+    assertThat(toRotate(tenant.pilot().uses("{}"))).contains(tenant.path("guess"));
+
+    tenant.grant("job", "db");
+    tenant.grant("job", "copy");
+    tenant.read(tenant.workload("job"), "db");
+    tenant.workload("job").put(tenant.path("copy"), leaked);
+    assertThat(toRotate(tenant.auditor().uses("{}"))).containsExactly(tenant.path("db"), tenant.path("copy"));
+  }
+
+  @Test
+  void otherTenantIsComparedOnlyWhileCallerMayReadIt() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-from");
+    ExposureTenant other = ExposureTenant.create(cluster, "copy-to");
+    AuditCaller admin = tenant.admin();
+    tenant.leak("db", leaked);
+    other.put("db", leaked);
+    assertThat(toRotate(tenant.pilot().uses("{}"))).containsExactly(tenant.path("db"));
+    assertThat(other.pilot().uses("{'path':'" + other.path("db") + "','copies':true}").uses()).hasSize(1);
+    assertThat(toRotate(admin.uses(byLeaver(tenant)))).contains(other.path("db"));
+
+    admin.tenant("seal", other.name());
+    assertThat(admin.uses(byLeaver(tenant)).gaps()).extracting(AuditGap::tenant).contains(other.name());
+    admin.tenant("unseal", other.name());
+    TestCluster.await("the tenant is indexed again", () -> assertDoesNotThrow(() -> {
+      String body = admin.post("/v1/audit/uses", byLeaver(tenant)).body();
+      return body.contains(other.path("db")) && !body.contains(AuditGap.TENANT_UNAVAILABLE);
+    }));
+
+    other.pilot().tenant("close", other.name());
+    assertThat(toRotate(admin.uses(byLeaver(tenant)))).containsExactly(tenant.path("db"));
+    assertThat(admin.uses(byLeaver(tenant)).gaps()).extracting(AuditGap::reason).contains(AuditGap.VALUES_NOT_COMPARED);
+    other.pilot().tenant("open", other.name());
+  }
+
+  @Test
+  void commonValueIsTruncatedUntilAdministratorMarksIt() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-port");
+    tenant.leak("db", "{'port':'15432'}");
+    tenant.put("db", "{'port':'15432'}");
+    for (int i = 0; i < 105; i++) {
+      tenant.put("other" + i, "{'port':'15432'}");
+    }
+    assertThat(tenant.pilot().uses("{}").gaps()).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.COPIES_TRUNCATED);
+
+    tenant.grant("writer", "db");
+    assertThat(tenant.mark(tenant.workload("writer"), "db", "port", false)).isEqualTo(401);
+    assertThat(tenant.mark(tenant.pilot(), "db", "", false)).isEqualTo(400);
+    assertThat(tenant.mark(tenant.pilot(), "db", "port", false)).isEqualTo(200);
+    assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), true));
+    assertThat(tenant.pilot().uses("{'allKeys':true}").uses()).hasSize(101);
+  }
+
+  @Test
+  void unseenIdentityIsUnknown() throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "copy-unknown");
+    assertThat(tenant.pilot().uses(byLeaver(tenant)).gaps()).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.IDENTITY_UNKNOWN);
+    tenant.leak("db", leaked);
+    assertThat(tenant.pilot().uses(byLeaver(tenant).replace("}", ",'since':'2200-01-01T00:00:00Z'}")).gaps()).isEmpty();
+  }
+}
