@@ -60,7 +60,8 @@ public final class Bench {
     }
     all.addAll(List.of(new AllCommand(), new FailoverCommand(), new DuringCommand(), new BaselineCommand(),
         new CompareCommand(),
-        new TenantsCommand(), new NoisyNeighborCommand(), new FollowerCommand(), new SyncCommand(),
+        new TenantsCommand(), new RotationDebtCommand(), new NoisyNeighborCommand(), new FollowerCommand(),
+        new SyncCommand(),
         new PolicyCommand(), new ReplayCommand(new TemporaryDirectories("replay-")),
         new MicroCommand(new TemporaryDirectories("micro-")), new AuditCommand(new TemporaryDirectories("audit-"))));
     return all;

@@ -54,8 +54,13 @@ final class RunningCluster implements Cluster {
 
   /** The development cluster that {@code dev} describes, at these addresses. */
   static Cluster ofDev(DevFile dev, List<String> addresses) throws BenchException {
+    return ofDev(dev, addresses, dev.socket());
+  }
+
+  /** The same, with the identity from another Workload API socket. */
+  static Cluster ofDev(DevFile dev, List<String> addresses, String socket) throws BenchException {
     Roles roles = Roles.from(Map.of(Roles.TRUST_ROOT, dev.trustRoot(), Role.NEXUS.variable(), dev.trustRoot()));
-    return open(SvidConfig.workloadApi(dev.socket()), roles, addresses,
+    return open(SvidConfig.workloadApi(socket), roles, addresses,
         dev.bundle().toAbsolutePath().resolveSibling(""), dev);
   }
 
