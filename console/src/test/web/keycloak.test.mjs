@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { launchBrowser, openTab, spike, variable } from "./harness.mjs";
+import { launchBrowser, openTab, spike, startProxy, variable } from "./harness.mjs";
 
 const KEYCLOAK = variable("CONSOLE_TEST_PROVIDER");
 const LAUNCHER = variable("CONSOLE_TEST_LAUNCHER");
@@ -151,4 +151,18 @@ test("leaving a group creates rotation debt", async () => {
   const debt = spike("audit", "rotation-debt");
   assert.match(debt, /tenants\/web\/db.*people\/ann@example\.org/);
   assert.doesNotMatch(debt, /tenants\/pay/);
+});
+
+test("a blocked person is locked out, and the incident page lists both secrets", async (context) => {
+  assert.match(spike("auth", "block", "sso:ann@example.org"), /tenants\/pay\/db/);
+  assert.throws(() => ann("secret", "get", "tenants/pay/db"), { status: 3 });
+  await assert.rejects(logIn("browser"), /blocked/);
+  const proxy = await startProxy();
+  context.after(proxy.stop);
+  const { page } = await openTab(browser, proxy.link, "light");
+  await page.getByRole("link", { name: "Incident", exact: true }).click();
+  await page.getByLabel("Compromised identity").fill("sso:ann@example.org");
+  await page.getByRole("button", { name: "Investigate" }).click();
+  await page.getByText("Secrets exposed").waitFor();
+  for (const team of ["pay", "web"]) await page.getByText(`tenants/${team}/db`).first().waitFor();
 });

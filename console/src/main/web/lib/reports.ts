@@ -9,7 +9,9 @@ export type Effect = Schema["SimulateAnswerEffect"];
 export function loadUses(request: Schema["SecretUsesRequest"]): Loader<Page<Use>> {
   return mergePages(
     async (after, signal) => {
-      const { uses, next, gaps } = await api.uses({ ...request, after }, { signal });
+      const { uses, next, gaps, login } = await api.uses({ ...request, after }, { signal });
+      if (login !== request.login)
+        throw new Error("this node cannot search by login; upgrade it, or enter a SPIFFE ID");
       return { items: uses, next, gaps };
     },
     (use) => [use.path, use.actor, use.version, use.read, use.exported, use.tokenOf],

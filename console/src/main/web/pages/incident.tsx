@@ -15,14 +15,22 @@ import { fromInput, iso, MINUTE } from "../lib/time";
 
 type Request = Schema["SecretUsesRequest"];
 
-/** Rejects what is not a SPIFFE ID, for which an empty result would be misleading. */
+/** Rejects what is not a SPIFFE ID or a login, for which an empty result would be misleading. */
 function toRequest({ actor, since, ignore = "" }: Params): Request | Error {
   try {
-    if (actor && !/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(actor)) {
-      throw new Error(`'${actor}' is not a SPIFFE ID such as spiffe://example.org/workload/shop`);
+    const login = /^(?!spiffe:)[^:]+:./i.test(actor ?? "") ? actor : undefined;
+    if (actor && !login && !/^spiffe:\/\/[a-z0-9._-]+(\/[\w.-]+)*$/.test(actor)) {
+      throw new Error(
+        `'${actor}' is not a SPIFFE ID such as spiffe://example.org/workload/shop, or a login such as sso:ann@example.org`,
+      );
     }
     const ignoreKeys = ignore.split(",").map((key) => key.trim());
-    return { actor, since: since ? iso(fromInput(since)) : undefined, ignoreKeys: ignoreKeys.filter(Boolean) };
+    return {
+      actor: login ? undefined : actor,
+      login,
+      since: since ? iso(fromInput(since)) : undefined,
+      ignoreKeys: ignoreKeys.filter(Boolean),
+    };
   } catch (error) {
     return error as Error;
   }
@@ -35,10 +43,12 @@ export function IncidentPage({ route }: { route: Route }) {
     <>
       <Heading
         title="Incident"
-        actions={actor && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>}
+        actions={
+          actor?.startsWith("spiffe:") && <a href={href("audit", { actor, since, last: "30d" })}>Audit records</a>
+        }
       />
       <Filters route={route} submit="Investigate">
-        <Input label="Compromised identity" name="actor" placeholder="spiffe://…" wide />
+        <Input label="Compromised identity" name="actor" placeholder="spiffe://… or ISSUER:SUBJECT" wide />
         <Input label="Since (UTC)" name="since" type="datetime-local" step={1} />
         <Input label="Keys that are not secret" name="ignore" placeholder="user, host" />
       </Filters>
@@ -99,14 +109,18 @@ function BlastRadius({ request }: { request: Request }) {
           {rules.length > 5 && ` and ${rules.length - 5} more`}.
         </Notice>
       )}
-      {!load.loading && (
+      {!load.loading && request.actor && (
         <Timeline query={{ actor: request.actor }} range={{ ...range, since }} params={{ actor: request.actor }} />
       )}
       <Panel title="Left to rotate">
         <Report
           load={load}
           select={() => current}
-          empty="Nothing is left to rotate: no current version has a value that this identity knows."
+          empty={
+            request.login && all.length === 0
+              ? "No reads or writes by this login were found. Check its spelling in the audit log."
+              : "Nothing is left to rotate: no current version has a value that this identity knows."
+          }
           columns={{ ...secretColumn, ...useColumns }}
         />
       </Panel>

@@ -4,7 +4,8 @@ package io.spike.api;
  * Audit records that could change a result but were unavailable. A result without gaps is complete.
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
- *     {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED} or {@link #DENIALS_AGGREGATED}; later versions may add others
+ *     {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY}
+ *     or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
  */
@@ -27,4 +28,7 @@ public record AuditGap(String reason, String tenant, String message) {
 
   /** The result depends on the groups of someone who has not logged in recently. */
   public static final String GROUPS_UNCONFIRMED = "groups_unconfirmed";
+
+  /** A SPIFFE ID that a blocked login may have shared has too many records to search. */
+  public static final String SHARED_IDENTITY = "shared_identity";
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param name the secret's path as commands take it, or the policy's or tenant's name; empty if there is only one such
  *     subject
  * @param tenant the tenant of a policy or issuer; empty for the system tenant and for other subjects
- * @param before the earlier state: a secret's version, or a policy's version and text; empty for nothing. For a sealed
+ * @param before the earlier state: a secret's version, or a policy's or issuer's version and text; empty for nothing. For a sealed
  *     or erased tenant it is reported as unknown, and names are withheld too
  * @param after the final state; for other subjects, what the latest entry says
  * @param kinds the distinct entry kinds (see docs/verify.md), in order

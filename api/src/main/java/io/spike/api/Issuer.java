@@ -23,34 +23,46 @@ import java.util.Map;
  * @param clientSecret the OAuth client's secret, which only a superuser can set. Responses have {@code (stored)} in its place; send
  *     that text to keep it
  * @param clientSecretPublic whether anyone may get the secret, so that {@code spike login} can send it to the provider itself
+ * @param blocks the blocked logins. A write can add subjects, but keeps every stored entry as it is
  */
 @Json(strict = "an issuer")
 public record Issuer(String name, @OmitEmpty String tenant, String issuer, List<String> audiences,
     @OmitEmpty String discoveryUrl, @OmitEmpty String jwksUrl, @OmitEmpty String keys, @OmitEmpty String caBundle,
     @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String subjectClaim, @OmitEmpty String clientId,
     @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version,
-    @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic) {
+    @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic, @OmitEmpty List<LoginBlock> blocks) {
 
   /** Stands for the client secret that the server has. */
   public static final String STORED_SECRET = "(stored)";
 
-  /** An issuer without a client secret. */
+  /** An issuer without a client secret or blocks. */
   public Issuer(String name, String tenant, String issuer, List<String> audiences, String discoveryUrl, String jwksUrl,
       String keys, String caBundle, Map<String, List<String>> boundClaims, String subjectClaim, String clientId,
       List<String> scopes, List<IssuerRole> roles, long version) {
     this(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim, clientId,
-        scopes, roles, version, "", false);
+        scopes, roles, version, "", false, List.of());
   }
 
   /** Returns a copy with other roles and another version. */
   public Issuer with(List<IssuerRole> otherRoles, long otherVersion) {
     return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
-        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic);
+        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic,
+        blocks);
+  }
+
+  public Issuer withBlocks(List<LoginBlock> others) {
+    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim,
+        clientId, scopes, roles, version, clientSecret, clientSecretPublic, List.copyOf(others));
+  }
+
+  /** The subjects that are blocked now. */
+  public List<String> blockedSubjects() {
+    return blocks.stream().filter(block -> block.unblockedAt() == null).map(LoginBlock::subject).toList();
   }
 
   public Issuer withClientSecret(String other) {
     return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim,
-        clientId, scopes, roles, version, other, clientSecretPublic);
+        clientId, scopes, roles, version, other, clientSecretPublic, blocks);
   }
 
   /** Whether it contains a client secret itself, and not {@link #STORED_SECRET}. */

@@ -10,14 +10,19 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param login the request's login filter, which an older node ignores and does not repeat
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
     gaps = List.copyOf(gaps);
+  }
+
+  public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps) {
+    this(uses, next, err, gaps, "");
   }
 
   /** A complete result. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code POST /v1/audit/uses}, which returns a {@link SecretUsesAnswer}: who used a secret, or which secrets an
- * identity used. With neither filter, lists current versions known to identities that have lost read access.
+ * identity used. Without a filter, lists current versions known to identities that have lost read access.
  *
  * @param path the secret's path; empty for any
  * @param actor a SPIFFE ID; empty for any
@@ -15,14 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param after {@code next} of the previous page
  * @param ignoreKeys keys that hold nothing secret, such as a user name: their values are not followed into other
  *     versions
+ * @param login {@code ISSUER:SUBJECT} in place of {@code path} and {@code actor}, for the uses under all its IDs. Case is
+ *     ignored, and {@code *} matches any text
  */
 @Json
 @OmitEmpty
 public record SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until,
-    String after, List<String> ignoreKeys) {
+    String after, List<String> ignoreKeys, String login) {
 
   public SecretUsesRequest {
     ignoreKeys = List.copyOf(ignoreKeys);
+  }
+
+  public SecretUsesRequest(String path, String actor, @Nullable Instant since, @Nullable Instant until, String after,
+      List<String> ignoreKeys) {
+    this(path, actor, since, until, after, ignoreKeys, "");
   }
 
   /** Follows the values of all keys. */
@@ -32,6 +39,6 @@ public record SecretUsesRequest(String path, String actor, @Nullable Instant sin
 
   /** Returns this request continued at a page's cursor. */
   public SecretUsesRequest after(String next) {
-    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys);
+    return new SecretUsesRequest(path, actor, since, until, next, ignoreKeys, login);
   }
 }

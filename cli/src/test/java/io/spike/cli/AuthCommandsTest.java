@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Headers;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
@@ -193,5 +194,15 @@ class AuthCommandsTest {
     shell.input = file.getBytes(UTF_8);
     assertThat(sent("auth apply -f -")).contains("'spiffeidPattern':'group:sso:web-leads'");
     assertThat(nexus.requests).anyMatch(request -> request.contains("'groupsClaim':'groups'"));
+  }
+
+  @Test
+  void blockWarnsAboutLoginWithoutRecords() {
+    nexus.respond(AuthEndpoints.BLOCK_LOGIN.target(), 200, "{}").respond(Routes.AUDIT_USES, 200,
+        "{'login':'tenants/a/sso:x:y'}");
+    assertThat(shell.run("auth block tenants/a/sso:x:y").err()).contains("check its spelling");
+    assertThat(nexus.requests).anyMatch(request -> request.endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}"));
+    assertThat(shell.run("auth block sso:*").exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(shell.run("audit blast-radius sso:ignored-by-older-node").exitCode()).isEqualTo(ExitCode.INCOMPLETE);
   }
 }

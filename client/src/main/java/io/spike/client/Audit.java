@@ -111,6 +111,11 @@ public final class Audit {
     String next = "";
     do {
       SecretUsesAnswer page = client.call(AuditEndpoints.AUDIT_USES, request.after(next));
+      if (!page.login().equals(request.login())) {
+        gapListener.accept(new AuditGap(AuditGap.RECORDS_MISSING, "",
+            "the responding node cannot search by login; upgrade it, or search by SPIFFE ID"));
+        break;
+      }
       page.gaps().forEach(gapListener);
       page.uses()
           .forEach(use -> uses.merge(

@@ -34,5 +34,6 @@ class CallerFolderPolicyIT {
 
     people.deleteIssuer();
     assertThat(people.rotationDebt(id)).contains(people.path("pay/db"));
+    assertThat(people.whoCan("pay/db").identities()).extracting(WhoCanAnswer.Able::actor).doesNotContain(id);
   }
 }

@@ -2,6 +2,7 @@ package io.spike.api.endpoint;
 
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
+import io.spike.api.BlockLoginRequest;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
@@ -64,6 +65,14 @@ public final class AuthEndpoints {
   public static final Endpoint<IssuerRequest, IssuersAnswer> DELETE_ISSUER = Endpoint
       .write(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer delete")
       .withAction(Routes.ACTION_DELETE);
+
+  /** Block a login, and revoke all its tokens. */
+  public static final Endpoint<BlockLoginRequest, EmptyAnswer> BLOCK_LOGIN = Endpoint
+      .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("block");
+
+  /** Let a blocked login log in again. Its earlier tokens stay revoked. */
+  public static final Endpoint<BlockLoginRequest, EmptyAnswer> UNBLOCK_LOGIN = Endpoint
+      .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("unblock");
 
   private AuthEndpoints() {}
 }

@@ -99,7 +99,7 @@ public final class AuditDiff extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Difference difference) {
-    boolean hasState = difference.subject().equals("secret") || difference.subject().equals("policy");
+    boolean hasState = List.of("secret", "policy", "issuer").contains(difference.subject());
     String sign = difference.kinds().contains("TenantCreated")
         ? "+"
         : !hasState || difference.before().isEmpty() == difference.after().isEmpty()

@@ -14,6 +14,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
+import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -73,10 +74,11 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code blast-radius}. */
   public static AuditExposureReport blastRadiusCommand() {
-    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id>",
+    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id-or-login>",
         "List the secrets exposed to an identity, and which of them to rotate.",
         "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
-        "version that is still readable does." + "\n\nExample:"
+        "version that is still readable does. A login, such as sso:ann@example.org, covers all its SPIFFE IDs."
+            + "\n\nExample:"
             + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
         1, "no secrets are recorded as exposed to this identity", AuditExposureReport::blastRadius);
   }
@@ -106,7 +108,12 @@ public final class AuditExposureReport extends ClusterVerb {
   }
 
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
-    String id = requireSpiffeId(context.arguments.getFirst());
+    String target = context.arguments.getFirst();
+    if (target.matches("(?!(?i)spiffe:)[^:]+:.+")) {
+      return usesOfLogin(context.audit, context.console, new SecretUsesRequest("", "", context.timeRange.since(),
+          context.timeRange.until(), "", context.ignoredKeys, target));
+    }
+    String id = requireSpiffeId(target);
     Console console = context.console;
     TimeRangeFlags timeRange = context.timeRange;
     List<SecretUse> uses = context.fetchUses("", id);
@@ -174,19 +181,40 @@ public final class AuditExposureReport extends ClusterVerb {
       List<SecretUse> uses = query
           .run(
               new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
-      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
-          "last",
-          "actor",
-          "policy", "grant", "first", "allowed", "note");
-      if (uses.stream().anyMatch(use -> noteColumn(use) != null))
-        rows.showLastColumn();
-      for (SecretUse use : uses) {
-        rows.printRow(use.path(), use.version(), use.state().wire(),
-            use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
-            use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
-            noteColumn(use));
-      }
-      return rows.finish(console, emptyMessage, gaps);
+      return print(console, format, uses, emptyMessage, gaps);
     };
+  }
+
+  /** Prints the blast radius of a login as a table, and returns the exit code. */
+  public static int printForLogin(SpikeClient client, Console console, String login) {
+    AuditGapCollector gaps = new AuditGapCollector();
+    List<SecretUse> uses = usesOfLogin(client.audit().onGap(gaps), console,
+        new SecretUsesRequest("", "", null, null, "", List.of(), login));
+    return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
+  }
+
+  private static List<SecretUse> usesOfLogin(Audit audit, Console console, SecretUsesRequest request) {
+    List<SecretUse> uses = audit.uses(request);
+    if (uses.isEmpty())
+      console.notice("warning: no reads or writes by " + request.login()
+          + " were found; check its spelling with 'spike audit query --group-by login'");
+    return uses;
+  }
+
+  private static int print(Console console, Format format, List<SecretUse> uses, String emptyMessage,
+      AuditGapCollector gaps) {
+    RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
+        "last",
+        "actor",
+        "policy", "grant", "first", "allowed", "note");
+    if (uses.stream().anyMatch(use -> noteColumn(use) != null))
+      rows.showLastColumn();
+    for (SecretUse use : uses) {
+      rows.printRow(use.path(), use.version(), use.state().wire(),
+          use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
+          use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
+          noteColumn(use));
+    }
+    return rows.finish(console, emptyMessage, gaps);
   }
 }

@@ -11,6 +11,8 @@ public final class AuthCommands {
   public static CommandTable table() {
     return new CommandTable()
         .add("apply", () -> new AuthApply())
+        .add("block", () -> new LoginBlocking(true))
+        .add("unblock", () -> new LoginBlocking(false))
         .group("issuer", () -> new CommandTable()
             .add("create", () -> new IssuerCreate())
             .add("update", () -> new IssuerUpdate())

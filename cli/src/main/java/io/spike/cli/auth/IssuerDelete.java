@@ -29,6 +29,9 @@ final class IssuerDelete extends ClusterVerb {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
       Issuer issuer = IssuerLookup.get(client, IssuerFlags.tenant(parsed), name);
+      if (!issuer.blockedSubjects().isEmpty())
+        console.notice(
+            "warning: this also deletes the issuer's blocks; to create it again with them, first save 'spike auth issuer get -f yaml'");
       if (Confirmation.confirm(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
         client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
         console.out().println("Issuer '" + name + "' deleted.");

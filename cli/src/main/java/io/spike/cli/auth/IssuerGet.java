@@ -8,6 +8,7 @@ import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.ReadArguments;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -15,6 +16,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
+import io.spike.client.CallOptions;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +32,13 @@ final class IssuerGet extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(IssuerFlags.addTenantTo(Command.named("get", "<name>", "Show an issuer and its roles.")));
+    return ReadArguments
+        .addTo(Format.addTo(IssuerFlags.addTenantTo(Command.named("get", "<name>", "Show an issuer and its roles."))));
+  }
+
+  @Override
+  protected CallOptions options(ParsedArguments parsed, CallOptions common) throws CommandException {
+    return ReadArguments.applyTo(parsed, common);
   }
 
   @Override
@@ -66,6 +74,7 @@ final class IssuerGet extends ClusterVerb {
             .map(role -> role.groupsClaim() + " (role " + role.name() + ")").collect(Collectors.joining(", "))},
         {"Client ID:", issuer.clientId()},
         {"Client secret:", issuer.clientSecretPublic() ? "(stored, public)" : issuer.clientSecret()},
+        {"Blocked:", String.join(", ", issuer.blockedSubjects())},
         {"Scopes:", String.join(", ", issuer.scopes())}}) {
       if (!row[1].isEmpty())
         settings.row(row);

@@ -151,7 +151,7 @@ public enum Operation {
   /** Create or replace a trusted issuer. */
   ISSUER_PUT("issuer put", role(Role.SUPERUSER), PILOT),
   /** Read a trusted issuer. */
-  ISSUER_GET("issuer get", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
+  ISSUER_GET("issuer get", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
   /** List trusted issuers. */
   ISSUER_LIST("issuer list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
   /** Delete a trusted issuer. */

@@ -40,7 +40,7 @@ public final class AuthFeature {
     NexusConfig.Logins config = node.config().logins();
     registry = new IssuerRegistry(node.store(), node.config().roles(), node.clock());
     issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
-        new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL));
+        new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL), node.clock());
     tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);

@@ -46,7 +46,10 @@ public final class AuditQueryValidator {
   /** The same for a usage query. */
   public static @Nullable String validationError(SecretUsesRequest request) {
     return firstError(request.path().isEmpty() ? null : SecretPaths.validationError(request.path()),
-        actorError(request.actor()),
+        actorError(request.actor()), loginError(request.login()),
+        request.login().isEmpty() || (request.path().isEmpty() && request.actor().isEmpty())
+            ? null
+            : "login cannot be combined with path or actor",
         timeRangeError(request.since(), request.until()));
   }
 

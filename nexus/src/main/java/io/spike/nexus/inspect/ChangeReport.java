@@ -9,9 +9,10 @@ import io.spike.api.Position;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.IssuerSummary;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.log.VisibleEntries;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.codec.EntryCodec;
@@ -52,6 +53,7 @@ public final class ChangeReport {
       Subject.POLICY,
       Subject.SCOPE, Subject.NOTE, Subject.ISSUER);
 
+  private static final Set<Subject> SUBJECTS_WITH_STATE = Set.of(Subject.SECRET, Subject.POLICY, Subject.ISSUER);
   /** Shown in place of the earlier state. */
   private static final String STATE_UNAVAILABLE = "unknown: the tenant is sealed or erased";
 
@@ -157,7 +159,7 @@ public final class ChangeReport {
             stateAt(subject, entry.header().tenant(), path, last),
             List.of(), List.of(), 0, logEntry.position(), logEntry.time());
       }
-      boolean hasState = subject == Subject.SECRET || subject == Subject.POLICY;
+      boolean hasState = SUBJECTS_WITH_STATE.contains(subject);
       differences.put(item, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
           hasState ? known.after() : logEntry.facts(), appendDistinct(known.kinds(), logEntry.kind()),
           appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1,
@@ -195,10 +197,13 @@ public final class ChangeReport {
    * tenant's keys.
    */
   private String stateAt(Subject subject, int tenant, String path, long sequence) {
-    if (sequence == 0 || subject != Subject.SECRET && subject != Subject.POLICY) {
+    if (sequence == 0 || !SUBJECTS_WITH_STATE.contains(subject)) {
       return "";
     }
     try {
+      if (subject == Subject.ISSUER) {
+        return IssuerSummary.asOf(store, tenant, path, sequence);
+      }
       PointInTimeView past = store.history().asOf(sequence);
       return subject == Subject.SECRET
           ? past.version(tenant, path, 0).map(version -> "version " + version.number()).orElse("")

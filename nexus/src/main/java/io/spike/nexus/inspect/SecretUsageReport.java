@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect;
 
 import io.spike.api.AuditGap;
+import io.spike.api.LoginPattern;
 import io.spike.api.Position;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretUse;
@@ -12,6 +13,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
@@ -43,6 +45,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,7 +100,7 @@ public final class SecretUsageReport {
     }
     return trail.run(call, (indexReader, view) -> {
       Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
-      return request.path().isEmpty() && request.actor().isEmpty()
+      return request.path().isEmpty() && request.actor().isEmpty() && request.login().isEmpty()
           ? query.findSecretsNeedingRotation(view)
           : query.findUses();
     });
@@ -114,6 +117,7 @@ public final class SecretUsageReport {
     private final long until;
     private final ExportedSecretFinder exports;
     private final ValueExposureCheck exposure;
+    private final BlockedUseFinder blockedUses;
     private final AllowingPolicyFinder policyFinder = new AllowingPolicyFinder(store);
     private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
     private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
@@ -126,13 +130,18 @@ public final class SecretUsageReport {
       this.since = AuditTrail.nanos(request.since());
       this.until = AuditTrail.nanos(request.until());
       this.exports = new ExportedSecretFinder(store, indexReader, since, until);
+      this.blockedUses = new BlockedUseFinder(indexReader, tenant, since, until, callers);
       this.exposure = new ValueExposureCheck(store, values, request.ignoreKeys());
     }
 
     SecretUsesAnswer findUses() throws Failure {
       AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
           "",
-          since, until, 0, 0);
+          since, until, 0, 0,
+          request.login().isEmpty()
+              ? null
+              : login -> LoginPattern.selects(request.login().toLowerCase(Locale.ROOT),
+                  login.toLowerCase(Locale.ROOT)));
       IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
       Collection<SecretUseSummary> exported = request.path().isEmpty() || !request.after().isEmpty()
           ? List.of()
@@ -143,7 +152,7 @@ public final class SecretUsageReport {
           .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
       List<SecretUse> all = new ArrayList<>();
       byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
-      return new SecretUsesAnswer(all, trail.encodeCursor(uses.next()), null, gaps());
+      return new SecretUsesAnswer(all, trail.encodeCursor(uses.next()), null, gaps(), request.login());
     }
 
     /** Per secret, the current values known to an identity that has lost read access. */
@@ -164,7 +173,10 @@ public final class SecretUsageReport {
           KnownCallers.RecordedCaller caller = callerOf(use).orElse(null);
           if (caller == null || !mayRead(caller.principal(), path)) {
             revoked.add(use);
-          } else if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
+            continue;
+          }
+          revoked.addAll(blockedUses.within(use, caller.principal()));
+          if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
             unconfirmed.add(caller.principal());
           }
         }
@@ -192,9 +204,9 @@ public final class SecretUsageReport {
     }
 
     private List<AuditGap> gaps() {
-      return unconfirmed.appendTo(trail.gaps(
+      return unconfirmed.appendTo(blockedUses.appendGapTo(trail.gaps(
           new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since, until, 0, 0),
-          indexReader));
+          indexReader)));
     }
 
     private List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
@@ -286,7 +298,8 @@ public final class SecretUsageReport {
       SecretAttributes secret = bindings.attributesOf(view, path, permission);
       String boundSpiffeId = secret.spiffeId();
       List<WhoCanAnswer.Able> allowedIdentities = new ArrayList<>();
-      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant).entrySet()) {
+      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant, view.position().sequence())
+          .entrySet()) {
         parseId(each.getKey()).stream().flatMap(id -> callers.withId(id, view.position().sequence()).stream())
             .flatMap(caller -> {
               Optional<ActivePolicy> policy = caller.grantees().stream()
@@ -363,14 +376,25 @@ public final class SecretUsageReport {
     return policy.text().form() == PatternForm.FULL ? path : TenantPath.find(path).map(TenantPath::path).orElse(path);
   }
 
-  /** When each identity was last seen. */
-  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant) {
+  /** When each identity that can still authenticate was last seen. */
+  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant, long upTo) {
     Map<String, Long> lastSeen = new HashMap<>();
     for (int tenant : visibleTenant == null ? store.state().tenants().keySet() : List.of(visibleTenant)) {
       for (IndexedRecord record : indexReader.newestRecordPerIdentity(tenant)) {
-        lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
+        if (!hasLostLogin(record, upTo)) {
+          lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
+        }
       }
     }
     return lastSeen;
+  }
+
+  private boolean hasLostLogin(IndexedRecord record, long upTo) {
+    AccessRecord access = record.access();
+    // The actor of a rejected login is the client certificate, not an ID from the issuer.
+    boolean isRejectedLogin = access.operation().equals(Operation.LOGIN.auditName()) && !access.outcome().isEmpty();
+    return !isRejectedLogin && record.position().sequence() <= upTo && parseId(access.actor())
+        .filter(id -> !callers.ofRecord(id, access.login(), upTo).canAuthenticate() && !callers.mayShareWithBlocked(id))
+        .isPresent();
   }
 }

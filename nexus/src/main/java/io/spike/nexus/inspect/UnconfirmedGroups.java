@@ -30,7 +30,7 @@ final class UnconfirmedGroups {
     return Stream.concat(gaps.stream(), Stream.of(new AuditGap(AuditGap.GROUPS_UNCONFIRMED, "",
         "the result depends on groups that no recent login has confirmed, including those of "
             + identities.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-            + "; have them log in, or run 'spike audit blast-radius' for those who have left")))
+            + "; have them log in, or run 'spike auth block' for those who have left")))
         .toList();
   }
 }

@@ -1,7 +1,5 @@
 package io.spike.nexus.issuer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
@@ -16,7 +14,6 @@ import java.util.List;
 public record ClaimedGroups(List<String> names, Instant issuedAt) {
 
   private static final int MAX_GROUPS = 256;
-  private static final int MAX_NAME_BYTES = 255;
 
   static ClaimedGroups read(JwtClaims claims, String selector, Instant now) throws InvalidJwtException {
     Object value = claims.select(selector);
@@ -28,19 +25,14 @@ public record ClaimedGroups(List<String> names, Instant issuedAt) {
     // Providers omit the claim for a person without groups.
     List<?> values = value == null ? List.of() : value instanceof List<?> list ? list : List.of(value);
     if (values.size() > MAX_GROUPS
-        || !values.stream().allMatch(each -> each instanceof String name && isValidName(name))) {
-      throw new InvalidJwtException("claim '" + selector + "' must list at most " + MAX_GROUPS + " groups, each 1 to "
-          + MAX_NAME_BYTES + " bytes of text without control characters; filter the groups at the provider");
+        || !values.stream().allMatch(each -> each instanceof String name && IssuerNames.isValidClaimedName(name))) {
+      throw new InvalidJwtException("claim '" + selector + "' must list at most " + MAX_GROUPS + " groups, each "
+          + IssuerNames.CLAIMED_NAME_RULE + "; filter the groups at the provider");
     }
     if (!(claims.select("iat") instanceof Date issued)) {
       throw new InvalidJwtException("claim 'iat' is missing, and a role with groups needs it to find the newest JWT");
     }
     return new ClaimedGroups(values.stream().map(String.class::cast).distinct().sorted().toList(),
         (issued.toInstant().isAfter(now) ? now : issued.toInstant()).truncatedTo(ChronoUnit.SECONDS));
-  }
-
-  public static boolean isValidName(String name) {
-    return !name.isEmpty() && name.getBytes(UTF_8).length <= MAX_NAME_BYTES && UTF_8.newEncoder().canEncode(name)
-        && name.chars().noneMatch(Character::isISOControl);
   }
 }

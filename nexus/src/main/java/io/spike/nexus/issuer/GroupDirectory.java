@@ -54,10 +54,11 @@ public final class GroupDirectory {
         .map(group -> new IssuerScopedName(tenant, membership.issuer(), group).toGrantee()).toList();
   }
 
-  /** A membership ends with the role that recorded it, so a new issuer of the same name inherits none. */
+  /** A membership ends with a block, or with its role, so that a new issuer of the same name inherits none. */
   boolean isActive(SpiffeId id, String tenant, GroupMembership membership, long upTo) {
     return issuers.findReadable(tenant, membership.issuer(), upTo)
-        .filter(issuer -> issuer.hasGroupsRole(membership.role(), id)).isPresent();
+        .filter(issuer -> issuer.hasGroupsRole(membership.role(), id) && !issuer.isBlocked(membership.subject()))
+        .isPresent();
   }
 
   Optional<GroupMembership> find(SpiffeId id, String tenant, String issuer, long upTo) {
@@ -96,12 +97,16 @@ public final class GroupDirectory {
           .orElse(null);
       if (old != null) {
         boolean isUnchanged = old.groups().equals(claimed.names());
-        if (claimed.issuedAt().isBefore(isUnchanged ? old.confirmedAt().plus(REFRESH_INTERVAL) : old.confirmedAt())) {
+        if (claimed.issuedAt()
+            .isBefore(isUnchanged && old.subject().equalsIgnoreCase(login.subject())
+                ? old.confirmedAt().plus(REFRESH_INTERVAL)
+                : old.confirmedAt())) {
           return isUnchanged;
         }
         memberships.remove(old);
       }
-      memberships.add(new GroupMembership(login.issuer(), login.role(), claimed.names(), claimed.issuedAt()));
+      memberships
+          .add(new GroupMembership(login.issuer(), login.role(), claimed.names(), claimed.issuedAt(), login.subject()));
       if (tryWrite(call, tenant,
           Mutation.of(name, new MetadataCommand.WriteMetadata(sequence), GroupMembership.encode(memberships)))) {
         return true;

@@ -1,13 +1,17 @@
 package io.spike.nexus.issuer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Validates the names of trusted JWT issuers and of their roles. */
+/** Validates the names of trusted JWT issuers and of their roles, subjects and groups. */
 public final class IssuerNames {
 
   static final String NAME_RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
 
+  private static final int MAX_CLAIMED_BYTES = 255;
+  static final String CLAIMED_NAME_RULE = "1 to " + MAX_CLAIMED_BYTES + " bytes of text without control characters";
   private static final String SEGMENT = "[A-Za-z0-9][A-Za-z0-9._-]{0,63}";
   private static final Pattern ROLE = Pattern.compile(SEGMENT);
   private static final Pattern ISSUER = Pattern.compile(SEGMENT + "(/" + SEGMENT + "){0,2}");
@@ -20,6 +24,12 @@ public final class IssuerNames {
   /** An issuer's name is a Vault auth path, so it can have up to three segments. */
   public static boolean isValidIssuerName(String name) {
     return name.length() <= MAX_LENGTH && ISSUER.matcher(name).matches() && !RESERVED.contains(name.split("/", 2)[0]);
+  }
+
+  /** For a subject or a group. */
+  public static boolean isValidClaimedName(String name) {
+    return !name.isEmpty() && name.getBytes(UTF_8).length <= MAX_CLAIMED_BYTES && UTF_8.newEncoder().canEncode(name)
+        && name.chars().noneMatch(Character::isISOControl);
   }
 
   static boolean isValidRoleName(String name) {

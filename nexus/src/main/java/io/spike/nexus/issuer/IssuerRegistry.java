@@ -164,7 +164,7 @@ public final class IssuerRegistry {
     return Codecs.of(Issuer.class).encode(issuer);
   }
 
-  private static Issuer decode(byte[] json) {
+  static Issuer decode(byte[] json) {
     try {
       return Codecs.of(Issuer.class).decode(json);
     } catch (BadMessageException e) {

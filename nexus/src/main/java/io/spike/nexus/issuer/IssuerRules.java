@@ -37,7 +37,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
   void validate(Issuer issuer) throws Failure {
     require(IssuerNames.isValidIssuerName(issuer.name()), "an issuer's name must be " + IssuerNames.NAME_RULE
         + "; it may have up to three such segments, and cannot start with token, cert, spiffe or tenants");
-    require(issuer.roles().size() <= MAX_ROLES && IssuerRegistry.encode(issuer).length <= MAX_BYTES,
+    require(
+        issuer.roles().size() <= MAX_ROLES && IssuerRegistry.encode(issuer.withBlocks(List.of())).length <= MAX_BYTES,
         "an issuer is limited to " + MAX_ROLES + " roles and " + MAX_BYTES + " bytes");
     require(!issuer.issuer().isBlank(), "issuer is required: it is the 'iss' claim that JWTs must have");
     require(!issuer.audiences().isEmpty() && issuer.audiences().stream().noneMatch(String::isBlank),
@@ -132,6 +133,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    if (!issuer.blocks().isEmpty()) {
+      return FeatureLevel.LOGIN_BLOCKS;
+    }
     if (!issuer.clientSecret().isEmpty()
         || issuer.roles().stream().anyMatch(role -> PublicIdentityProvider.isForGitLabPeople(issuer, role))) {
       return FeatureLevel.PROVIDER_OPTIONS;

@@ -1,8 +1,11 @@
 package io.spike.nexus.issuer;
 
+import io.spike.api.BlockLoginRequest;
+import io.spike.api.Headers;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.IssuerWarning;
+import io.spike.api.LoginBlock;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
@@ -29,6 +32,8 @@ import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -49,15 +54,17 @@ public final class Issuers {
   private final LogWriter writer;
   private final IssuerRegistry registry;
   private final IssuerRules rules;
+  private final InstantSource clock;
 
   public Issuers(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, IssuerRegistry registry,
-      IssuerRules rules) {
+      IssuerRules rules, InstantSource clock) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
     this.registry = registry;
     this.rules = rules;
+    this.clock = clock;
   }
 
   /**
@@ -75,7 +82,7 @@ public final class Issuers {
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
+      Issuer requested = withRoleIds(BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old), old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
         return new Result<>(ClientSecrets.redact(old), store.state().position());
       }
@@ -90,18 +97,63 @@ public final class Issuers {
         LogPosition written = write(call, tenant, head, requested);
         return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
       } catch (RefusedException e) {
-        // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
-        Await.on(store.log().await(e.sequence()), call.deadline());
-        if (!(e.refusal() instanceof Refusal.VersionConflict || e.refusal() instanceof Refusal.RequestReused)
-            || store.issuers().head(tenant, draft.name()).equals(head)) {
-          throw e;
-        }
+        awaitConcurrentChange(call, e, tenant, draft.name(), head);
+      }
+    }
+  }
+
+  /** After an earlier attempt of this request, or another writer, the issuer may already be as requested. */
+  private void awaitConcurrentChange(Call call, RefusedException refused, int tenant, String name, IssuerHead expected)
+      throws Exception {
+    Await.on(store.log().await(refused.sequence()), call.deadline());
+    if (!(refused.refusal() instanceof Refusal.VersionConflict || refused.refusal() instanceof Refusal.RequestReused)
+        || store.issuers().head(tenant, name).equals(expected)) {
+      throw refused;
+    }
+  }
+
+  /** Blocks or unblocks a login. Writes nothing if it is already in that state. */
+  public LogPosition setBlocked(Call call, BlockLoginRequest login, boolean isBlocked) throws Exception {
+    // Otherwise a pilot who names a system issuer's login would block that of its own issuer of the same name.
+    if (!tenantOf(call, login.tenant()).equals(login.tenant())) {
+      throw call.permissions().explainedDenial(
+          "a pilot can block only the logins of its tenant's issuers; write tenants/TENANT/ISSUER:SUBJECT");
+    }
+    reader.catchUp(call.deadline());
+    int tenant = requireTenantWithKeys(login.tenant());
+    call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    while (true) {
+      IssuerHead head = store.issuers().head(tenant, login.issuer());
+      if (!head.exists()) {
+        throw issuerNotFound();
+      }
+      TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
+      if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
+        throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
+      }
+      if (current.isBlocked(login.subject()) == isBlocked) {
+        return store.state().position();
+      }
+      Issuer old = current.definition();
+      Issuer requested = BlockedLogins.with(old.with(old.roles(), 0),
+          List.of(new LoginBlock(login.subject(), isBlocked ? null : clock.instant())));
+      if (!isBlocked) {
+        requireAllowed(call, tenant, old, requested);
+      }
+      writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
+      try {
+        return write(call, tenant, head, requested);
+      } catch (RefusedException e) {
+        awaitConcurrentChange(call, e, tenant, login.issuer(), head);
       }
     }
   }
 
   /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
   public Result<Issuer> dryRunPut(Call call, Issuer sent, OptionalLong cas) throws Exception {
+    if (call.mode().asOf() != null) {
+      throw Failure.badRequest("a dry run supports only the current state; run it without " + Headers.AS_OF);
+    }
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     return reader.read(call, _ -> {
@@ -109,7 +161,7 @@ public final class Issuers {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
-      Issuer requested = withRoleIds(ClientSecrets.resolve(call, draft, old), old);
+      Issuer requested = withRoleIds(BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old), old);
       requested = requested.with(requested.roles(), version);
       if (!requested.equals(old)) {
         if (cas.orElse(version) != version) {
@@ -190,12 +242,13 @@ public final class Issuers {
 
   public Result<Issuer> get(Call call, String tenant, String name) throws Exception {
     String owner = tenantOf(call, tenant);
-    return reader.read(call, _ -> {
-      IssuerHead head = store.issuers().head(requireTenantWithKeys(owner), name);
-      if (!head.exists()) {
+    return reader.read(call, view -> {
+      long sequence = store.issuers().definitionSequence(requireTenantWithKeys(owner), name,
+          view.position().sequence());
+      if (sequence == 0) {
         throw issuerNotFound();
       }
-      return ClientSecrets.redact(registry.loadFromEntry(head.lastSequence()).definition());
+      return ClientSecrets.redact(registry.loadFromEntry(sequence).definition());
     });
   }
 
@@ -256,7 +309,8 @@ public final class Issuers {
   private static Issuer inTenant(Issuer issuer, String tenant) {
     return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
         issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
-        issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic());
+        issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic(),
+        issuer.blocks());
   }
 
   private static Failure issuerNotFound() {

@@ -28,7 +28,7 @@ public final class KnownCallers {
    * The caller of a recorded request.
    *
    * @param principal with the groups that a request would have
-   * @param canAuthenticate false if it used an issuer that can no longer give it this ID
+   * @param canAuthenticate false if it used an issuer that has blocked it or can no longer give it this ID
    * @param hasConfirmedGroups whether a recent login has reported its groups
    */
   public record RecordedCaller(Principal principal, boolean canAuthenticate, boolean hasConfirmedGroups) {}
@@ -62,8 +62,26 @@ public final class KnownCallers {
         .filter(found -> directory.isActive(id, login.tenant(), found, upTo));
     return new RecordedCaller(
         principal(id, login, membership.map(found -> GroupDirectory.grantees(login.tenant(), found)).orElse(List.of())),
-        issuers.findReadable(login.tenant(), login.issuer(), upTo).filter(issuer -> issuer.canYield(id)).isPresent(),
+        issuers.findReadable(login.tenant(), login.issuer(), upTo)
+            .filter(issuer -> issuer.canYield(id) && !issuer.isBlocked(login.name())).isPresent(),
         membership.filter(found -> found.confirmedAt().plus(CONFIRMED_FOR).isAfter(clock.instant())).isPresent());
+  }
+
+  public boolean isBlocked(String recordedLogin) {
+    return IssuerScopedName.parse(recordedLogin)
+        .flatMap(login -> issuerOf(login).filter(issuer -> issuer.isBlocked(login.name()))).isPresent();
+  }
+
+  /** Whether a blocked login and other callers may have used this ID. */
+  public boolean mayShareWithBlocked(SpiffeId id) {
+    return Stream.of("", Principal.of(trustRoots, id).tenant()).distinct()
+        .flatMap(tenant -> issuers.readableTenant(tenant).stream())
+        .flatMap(tenant -> issuers.list(tenant).stream())
+        .anyMatch(issuer -> issuers.loadFromEntry(issuer.version()).mayShareWithBlocked(id));
+  }
+
+  private Optional<TrustedIssuer> issuerOf(IssuerScopedName name) {
+    return issuers.findReadable(name.tenant(), name.issuer(), GroupDirectory.LATEST);
   }
 
   /** The same caller, if it were in exactly those of {@code grantees} that are groups of its issuer. */
@@ -75,7 +93,7 @@ public final class KnownCallers {
 
   /** Whether the group's issuer exists and has a role with a groups claim. */
   public boolean canHaveMembers(IssuerScopedName group) {
-    return issuers.findReadable(group.tenant(), group.issuer(), GroupDirectory.LATEST).stream()
+    return issuerOf(group).stream()
         .flatMap(issuer -> issuer.definition().roles().stream()).anyMatch(role -> !role.groupsClaim().isEmpty());
   }
 

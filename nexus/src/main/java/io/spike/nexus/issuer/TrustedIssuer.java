@@ -1,7 +1,5 @@
 package io.spike.nexus.issuer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
@@ -19,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrustedIssuer {
 
-  private static final int MAX_SUBJECT_BYTES = 255;
-
   private final Issuer definition;
   private final KeySource keys;
+  private final BlockedLogins blocks;
   private final List<IssuerRoleBinding> bindings;
 
   /** What a JWT authenticates; {@code groups} is null if the role has no groups claim. */
@@ -31,6 +28,7 @@ public final class TrustedIssuer {
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
     this.keys = keys;
+    this.blocks = new BlockedLogins(definition.blocks());
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
   }
 
@@ -47,6 +45,9 @@ public final class TrustedIssuer {
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
       claims.requireBoundClaims(definition.boundClaims());
+      if (isBlocked(subject)) {
+        throw new InvalidJwtException("this login is blocked; an administrator can run 'spike auth unblock'");
+      }
       // Only now, so that outsiders cannot probe for role names.
       IssuerRoleBinding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
           .orElseThrow(() -> new InvalidJwtException(IssuerNames.isValidRoleName(role)
@@ -75,11 +76,9 @@ public final class TrustedIssuer {
       throw new InvalidJwtException("claim '" + selector + "' is missing or is not text");
     }
     return subject
-        .filter(text -> !text.isEmpty() && text.getBytes(UTF_8).length <= MAX_SUBJECT_BYTES
-            && UTF_8.newEncoder().canEncode(text) && text.chars().noneMatch(Character::isISOControl))
+        .filter(IssuerNames::isValidClaimedName)
         .orElseThrow(() -> new InvalidJwtException(
-            "claim '" + selector + "' must be 1 to " + MAX_SUBJECT_BYTES
-                + " bytes of text without control characters"));
+            "claim '" + selector + "' must be " + IssuerNames.CLAIMED_NAME_RULE));
   }
 
   /** The role with this ID, if it still exists and may still yield {@code id}. */
@@ -99,5 +98,20 @@ public final class TrustedIssuer {
   /** Whether the role with this ID still exists and gives its logins groups. */
   boolean hasGroupsRole(long role, SpiffeId id) {
     return role(role, id).filter(found -> !found.groupsClaim().isEmpty()).isPresent();
+  }
+
+  boolean isBlocked(String subject) {
+    return blocks.isBlocked(subject);
+  }
+
+  /** Whether a block, current or lifted, has revoked the subject's token from that time. */
+  public boolean isRevoked(String subject, Instant issuedAt) {
+    return blocks.isRevoked(subject, issuedAt);
+  }
+
+  /** Whether a role can give this ID to several subjects, while some subject is blocked. */
+  boolean mayShareWithBlocked(SpiffeId id) {
+    return !definition.blockedSubjects().isEmpty() && bindings.stream()
+        .anyMatch(binding -> binding.canYield(id) && !binding.identifiesSubject(definition.subjectClaim()));
   }
 }

@@ -3,7 +3,6 @@ package io.spike.nexus.policy;
 import io.spike.api.Limits;
 import io.spike.api.Validation;
 import io.spike.nexus.access.IssuerScopedName;
-import io.spike.nexus.issuer.ClaimedGroups;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.store.policy.CallerSegments;
 import io.spike.store.policy.GroupGrantee;
@@ -51,7 +50,8 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
   private @Nullable String granteeError() {
     if (GroupGrantee.isGroup(spiffeIdPattern)) {
       return IssuerScopedName.ofGrantee(spiffeIdPattern)
-          .filter(group -> IssuerNames.isValidIssuerName(group.issuer()) && ClaimedGroups.isValidName(group.name()))
+          .filter(
+              group -> IssuerNames.isValidIssuerName(group.issuer()) && IssuerNames.isValidClaimedName(group.name()))
           .isPresent()
               ? null
               : "a group must be ISSUER:NAME, or tenants/TENANT/ISSUER:NAME for a tenant's issuer, such as sso:payments";

@@ -8,6 +8,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
@@ -172,12 +173,13 @@ public final class Tokens {
         : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
   }
 
-  /** Empty if the token's role no longer exists. */
+  /** Empty if the token's role no longer exists, or its login was blocked. */
   private Optional<RoleLimits> limits(Token token) throws TenantClosedException {
     Credential.Login login = token.login();
     return login == null
         ? Optional.of(RoleLimits.NONE)
-        : issuers.find(token.tenant(), login.issuer()).flatMap(issuer -> issuer.role(login.role(), token.id()))
+        : issuers.find(token.tenant(), login.issuer()).filter(issuer -> !isRevokedByBlock(issuer, token))
+            .flatMap(issuer -> issuer.role(login.role(), token.id()))
             .map(RoleLimits::of);
   }
 
@@ -236,9 +238,18 @@ public final class Tokens {
     if (expiresAt <= Clocks.nanos(clock)) {
       return Optional.of(expiresAt == 0 ? "the token was revoked" : EXPIRED_REASON);
     }
-    return limits(token).isPresent()
-        ? Optional.empty()
-        : Optional.of("the token's issuer or role was removed or changed");
+    Credential.Login login = token.login();
+    if (login == null || limits(token).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional
+        .of(issuers.find(token.tenant(), login.issuer()).filter(issuer -> isRevokedByBlock(issuer, token)).isPresent()
+            ? "the token's login was blocked"
+            : "the token's issuer or role was removed or changed");
+  }
+
+  private static boolean isRevokedByBlock(TrustedIssuer issuer, Token token) {
+    return token.login() != null && issuer.isRevoked(token.login().subject(), Clocks.instant(token.issuedAt()));
   }
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */

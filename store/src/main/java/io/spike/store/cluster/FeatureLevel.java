@@ -34,6 +34,8 @@ public final class FeatureLevel {
   public static final int GROUPS = 5;
   /** From this level on, an issuer can have a client secret, and can admit people by their GitLab.com groups. */
   public static final int PROVIDER_OPTIONS = 5;
+  /** From this level on, an issuer can block logins. */
+  public static final int LOGIN_BLOCKS = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -17,7 +17,7 @@ import java.util.List;
  * @param groups sorted, as the issuer names them
  * @param confirmedAt when the JWT was issued, in whole seconds
  */
-public record GroupMembership(String issuer, long role, List<String> groups, Instant confirmedAt) {
+public record GroupMembership(String issuer, long role, List<String> groups, Instant confirmedAt, String subject) {
 
   /** Hashed, because an ID can be longer than a record's name. */
   public static String recordName(String spiffeId) {
@@ -26,8 +26,9 @@ public record GroupMembership(String issuer, long role, List<String> groups, Ins
 
   public static byte[] encode(List<GroupMembership> memberships) {
     var out = io.spike.store.proto.GroupMemberships.newBuilder();
-    memberships.forEach(each -> out.addMembershipsBuilder().setIssuer(each.issuer).setRole(each.role)
-        .addAllGroups(each.groups).setConfirmedAt(each.confirmedAt.getEpochSecond()));
+    memberships
+        .forEach(each -> out.addMembershipsBuilder().setIssuer(each.issuer).setRole(each.role).setSubject(each.subject)
+            .addAllGroups(each.groups).setConfirmedAt(each.confirmedAt.getEpochSecond()));
     return out.build().toByteArray();
   }
 
@@ -35,7 +36,7 @@ public record GroupMembership(String issuer, long role, List<String> groups, Ins
     try {
       return io.spike.store.proto.GroupMemberships.parseFrom(content).getMembershipsList().stream()
           .map(each -> new GroupMembership(each.getIssuer(), each.getRole(), List.copyOf(each.getGroupsList()),
-              Instant.ofEpochSecond(each.getConfirmedAt())))
+              Instant.ofEpochSecond(each.getConfirmedAt()), each.getSubject()))
           .toList();
     } catch (InvalidProtocolBufferException e) {
       throw new DecryptionException("malformed group memberships: " + e.getMessage());

@@ -63,7 +63,8 @@ public final class AuditTrailRoutes {
         route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::auditSubject)
             .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_USES, uses::find)
-            .auditedAs(request -> auditSubject(Routes.AUDIT_USES, request.path(), request.actor()))
+            .auditedAs(request -> auditSubject(Routes.AUDIT_USES, request.path(),
+                request.actor().isEmpty() ? request.login() : request.actor()))
             .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_WHO_CAN,
             (call, request) -> uses.whoCan(call, request.path(),

@@ -2,11 +2,14 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
+import io.spike.api.BlockLoginRequest;
+import io.spike.api.EmptyAnswer;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuersAnswer;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.Endpoint;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.Issuers;
@@ -21,6 +24,8 @@ public final class IssuerRoutes {
 
   public static List<SpikeRoute<?>> of(Issuers issuers) {
     return List.of(
+        blockRoute(issuers, AuthEndpoints.BLOCK_LOGIN, true),
+        blockRoute(issuers, AuthEndpoints.UNBLOCK_LOGIN, false),
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
@@ -35,6 +40,16 @@ public final class IssuerRoutes {
         withNameChecks(
             route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
                 issuers.delete(call, request.tenant(), request.name())))));
+  }
+
+  private static SpikeRoute<BlockLoginRequest> blockRoute(Issuers issuers,
+      Endpoint<BlockLoginRequest, EmptyAnswer> endpoint, boolean isBlocked) {
+    return route(endpoint,
+        (call, request) -> new Result<>(EmptyAnswer.OK, issuers.setBlocked(call, request, isBlocked)))
+        .authorizedOn(request -> IssuerNames.resource(request.tenant(), request.issuer()))
+        .validatedBy(request -> IssuerNames.isValidIssuerName(request.issuer())
+            ? validationError(request.tenant())
+            : "invalid issuer name; see 'spike auth issuer list'");
   }
 
   private static SpikeRoute<PutIssuerRequest> withDefinitionChecks(SpikeRoute<PutIssuerRequest> route) {

@@ -1,0 +1,11 @@
+package io.spike.api;
+
+/**
+ * Names a login to block or unblock.
+ *
+ * @param tenant the issuer's tenant; empty for a system issuer
+ * @param issuer the issuer's name
+ * @param subject the value of the issuer's subject claim; case is ignored
+ */
+@Json
+public record BlockLoginRequest(@OmitEmpty String tenant, String issuer, String subject) {}

@@ -1,0 +1,56 @@
+package io.spike.cli.auth;
+
+import io.spike.api.BlockLoginRequest;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.cli.audit.AuditExposureReport;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The commands {@code spike auth block} and {@code unblock}. */
+final class LoginBlocking extends ClusterVerb {
+
+  private static final Pattern LOGIN = Pattern.compile("(?:tenants/([^/:]+)/)?([^:*]+):([^*]+)");
+
+  private final boolean isBlock;
+
+  LoginBlocking(boolean isBlock) {
+    super(/* write= */ true);
+    this.isBlock = isBlock;
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return isBlock
+        ? Command.named("block", "<login>", "Block a login, revoke all its tokens, and list the secrets that it knows.",
+            """
+                The login is ISSUER:SUBJECT, or tenants/TENANT/ISSUER:SUBJECT, as audit records show it. Case is ignored.
+
+                Example:
+                  spike auth block sso:ann@example.org""")
+        : Command.named("unblock", "<login>", "Let a blocked login log in again. Its earlier tokens stay revoked.");
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String login = parsed.arguments(1, 1).getFirst();
+    Matcher names = LOGIN.matcher(login);
+    if (!names.matches() || login.startsWith("spiffe://"))
+      throw CommandException
+          .usage("a login is ISSUER:SUBJECT, without wildcards; find it with 'spike audit query --group-by login'.");
+    BlockLoginRequest request = new BlockLoginRequest(Objects.requireNonNullElse(names.group(1), ""), names.group(2),
+        names.group(3));
+    return client -> {
+      client.call(isBlock ? AuthEndpoints.BLOCK_LOGIN : AuthEndpoints.UNBLOCK_LOGIN, request);
+      console.out()
+          .println("Login '" + login + (isBlock ? "' is blocked, and its tokens are revoked." : "' is unblocked."));
+      return isBlock ? AuditExposureReport.printForLogin(client, console, login) : ExitCode.OK;
+    };
+  }
+}

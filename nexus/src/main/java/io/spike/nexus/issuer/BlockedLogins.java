@@ -1,0 +1,68 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.api.LoginBlock;
+import io.spike.nexus.call.Failure;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An issuer's blocks. They are stored in its definition, whose changes count as changes of permissions, so a block also
+ * stops a write that is already in progress. Immutable.
+ */
+final class BlockedLogins {
+
+  private static final int MAX_BLOCKS = 2000;
+
+  /** Providers vary the case of an address, and blocking one spelling too many is the safer mistake. */
+  private final SortedMap<String, LoginBlock> bySubject = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** A later entry replaces an earlier one for the same subject. */
+  BlockedLogins(List<LoginBlock> blocks) {
+    blocks.forEach(block -> bySubject.put(block.subject(), block));
+  }
+
+  boolean isBlocked(String subject) {
+    LoginBlock block = bySubject.get(subject);
+    return block != null && block.unblockedAt() == null;
+  }
+
+  boolean isRevoked(String subject, Instant issuedAt) {
+    LoginBlock block = bySubject.get(subject);
+    return block != null && (block.unblockedAt() == null || !issuedAt.isAfter(block.unblockedAt()));
+  }
+
+  /** Adds the stored blocks to a draft, so that applying an older file lets nobody back in. */
+  static Issuer keepStored(Issuer draft, @Nullable Issuer old) throws Failure {
+    if (old != null && !old.blockedSubjects().isEmpty() && !old.subjectClaim().equals(draft.subjectClaim())) {
+      throw Failure.badRequest("the issuer's blocks would not match another subject claim; unblock those logins first,"
+          + " and block their new subjects afterwards");
+    }
+    if (old != null) {
+      BlockedLogins stored = new BlockedLogins(old.blocks());
+      if (draft.blockedSubjects().stream()
+          .anyMatch(subject -> stored.bySubject.containsKey(subject) && !stored.isBlocked(subject))) {
+        throw Failure
+            .badRequest("blocks lists a login that has since been unblocked; remove it, or run 'spike auth block'");
+      }
+    }
+    return with(draft, old == null ? List.of() : old.blocks());
+  }
+
+  static Issuer with(Issuer issuer, List<LoginBlock> overriding) throws Failure {
+    List<LoginBlock> all = List.copyOf(
+        new BlockedLogins(Stream.concat(issuer.blocks().stream(), overriding.stream()).toList()).bySubject.values());
+    if (all.size() > MAX_BLOCKS) {
+      throw Failure.badRequest("an issuer is limited to " + MAX_BLOCKS
+          + " blocks; delete it, and create it again with those that are still needed");
+    }
+    if (!all.stream().allMatch(block -> IssuerNames.isValidClaimedName(block.subject()))) {
+      throw Failure.badRequest("a blocked subject must be " + IssuerNames.CLAIMED_NAME_RULE);
+    }
+    return issuer.withBlocks(all);
+  }
+}
