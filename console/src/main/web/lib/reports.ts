@@ -15,7 +15,9 @@ const OLD_NODE = {
 export function loadUses(request: Schema["SecretUsesRequest"]): Loader<Page<Use>> {
   return mergePages(
     async (after, signal) => {
-      const { uses, next, gaps = [], copies } = await api.uses({ ...request, after }, { signal });
+      const { uses, next, gaps = [], login, copies } = await api.uses({ ...request, after }, { signal });
+      if (login !== request.login)
+        throw new Error("this node cannot search by login; upgrade it, or enter a SPIFFE ID");
       const lacksCopies = (request.copies ?? !request.path) && !copies;
       return { items: uses, next, gaps: lacksCopies ? [...gaps, OLD_NODE] : gaps };
     },

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next page, empty for the last; a page may be empty without being the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param login the request's login filter, which an older node ignores and does not repeat
  * @param copies whether values were followed into other secrets, which earlier versions never do
  */
 @Json
 public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps, @OmitEmpty boolean copies) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty String login, @OmitEmpty boolean copies) {
 
   public SecretUsesAnswer {
     uses = List.copyOf(uses);
@@ -23,7 +24,7 @@ public record SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable Erro
 
   /** A result without copies. */
   public SecretUsesAnswer(List<SecretUse> uses, String next, @Nullable ErrorCode err, List<AuditGap> gaps) {
-    this(uses, next, err, gaps, false);
+    this(uses, next, err, gaps, "", false);
   }
 
   /** A complete result. */

@@ -132,7 +132,7 @@ class CopiedValueExposureIT {
     assertThat(tenant.mark(tenant.workload("writer"), "db", "port", false)).isEqualTo(401);
     assertThat(tenant.mark(tenant.pilot(), "db", "", false)).isEqualTo(400);
     assertThat(tenant.mark(tenant.pilot(), "db", "port", false)).isEqualTo(200);
-    assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), true));
+    assertThat(tenant.pilot().uses("{}")).isEqualTo(new SecretUsesAnswer(List.of(), "", null, List.of(), "", true));
     assertThat(tenant.pilot().uses("{'allKeys':true}").uses()).hasSize(101);
   }
 

@@ -36,7 +36,7 @@ final class CopyExposure {
   private final Function<String, List<SecretUseSummary>> usesOfPath;
   private final CopyGaps gaps = new CopyGaps();
   private final Map<String, List<SecretUseSummary>> uses = new HashMap<>();
-  private final Map<Long, Set<String>> directUsers = new HashMap<>();
+  private final Map<Long, Set<List<String>>> directUsers = new HashMap<>();
   private final Map<List<String>, Exposed> rows = new LinkedHashMap<>();
   private @Nullable CopyFinder finder;
 
@@ -144,7 +144,7 @@ final class CopyExposure {
 
   private void add(SecretUseSummary use, VersionAt holder, Set<String> keys, boolean assumed) {
     if (directUsers.computeIfAbsent(holder.sequence(),
-        _ -> usesOf(holder).map(SecretUseSummary::identity).collect(Collectors.toSet())).contains(use.identity())) {
+        _ -> usesOf(holder).map(CopyExposure::userOf).collect(Collectors.toSet())).contains(userOf(use))) {
       return;
     }
     if (rows.size() >= MAX_ROWS) {
@@ -154,6 +154,11 @@ final class CopyExposure {
     // Reads and writes stay apart, because clients list readers alone.
     rows.computeIfAbsent(List.of(use.identity(), holder.path(), use.newestRecord().access().operation()),
         _ -> new Exposed(use, holder, new TreeSet<>(), assumed)).keys().addAll(keys);
+  }
+
+  /** Several logins can share an ID, and only one of them may have lost access. */
+  private static List<String> userOf(SecretUseSummary use) {
+    return List.of(use.identity(), use.newestRecord().access().login());
   }
 
   /** Whether to continue on another page, if the query can. */

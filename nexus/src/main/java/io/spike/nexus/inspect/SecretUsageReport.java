@@ -1,6 +1,7 @@
 package io.spike.nexus.inspect;
 
 import io.spike.api.AuditGap;
+import io.spike.api.LoginPattern;
 import io.spike.api.Position;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretUse;
@@ -13,6 +14,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.access.WorkloadBinding;
@@ -46,6 +48,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -104,7 +107,7 @@ public final class SecretUsageReport {
     }
     return trail.run(call, (indexReader, view) -> {
       Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
-      return request.path().isEmpty() && request.actor().isEmpty()
+      return request.path().isEmpty() && request.actor().isEmpty() && request.login().isEmpty()
           ? query.findSecretsNeedingRotation(view)
           : query.findUses();
     });
@@ -121,6 +124,7 @@ public final class SecretUsageReport {
     private final long until;
     private final ExportedSecretFinder exports;
     private final ValueExposureCheck exposure;
+    private final BlockedUseFinder blockedUses;
     private final SecretLookup secrets;
     private final CopyExposure copies;
     private final AllowingPolicyFinder policyFinder = new AllowingPolicyFinder(store);
@@ -135,6 +139,7 @@ public final class SecretUsageReport {
       this.since = AuditTrail.nanos(request.since());
       this.until = AuditTrail.nanos(request.until());
       this.exports = new ExportedSecretFinder(store, indexReader, since, until);
+      this.blockedUses = new BlockedUseFinder(indexReader, tenant, since, until, callers);
       this.secrets = new SecretLookup(store, metadata, request);
       this.exposure = new ValueExposureCheck(store, values, secrets);
       this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
@@ -149,7 +154,11 @@ public final class SecretUsageReport {
       }
       AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
           "",
-          since, until, 0, 0);
+          since, until, 0, 0,
+          request.login().isEmpty()
+              ? null
+              : login -> LoginPattern.selects(request.login().toLowerCase(Locale.ROOT),
+                  login.toLowerCase(Locale.ROOT)));
       IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
       Collection<SecretUseSummary> exported = request.path().isEmpty() || !request.after().isEmpty()
           ? List.of()
@@ -185,7 +194,7 @@ public final class SecretUsageReport {
       if (uses.isEmpty() && !request.actor().isEmpty() && request.after().isEmpty()) {
         UnknownIdentity.findGap(store, indexReader, tenant, request.actor()).ifPresent(gaps::add);
       }
-      return new SecretUsesAnswer(uses, next, null, gaps, request.followsCopies());
+      return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies());
     }
 
     private List<SecretUseSummary> usesInRange(String path) {
@@ -213,6 +222,7 @@ public final class SecretUsageReport {
             revoked.add(use);
             continue;
           }
+          revoked.addAll(blockedUses.within(use, caller.principal()));
           // A superuser may read every copy that a report can link.
           if (!caller.principal().has(Role.SUPERUSER)) {
             allowed.add(use);
@@ -259,9 +269,9 @@ public final class SecretUsageReport {
     private List<AuditGap> gaps() {
       // A copy's source can be in any tenant.
       String path = request.followsCopies() ? "" : request.path();
-      return unconfirmed.appendTo(trail.gapsInUses(
+      return unconfirmed.appendTo(blockedUses.appendGapTo(trail.gapsInUses(
           new AuditFilter(tenant, "", path, "", "secret", AuditFilter.DONE, "", "", "", since, until, 0, 0),
-          indexReader));
+          indexReader)));
     }
 
     private List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
@@ -362,7 +372,8 @@ public final class SecretUsageReport {
       SecretAttributes secret = bindings.attributesOf(view, path, permission);
       String boundSpiffeId = secret.spiffeId();
       List<WhoCanAnswer.Able> allowedIdentities = new ArrayList<>();
-      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant).entrySet()) {
+      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant, view.position().sequence())
+          .entrySet()) {
         parseId(each.getKey()).stream().flatMap(id -> callers.withId(id, view.position().sequence()).stream())
             .flatMap(caller -> {
               Optional<ActivePolicy> policy = caller.grantees().stream()
@@ -438,14 +449,25 @@ public final class SecretUsageReport {
     return policy.text().form() == PatternForm.FULL ? path : TenantPath.find(path).map(TenantPath::path).orElse(path);
   }
 
-  /** When each identity was last seen. */
-  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant) {
+  /** When each identity that can still authenticate was last seen. */
+  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant, long upTo) {
     Map<String, Long> lastSeen = new HashMap<>();
     for (int tenant : visibleTenant == null ? store.state().tenants().keySet() : List.of(visibleTenant)) {
       for (IndexedRecord record : indexReader.newestRecordPerIdentity(tenant)) {
-        lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
+        if (!hasLostLogin(record, upTo)) {
+          lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
+        }
       }
     }
     return lastSeen;
+  }
+
+  private boolean hasLostLogin(IndexedRecord record, long upTo) {
+    AccessRecord access = record.access();
+    // The actor of a rejected login is the client certificate, not an ID from the issuer.
+    boolean isRejectedLogin = access.operation().equals(Operation.LOGIN.auditName()) && !access.outcome().isEmpty();
+    return !isRejectedLogin && record.position().sequence() <= upTo && parseId(access.actor())
+        .filter(id -> !callers.ofRecord(id, access.login(), upTo).canAuthenticate() && !callers.mayShareWithBlocked(id))
+        .isPresent();
   }
 }
