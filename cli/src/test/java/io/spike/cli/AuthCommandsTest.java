@@ -199,7 +199,7 @@ class AuthCommandsTest {
   @Test
   void blockWarnsAboutLoginWithoutRecords() {
     nexus.respond(AuthEndpoints.BLOCK_LOGIN.target(), 200, "{}").respond(Routes.AUDIT_USES, 200,
-        "{'login':'tenants/a/sso:x:y'}");
+        "{'copies':true,'login':'tenants/a/sso:x:y'}");
     assertThat(shell.run("auth block tenants/a/sso:x:y").err()).contains("check its spelling");
     assertThat(nexus.requests).anyMatch(request -> request.endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}"));
     assertThat(shell.run("auth block sso:*").exitCode()).isEqualTo(ExitCode.USAGE);

@@ -68,6 +68,8 @@ public final class SecretUsageReport {
   private static final int MAX_COUNTED_RECORDS = 100_000;
   /** Secrets scanned per response. */
   private static final int MAX_SECRETS = 5_000;
+  /** Starts a cursor that repeats a page. */
+  private static final String REPEAT = "\0";
   private static final int SYSTEM = 0;
   private static final Position NO_POSITION = new Position(0, 0);
 
@@ -106,10 +108,17 @@ public final class SecretUsageReport {
       call.permissions().requireWithinScope(request.path());
     }
     return trail.run(call, (indexReader, view) -> {
-      Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
-      return request.path().isEmpty() && request.actor().isEmpty() && request.login().isEmpty()
-          ? query.findSecretsNeedingRotation(view)
-          : query.findUses();
+      String after = request.after().startsWith(REPEAT) ? request.after().substring(1) : request.after();
+      Query query = new Query(call, request.after(after), trail.visibleTenant(call, null), indexReader,
+          request.after().isEmpty());
+      try {
+        return request.path().isEmpty() && request.actor().isEmpty() && request.login().isEmpty()
+            ? query.findSecretsNeedingRotation(view)
+            : query.findUses();
+      } catch (ValueIndexCache.PendingException _) {
+        // An empty page keeps each request short, however many secrets there are.
+        return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true);
+      }
     });
   }
 
@@ -131,7 +140,7 @@ public final class SecretUsageReport {
     private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
     private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
 
-    Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader) {
+    Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader, boolean isFirst) {
       this.call = call;
       this.request = request;
       this.tenant = tenant;
@@ -143,7 +152,7 @@ public final class SecretUsageReport {
       this.secrets = new SecretLookup(store, metadata, request);
       this.exposure = new ValueExposureCheck(store, values, secrets);
       this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
-          gaps -> new CopyFinder(store, valueIndexes.get(tenant, request.after().isEmpty()),
+          gaps -> new CopyFinder(store, valueIndexes.get(tenant, isFirst),
               new ComparisonRules(store, authorizer, call.principal()), secrets, gaps, request.path().isEmpty()),
           this::usesInRange);
     }
