@@ -71,7 +71,8 @@ class AuditCompletenessIT {
         .isEmpty();
     assertThat(admin.query("{'until':'2020-01-01T00:00:00Z'}").gaps()).isEmpty();
     assertThat(gapsOfAllQueries(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
-        "tenants/complete-open/db", from).values()).flatMap(gaps -> gaps).extracting(AuditGap::reason).containsExactly(AuditGap.IDENTITY_UNKNOWN);
+        "tenants/complete-open/db", from).values()).flatMap(gaps -> gaps).extracting(AuditGap::reason)
+        .containsExactly(AuditGap.IDENTITY_UNKNOWN);
     AuditCaller own = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-shut/role/auditor");
     for (String route : List.of("/v1/audit/query", "/v1/audit/uses", "/v1/audit/unused")) {
       assertThat(own.post(route, "{}").status()).as(route).isEqualTo(423);

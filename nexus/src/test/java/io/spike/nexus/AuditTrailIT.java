@@ -42,7 +42,8 @@ class AuditTrailIT {
 
   private void put(String path) throws Exception {
     assertThat(
-        node.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"canary-" + path + ++written + "\"}}").status())
+        node.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"canary-" + path + ++written + "\"}}")
+            .status())
         .isEqualTo(200);
   }
 

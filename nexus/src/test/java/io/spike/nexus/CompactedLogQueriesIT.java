@@ -93,7 +93,8 @@ class CompactedLogQueriesIT {
     assertPermanentResults(read);
 
     admin.put("copy", "{'password':'first'}");
-    assertThat(admin.uses("{}").uses()).as("a read that only the summary has").extracting(SecretUse::path).contains("copy");
+    assertThat(admin.uses("{}").uses()).as("a read that only the summary has").extracting(SecretUse::path)
+        .contains("copy");
 
     client.tenants().erase("acme");
     TestCluster.await("the erasure is certified", () -> client.tenants().get("acme").certificate() > 0);

@@ -16,9 +16,9 @@ class LeakedSecretRotationIT {
 
   private static final String ROTATED = "{'password':'canary-new','note':'z'}";
 
-/** Keeps the values of different tests from being copies of each other. */
-private final String unique = UUID.randomUUID().toString();
-private final String leakedValues = "{'password':'canary-" + unique + "','note':'" + unique + "'}";
+  /** Keeps the values of different tests from being copies of each other. */
+  private final String unique = UUID.randomUUID().toString();
+  private final String leakedValues = "{'password':'canary-" + unique + "','note':'" + unique + "'}";
 
   private final TestCluster cluster;
   private final AuditCaller admin;

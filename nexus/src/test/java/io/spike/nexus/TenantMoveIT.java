@@ -387,8 +387,9 @@ class TenantMoveIT {
     assertThat(uses(admin, "{\"path\":\"tenants/leaked/a\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
     String radius = "{\"actor\":\"" + pilot + "\"}";
     assertThat(uses(admin, radius)).extracting(SecretUse::path, SecretUse::exported, SecretUse::state)
-        .containsExactly(tuple("tenants/leaked/", true, State.CURRENT), tuple("tenants/leaked/later", true, State.CURRENT));
-put(admin, "tenants/leaked/later", "leaked-4");
+        .containsExactly(tuple("tenants/leaked/", true, State.CURRENT),
+            tuple("tenants/leaked/later", true, State.CURRENT));
+    put(admin, "tenants/leaked/later", "leaked-4");
     put(admin, "tenants/leaked/a", "leaked-3");
     assertThat(uses(admin, radius)).extracting(SecretUse::state).containsExactly(State.LIVE);
   }

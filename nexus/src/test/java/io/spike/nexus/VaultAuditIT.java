@@ -141,7 +141,7 @@ class VaultAuditIT {
     String path = "vault-audit/presented";
     AuditCaller auditor = new AuditCaller(cluster, admin);
     auditor.put(path, "{'a':'presented'}");
-auditor.allowRead("vault-audit-owner", owner, path);
+    auditor.allowRead("vault-audit-owner", owner, path);
     RawHttps own = cluster.client(cluster.leader(), owner);
     String token = tokenHeader(call(own, 200, "POST", "auth/cert/login", ""));
     call(cluster.client(cluster.leader(), presenter), 200, "GET", "secret/data/" + path, "", token);

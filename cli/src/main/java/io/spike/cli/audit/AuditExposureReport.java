@@ -52,7 +52,8 @@ public final class AuditExposureReport extends ClusterVerb {
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "", copies, allKeys, 0));
+      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "",
+          copies, allKeys, 0));
     }
   }
 
