@@ -324,3 +324,16 @@ tests:
             exp_annotations:
               summary: "The audit log's size limit or archive has a problem: limit_not_met"
               description: "'spike status' shows the cause. Change the limit with 'spike audit storage set', or check SPIKE_NEXUS_AUDIT_ARCHIVE."
+  - name: rejected logins alert when they continue, but not after one burst
+    interval: 1m
+    input_series:
+      - {series: 'spike_request_duration_seconds_count{instance="a", operation="login", outcome="denied"}', values: '0 20x39 20+1x40'}
+    alert_rule_test:
+      - {eval_time: 22m, alertname: SpikeLoginsRejected}
+      - eval_time: 75m
+        alertname: SpikeLoginsRejected
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Logins are being rejected"
+              description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."

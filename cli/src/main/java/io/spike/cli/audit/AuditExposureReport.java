@@ -1,6 +1,7 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditQuery;
+import io.spike.api.EscapedIds;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesRequest;
@@ -13,6 +14,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.client.Audit;
+import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class AuditExposureReport extends ClusterVerb {
 
   private static final String IGNORE_KEY = "--ignore-key";
+  private static final String ALL_KEYS = "--all-keys";
+  private static final String COPIES = "--copies";
+  private static final String NO_COPIES = "--no-copies";
   private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
@@ -44,10 +49,11 @@ public final class AuditExposureReport extends ClusterVerb {
   /** @param audit reports to {@code gaps} */
   private record QueryContext(Audit audit, AuditGapCollector gaps, Console console, List<String> arguments,
       TimeRangeFlags timeRange,
-      List<String> ignoredKeys) {
+      List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys));
+      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "",
+          copies, allKeys, 0));
     }
   }
 
@@ -72,10 +78,11 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code blast-radius}. */
   public static AuditExposureReport blastRadiusCommand() {
-    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id>",
+    return new AuditExposureReport(() -> TimeRangeFlags.addTo(Command.named("blast-radius", "<spiffe-id-or-login>",
         "List the secrets exposed to an identity, and which of them to rotate.",
         "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
-        "version that is still readable does." + "\n\nExample:"
+        "version that is still readable does. A login, such as sso:ann@example.org, covers all its SPIFFE IDs."
+            + "\n\nExample:"
             + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
         1, "no secrets are recorded as exposed to this identity", AuditExposureReport::blastRadius);
   }
@@ -98,14 +105,19 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
   static String requireSpiffeId(String text) throws CommandException {
     try {
-      return SpiffeId.parse(text).toString();
+      return SpiffeId.parse(EscapedIds.fromReadable(text)).toString();
     } catch (IllegalArgumentException e) {
       throw CommandException.usage("invalid SPIFFE ID: " + e.getMessage() + ".");
     }
   }
 
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
-    String id = requireSpiffeId(context.arguments.getFirst());
+    String target = context.arguments.getFirst();
+    if (target.matches("(?!(?i)spiffe:)[^:]+:.+")) {
+      return usesOfLogin(context.audit, context.console, new SecretUsesRequest("", "", context.timeRange.since(),
+          context.timeRange.until(), "", context.ignoredKeys, target, context.copies, context.allKeys, 0));
+    }
+    String id = requireSpiffeId(target);
     Console console = context.console;
     TimeRangeFlags timeRange = context.timeRange;
     List<SecretUse> uses = context.fetchUses("", id);
@@ -148,19 +160,28 @@ public final class AuditExposureReport extends ClusterVerb {
     SecretUse.Carried reusedValues = use.carried();
     if (reusedValues == null)
       return null;
+    SecretUse.Source source = use.source();
+    if (source != null && reusedValues.assumed())
+      return "assumed moved from " + source.path() + ", whose version " + source.version() + " was destroyed or pruned";
     if (reusedValues.assumed())
       return "assumed in version " + reusedValues.version() + ": version " + use.version()
           + " was destroyed or pruned, so values cannot be compared";
-    return "still in version " + reusedValues.version() + ": " + (reusedValues.keys().isEmpty()
-        ? reusedValues.keyCount() + (reusedValues.keyCount() == 1 ? " key" : " keys")
-        : String.join(", ", reusedValues.keys()));
+    return (source == null
+        ? "still in version " + reusedValues.version()
+        : "known from " + source.path() + " version " + source.version()) + ": "
+        + (reusedValues.keys().isEmpty()
+            ? reusedValues.keyCount() + (reusedValues.keyCount() == 1 ? " key" : " keys")
+            : String.join(", ", reusedValues.keys()));
   }
 
   @Override
   protected Command declareCommand() {
     return RowPrinter.addTo(command.get()
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
-            .repeatable()));
+            .repeatable())
+        .with(Flag.toggle("also count keys that a secret stores as not secret", ALL_KEYS))
+        .with(Flag.toggle("follow values into other secrets; the default, except for who-read", COPIES))
+        .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
   @Override
@@ -168,24 +189,49 @@ public final class AuditExposureReport extends ClusterVerb {
     List<String> given = parsed.arguments(argumentCount, argumentCount);
     Format format = RowPrinter.format(parsed);
     TimeRangeFlags timeRange = TimeRangeFlags.of(parsed);
+    if (parsed.has(COPIES) && parsed.has(NO_COPIES))
+      throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
+    Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
       List<SecretUse> uses = query
           .run(
-              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY)));
-      RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
-          "last",
-          "actor",
-          "policy", "grant", "first", "allowed", "note");
-      if (uses.stream().anyMatch(use -> noteColumn(use) != null))
-        rows.showLastColumn();
-      for (SecretUse use : uses) {
-        rows.printRow(use.path(), use.version(), use.state().wire(),
-            use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
-            use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
-            noteColumn(use));
-      }
-      return rows.finish(console, emptyMessage, gaps);
+              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY),
+                  copies, parsed.has(ALL_KEYS)));
+      return print(console, format, uses, emptyMessage, gaps);
     };
+  }
+
+  /** Prints the blast radius of a login as a table, and returns the exit code. */
+  public static int printForLogin(SpikeClient client, Console console, String login) {
+    AuditGapCollector gaps = new AuditGapCollector();
+    List<SecretUse> uses = usesOfLogin(client.audit().onGap(gaps), console,
+        new SecretUsesRequest("", "", null, null, "", List.of(), login));
+    return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
+  }
+
+  private static List<SecretUse> usesOfLogin(Audit audit, Console console, SecretUsesRequest request) {
+    List<SecretUse> uses = audit.uses(request);
+    if (uses.isEmpty())
+      console.notice("warning: no reads or writes by " + request.login()
+          + " were found; check its spelling with 'spike audit query --group-by login'");
+    return uses;
+  }
+
+  private static int print(Console console, Format format, List<SecretUse> uses, String emptyMessage,
+      AuditGapCollector gaps) {
+    RowPrinter rows = new RowPrinter(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count",
+        "last",
+        "actor",
+        "policy", "grant", "first", "allowed", "note");
+    if (uses.stream().anyMatch(use -> noteColumn(use) != null))
+      rows.showLastColumn();
+    for (SecretUse use : uses) {
+      rows.printRow(use.path(), use.version(), use.state().wire(),
+          use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
+          use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
+          noteColumn(use));
+    }
+    return rows.finish(console, emptyMessage, gaps);
   }
 }

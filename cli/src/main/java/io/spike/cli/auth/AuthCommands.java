@@ -10,6 +10,9 @@ public final class AuthCommands {
   /** Returns the commands in the order that help lists them. */
   public static CommandTable table() {
     return new CommandTable()
+        .add("apply", () -> new AuthApply())
+        .add("block", () -> new LoginBlocking(true))
+        .add("unblock", () -> new LoginBlocking(false))
         .group("issuer", () -> new CommandTable()
             .add("create", () -> new IssuerCreate())
             .add("update", () -> new IssuerUpdate())

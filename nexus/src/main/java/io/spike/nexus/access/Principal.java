@@ -3,8 +3,10 @@ package io.spike.nexus.access;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +71,13 @@ public final class Principal {
     Credential.Login login = credential.login();
     return login == null
         ? ""
-        : (restrictedTenant().isEmpty() ? "" : "tenants/" + restrictedTenant() + "/") + login.issuer() + ":"
-            + login.subject();
+        : new IssuerScopedName(restrictedTenant(), login.issuer(), login.subject()).toString();
+  }
+
+  /** What a policy can grant to: the SPIFFE ID, then each current group. */
+  public List<String> grantees() {
+    List<String> groups = credential.groups().get();
+    return groups.isEmpty() ? List.of(id) : Stream.concat(Stream.of(id), groups.stream()).toList();
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */
@@ -90,6 +97,11 @@ public final class Principal {
   /** The scope that limits everything the caller reads and writes. Empty for most callers. */
   public Optional<Scope> scope() {
     return Optional.ofNullable(scope);
+  }
+
+  /** Whether it is a superuser or the pilot of a whole tenant. */
+  public boolean isAdministrator() {
+    return scope == null ? has(Role.SUPERUSER) : !scope.auditor() && !scope.isNested();
   }
 
   /** Whether only policies determine which secrets it may see: no role or scope shows it any or hides them all. */

@@ -1,7 +1,5 @@
 package io.spike.nexus.issuer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
@@ -11,6 +9,7 @@ import io.spike.nexus.call.Failure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An external JWT issuer that is trusted for login: verifies its JWTs and maps them to SPIFFE IDs through its roles.
@@ -18,18 +17,18 @@ import java.util.Optional;
  */
 public final class TrustedIssuer {
 
-  private static final int MAX_SUBJECT_BYTES = 255;
-
   private final Issuer definition;
   private final KeySource keys;
+  private final BlockedLogins blocks;
   private final List<IssuerRoleBinding> bindings;
 
-  /** What a JWT authenticates. */
-  public record Identity(SpiffeId id, IssuerRole role, String subject) {}
+  /** What a JWT authenticates; {@code groups} is null if the role has no groups claim. */
+  public record Identity(SpiffeId id, IssuerRole role, String subject, @Nullable ClaimedGroups groups) {}
 
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
     this.keys = keys;
+    this.blocks = new BlockedLogins(definition.blocks());
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
   }
 
@@ -46,6 +45,9 @@ public final class TrustedIssuer {
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
       claims.requireBoundClaims(definition.boundClaims());
+      if (isBlocked(subject)) {
+        throw new InvalidJwtException("this login is blocked; an administrator can run 'spike auth unblock'");
+      }
       // Only now, so that outsiders cannot probe for role names.
       IssuerRoleBinding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
           .orElseThrow(() -> new InvalidJwtException(IssuerNames.isValidRoleName(role)
@@ -55,7 +57,13 @@ public final class TrustedIssuer {
         throw new InvalidJwtException("the role is disabled until an administrator changes it: "
             + PublicIdentityProvider.findIfAdmitsOutsiders(definition, binding.role()).orElseThrow().advice());
       }
-      return new Identity(binding.identityFor(claims), binding.role(), subject);
+      if (claims.select("job_id") != null && PublicIdentityProvider.isForGitLabPeople(definition, binding.role())) {
+        throw new InvalidJwtException(
+            "the role is for people, and this is a CI job's JWT; use an issuer that binds the job's namespace");
+      }
+      String groupsClaim = binding.role().groupsClaim();
+      return new Identity(binding.identityFor(claims), binding.role(), subject,
+          groupsClaim.isEmpty() ? null : ClaimedGroups.read(claims, groupsClaim, now));
     } catch (InvalidJwtException e) {
       throw e.withValidSignature(subject);
     }
@@ -68,11 +76,9 @@ public final class TrustedIssuer {
       throw new InvalidJwtException("claim '" + selector + "' is missing or is not text");
     }
     return subject
-        .filter(text -> !text.isEmpty() && text.getBytes(UTF_8).length <= MAX_SUBJECT_BYTES
-            && UTF_8.newEncoder().canEncode(text) && text.chars().noneMatch(Character::isISOControl))
+        .filter(IssuerNames::isValidClaimedName)
         .orElseThrow(() -> new InvalidJwtException(
-            "claim '" + selector + "' must be 1 to " + MAX_SUBJECT_BYTES
-                + " bytes of text without control characters"));
+            "claim '" + selector + "' must be " + IssuerNames.CLAIMED_NAME_RULE));
   }
 
   /** The role with this ID, if it still exists and may still yield {@code id}. */
@@ -81,5 +87,31 @@ public final class TrustedIssuer {
         .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id)
             && !PublicIdentityProvider.isRoleDisabled(definition, binding))
         .map(IssuerRoleBinding::role).findFirst();
+  }
+
+  /** Whether some role could still give a login this ID. */
+  boolean canYield(SpiffeId id) {
+    return bindings.stream()
+        .anyMatch(binding -> binding.canYield(id) && !PublicIdentityProvider.isRoleDisabled(definition, binding));
+  }
+
+  /** Whether the role with this ID still exists and gives its logins groups. */
+  boolean hasGroupsRole(long role, SpiffeId id) {
+    return role(role, id).filter(found -> !found.groupsClaim().isEmpty()).isPresent();
+  }
+
+  boolean isBlocked(String subject) {
+    return blocks.isBlocked(subject);
+  }
+
+  /** Whether a block, current or lifted, has revoked the subject's token from that time. */
+  public boolean isRevoked(String subject, Instant issuedAt) {
+    return blocks.isRevoked(subject, issuedAt);
+  }
+
+  /** Whether a role can give this ID to several subjects, while some subject is blocked. */
+  boolean mayShareWithBlocked(SpiffeId id) {
+    return !definition.blockedSubjects().isEmpty() && bindings.stream()
+        .anyMatch(binding -> binding.canYield(id) && !binding.identifiesSubject(definition.subjectClaim()));
   }
 }

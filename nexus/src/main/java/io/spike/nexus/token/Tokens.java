@@ -6,12 +6,14 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
@@ -52,6 +54,7 @@ public final class Tokens {
   private final LogReader reader;
   private final LogWriter writer;
   private final IssuerRegistry issuers;
+  private final GroupDirectory groups;
   private final InstantSource clock;
   private final Duration defaultTtl;
 
@@ -62,6 +65,7 @@ public final class Tokens {
     this.reader = reader;
     this.writer = writer;
     this.issuers = issuers;
+    this.groups = new GroupDirectory(store, writer, issuers);
     this.clock = clock;
     this.defaultTtl = defaultTtl;
   }
@@ -169,12 +173,13 @@ public final class Tokens {
         : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
   }
 
-  /** Empty if the token's role no longer exists. */
+  /** Empty if the token's role no longer exists, or its login was blocked. */
   private Optional<RoleLimits> limits(Token token) throws TenantClosedException {
     Credential.Login login = token.login();
     return login == null
         ? Optional.of(RoleLimits.NONE)
-        : issuers.find(token.tenant(), login.issuer()).flatMap(issuer -> issuer.role(login.role(), token.id()))
+        : issuers.find(token.tenant(), login.issuer()).filter(issuer -> !isRevokedByBlock(issuer, token))
+            .flatMap(issuer -> issuer.role(login.role(), token.id()))
             .map(RoleLimits::of);
   }
 
@@ -186,7 +191,7 @@ public final class Tokens {
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
     return parse(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-        new TokenValidity(token, TokenExpiry.recordName(hash(text)))));
+        new TokenValidity(token, TokenExpiry.recordName(hash(text))), new TokenGroups(store, groups, token)));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
@@ -233,9 +238,18 @@ public final class Tokens {
     if (expiresAt <= Clocks.nanos(clock)) {
       return Optional.of(expiresAt == 0 ? "the token was revoked" : EXPIRED_REASON);
     }
-    return limits(token).isPresent()
-        ? Optional.empty()
-        : Optional.of("the token's issuer or role was removed or changed");
+    Credential.Login login = token.login();
+    if (login == null || limits(token).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional
+        .of(issuers.find(token.tenant(), login.issuer()).filter(issuer -> isRevokedByBlock(issuer, token)).isPresent()
+            ? "the token's login was blocked"
+            : "the token's issuer or role was removed or changed");
+  }
+
+  private static boolean isRevokedByBlock(TrustedIssuer issuer, Token token) {
+    return token.login() != null && issuer.isRevoked(token.login().subject(), Clocks.instant(token.issuedAt()));
   }
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */

@@ -20,6 +20,8 @@ public final class FeatureLevel {
   public static final int EXPECTED_VERSIONS = 3;
   /** From this level on, a policy can grant {@code put}. */
   public static final int PUT_PERMISSION = 4;
+  /** From this level on, a policy can grant {@code metadata}. */
+  public static final int METADATA_PERMISSION = 5;
   /** From this level on, a policy's SPIFFE ID pattern can use all of RE2. */
   public static final int RE2_ID_PATTERNS = 5;
   /** Secrets can have a type, a workload binding and a validity period, which all nodes enforce. */
@@ -28,6 +30,12 @@ public final class FeatureLevel {
   public static final int HISTORY_CHECKS = 5;
   /** From this level on, a proposal can require revisions of secrets and metadata records to be current. */
   public static final int PRECONDITIONS = 5;
+  /** From this level on, logins can have groups, and a role can use several filters, {@code lower} or a named pilot. */
+  public static final int GROUPS = 5;
+  /** From this level on, an issuer can have a client secret, and can admit people by their GitLab.com groups. */
+  public static final int PROVIDER_OPTIONS = 5;
+  /** From this level on, an issuer can block logins. */
+  public static final int LOGIN_BLOCKS = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

@@ -25,6 +25,8 @@ public final class PolicyLint {
     SHADOWED("shadowed"),
     /** No secret's path matches. */
     UNUSED("unused"),
+    /** No issuer provides the policy's group. Found from the issuers, not by this class. */
+    UNKNOWN_ISSUER("unknown-issuer"),
     /** An operator wrote a policy of a tenant that is closed to operators. Found from the log, not by this class. */
     OPERATOR_WRITTEN("operator-written");
 
@@ -58,12 +60,14 @@ public final class PolicyLint {
     List<Finding> findings = new ArrayList<>();
     for (ActivePolicy policy : policies) {
       String id = policy.text().spiffeIdPattern();
-      String path = policy.text().pathPattern();
-      checkAnchors("spiffeidPattern", id)
-          .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+      String path = policy.text().widestPathPattern();
+      if (!policy.text().isForGroup()) {
+        checkAnchors("spiffeidPattern", id)
+            .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
+      }
       checkAnchors("pathPattern", path)
           .ifPresent(text -> findings.add(new Finding(policy.name(), Rule.UNANCHORED, text)));
-      if (hasBareDot(PatternTree.of(id))) {
+      if (!policy.text().isForGroup() && hasBareDot(PatternTree.of(id))) {
         findings.add(new Finding(policy.name(), Rule.UNESCAPED_DOT,
             "an unescaped dot in spiffeidPattern matches any character; write \\."));
       }
@@ -78,7 +82,10 @@ public final class PolicyLint {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern names a cipher path of SPIKE 0.8.0, "
             + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
       } else if (!isUsed.test(policy)) {
-        findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern does not match any existing secret"));
+        findings.add(new Finding(policy.name(), Rule.UNUSED,
+            "pathPattern does not match any existing secret" + (CallerSegments.hasReference(path)
+                ? "; {{name}} is literal text unless spiffeidPattern has (?P<name>...)"
+                : "")));
       }
     }
     return findings;

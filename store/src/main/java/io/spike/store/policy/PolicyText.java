@@ -18,10 +18,22 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return permissions.stream().anyMatch(granted -> granted.includes(requested));
   }
 
+  /** Whether {@code spiffeIdPattern} is a {@link GroupGrantee}. */
+  public boolean isForGroup() {
+    return GroupGrantee.isGroup(spiffeIdPattern);
+  }
+
+  /** A plain RE2 pattern for the paths that it could grant to any caller; see {@link CallerSegments}. */
+  public String widestPathPattern() {
+    return CallerSegments.widen(spiffeIdPattern, pathPattern);
+  }
+
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */
   public int minFeatureLevel() {
-    return Math.max(SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
-        permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
+    return Math.max(isForGroup() ? FeatureLevel.GROUPS : SpiffeIdPatterns.minFeatureLevel(spiffeIdPattern),
+        permissions.contains(Permission.METADATA)
+            ? FeatureLevel.METADATA_PERMISSION
+            : permissions.contains(Permission.PUT) ? FeatureLevel.PUT_PERMISSION : FeatureLevel.FIRST);
   }
 
   /** The content of the value payload: deterministic protobuf. */
