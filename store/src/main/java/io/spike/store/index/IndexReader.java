@@ -178,7 +178,7 @@ public final class IndexReader {
   /** Whether the time range is unbounded, or includes removed records that the summary still counts. */
   private boolean needsSummary(AuditFilter filter) {
     StorageState storage = log.storage();
-    return (filter.since() == 0 && filter.until() == 0 && filter.login() == null)
+    return (filter.since() == 0 && filter.until() == 0)
         || (storage.trimmedUpTo() > 0 && filter.since() <= storage.trimmedTime())
         || (storage.enabled() && log.state().tenants().keySet().stream().map(log::retention)
             .anyMatch(retention -> retention.summaryRemovedUpTo() < retention.accessRemovedUpTo()
@@ -187,9 +187,7 @@ public final class IndexReader {
 
   private IndexedRecord.@Nullable Position countSummarized(AuditFilter filter, Summary.Cursor from,
       Consumer<SecretUseSummary> count) {
-    // A row names only its newest login.
     Predicate<String> login = filter.login();
-    hasEstimatedUses |= login != null;
     Consumer<SecretUseSummary> countIfSelected = use -> {
       if (login != null && !login.test(use.newestRecord().access().login())) {
         return;

@@ -2,8 +2,10 @@ package io.spike.store.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.store.AccessRecordCrypto;
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.index.AuditFilter;
@@ -369,6 +371,21 @@ class CompactorTest {
       assertThat(restored.log().segments().expiredBeforeRestore(c.acme)).isEqualTo(read);
       assertThat(restored.log().segments().expiredBeforeRestore(c.globex)).isZero();
     }
+  }
+
+  @Test
+  void summaryTellsLoginsOfOneIdentityApart() throws Exception {
+    c.configure(1, false);
+    c.flush(new AccessRecordCrypto.TenantRecords(c.acme, 1, 1, Stream.of("sso:ann", "sso:bob", "sso:bob")
+        .map(login -> new AccessRecord("team", "secret get", CompactedStore.CREDS, "", "", "id", 5, "", 1, 1, 5, "",
+            login).encode())
+        .toList()));
+    c.compact();
+    IndexReader reader = c.reader();
+    assertThat(reader
+        .uses(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "sso:ann"::equals), null, 99).uses())
+        .extracting(SecretUseSummary::count).containsExactly(1L);
+    assertThat(reader.hasEstimatedUses()).isFalse();
   }
 
   private void rotate() {
