@@ -57,7 +57,7 @@ class AuditJournalDrainIT {
 
   private static List<AccessRecord> recorded(EventStore store) {
     return LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
-        .flatMap(entry -> store.accessRecords().recordsIn(entry).stream()).toList();
+        .flatMap(entry -> LoggedRecords.of(store, entry)).toList();
   }
 
   private static void awaitNumber(EventStore store, int tenant, long number) {

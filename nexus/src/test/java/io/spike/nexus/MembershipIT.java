@@ -124,7 +124,7 @@ class MembershipIT {
       put(cluster, other, "after");
       EventStore store = cluster.leaderStore();
       assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
-          .flatMap(entry -> store.accessRecords().recordsIn(entry).stream())
+          .flatMap(entry -> LoggedRecords.of(store, entry))
           .filter(record -> record.path().equals("read"))
           .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
     }

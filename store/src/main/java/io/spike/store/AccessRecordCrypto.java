@@ -13,8 +13,6 @@ import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.BlindedName;
-import io.spike.store.entry.Entry;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogStore;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.projection.UnsealedState;
@@ -25,10 +23,8 @@ import io.spike.store.segment.RecordBatch;
 import io.spike.store.segment.Section;
 import io.spike.store.tenant.Tenant;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -175,48 +171,4 @@ public final class AccessRecordCrypto {
         new RecordBatch(batch.build()));
   }
 
-  /**
-   * The records in an entry, ordered by number; empty for other entry kinds.
-   *
-   * @throws IllegalStateException if they cannot be decrypted or do not match the entry's commitment
-   */
-  public List<AccessRecord> recordsIn(Entry entry) {
-    Optional<AccessFrame> frame = decryptFrame(entry);
-    if (frame.isEmpty()) {
-      return List.of();
-    }
-    List<AccessRecord> records = new ArrayList<>(frame.get().records().size());
-    try {
-      for (byte[] record : frame.get().records()) {
-        records.add(AccessRecord.decode(record));
-      }
-    } catch (DecryptionException e) {
-      throw undecryptable(entry, e);
-    }
-    return records;
-  }
-
-  /** The records in the form that the entry commits to; empty for other entry kinds. */
-  public Optional<AccessFrame> decryptFrame(Entry entry) {
-    UnsealedState unsealedState = unsealed.get();
-    if (!(entry.event() instanceof AuditEvent.AccessRecorded event)) {
-      return Optional.empty();
-    }
-    try {
-      byte[] stored = log.payload(entry.header().sequence(), PayloadType.VALUE)
-          .orElseThrow(() -> new DecryptionException("the records were removed"));
-      AccessFrame frame = AccessFrame.decode(event.first(), unsealedState.decryptor().value(entry.header(), stored));
-      if (frame.lastNumber() != event.last() || !Arrays.equals(frame.root(), event.root())) {
-        throw new DecryptionException("the records do not match the entry's commitment");
-      }
-      return Optional.of(frame);
-    } catch (DecryptionException e) {
-      throw undecryptable(entry, e);
-    }
-  }
-
-  private static IllegalStateException undecryptable(Entry entry, DecryptionException e) {
-    return new IllegalStateException(
-        "cannot decrypt the access records of entry " + entry.header().sequence() + ": " + e.getMessage(), e);
-  }
 }

@@ -3,13 +3,16 @@ package io.spike.store;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.spike.store.audit.AccessRecordProgress;
+import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
+import io.spike.store.audit.AccessRecordProgress;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.PayloadType;
+import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Refusal;
@@ -57,7 +60,7 @@ class AccessAuditRecordsTest {
   }
 
   private List<String> requests(long sequence) {
-    return f.store.accessRecords().recordsIn(f.store.log().requireEntry(sequence)).stream().map(AccessRecord::request)
+    return recordsIn(sequence).stream().map(AccessRecord::request)
         .toList();
   }
 
@@ -67,7 +70,7 @@ class AccessAuditRecordsTest {
     f.refuse(frame(pepsi, 2, "b", "c"), new Refusal.NothingNew());
     long second = f.accept(frame(pepsi, 3, "c")).sequence();
     long other = f.accept(frame(0, 1, "x")).sequence();
-    assertThat(f.store.accessRecords().recordsIn(f.store.log().requireEntry(first))).containsExactly(record("a"),
+    assertThat(recordsIn(first)).containsExactly(record("a"),
         record("b"));
     assertThat(requests(second)).containsExactly("c");
     assertThat(requests(other)).containsExactly("x");
@@ -151,5 +154,11 @@ class AccessAuditRecordsTest {
       assertThat(again.log().accessRecordProgress(pepsi, NODE))
           .isEqualTo(f.store.log().accessRecordProgress(pepsi, NODE));
     }
+  }
+
+  private List<AccessRecord> recordsIn(long sequence) {
+    LoggedEntry entry = f.store.auditLog().newReader().entry(sequence).orElseThrow();
+    return entry.frame(entry.header().tenant()).map(AccessFrame::records).orElse(List.of()).stream()
+        .map(record -> assertDoesNotThrow(() -> AccessRecord.decode(record))).toList();
   }
 }

@@ -6,7 +6,6 @@ import io.spike.store.log.LogStore;
 import io.spike.store.segment.StorageState;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -9,7 +9,6 @@ import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.history.ArchiveUnavailableException;
 import io.spike.store.segment.StorageState;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
