@@ -74,7 +74,7 @@ class AuditIndexRebuildIT {
         assertThatThrownBy(() -> query(trail, cluster)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))
             .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries remaining; retry later");
-        feed(index, store, store.state().sequence() - SECRETS / 2);
+        feed(index, store, store.state().sequence() - SECRETS / 2 + i);
       }
 
       AtomicBoolean stopped = new AtomicBoolean();

@@ -89,6 +89,7 @@ class CompactedLogQueriesIT {
       assertThat(admin.post(GET, "{'path':'" + HexFormat.of().formatHex(name) + "'}").status()).isEqualTo(404);
     }
     assertThat(reads().records()).isEmpty();
+    assertThat(client.audit().storage().warnings()).anyMatch(warning -> warning.contains("less than a day old"));
     assertThat(reads().gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.RECORDS_TRIMMED);
     assertPermanentResults(read);
 

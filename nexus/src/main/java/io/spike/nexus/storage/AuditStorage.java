@@ -19,7 +19,6 @@ import io.spike.store.segment.StorageState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -76,7 +75,7 @@ public final class AuditStorage {
       }
     } catch (IOException e) {
       // The message travels in a header.
-      throw Failure.notReady(Reason.LAGGING, "nothing was changed, because the archive failed a test: "
+      throw Failure.notReady(Reason.ARCHIVE_UNAVAILABLE, "nothing was changed, because the archive failed a test: "
           + String.valueOf(e.getMessage()).replaceAll("[^ -~]", "?") + "; check SPIKE_NEXUS_AUDIT_ARCHIVE");
     }
   }
@@ -86,6 +85,6 @@ public final class AuditStorage {
     return new AuditStorageResponse(state.enabled(), state.sizeLimit(), state.archives(), state.localBytes(),
         state.archivedBytes(), state.tileBytes(), state.summaryBytes(), state.packedUpTo(), log.state().sequence(),
         state.trimmedTime() == 0 ? null : Instant.ofEpochSecond(0, state.trimmedTime()),
-        List.copyOf(monitor.refresh().values()), null);
+        monitor.clusterWarnings(), null);
   }
 }

@@ -12,6 +12,7 @@ import io.spike.store.segment.StorageState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,6 +28,8 @@ public final class StorageMonitor implements AutoCloseable {
   /** Each check downloads a segment. */
   private static final Duration ARCHIVE_INTERVAL = Duration.ofMinutes(5);
   private static final Duration MIN_HISTORY = Duration.ofDays(1);
+  /** More than deleting one segment frees. */
+  private static final long AMPLE_BYTES = 8 << 20;
   private static final String COMMAND = "'spike audit storage set --size-limit SIZE'";
 
   /** In lower case, the values of a metric's label. */
@@ -70,7 +73,7 @@ public final class StorageMonitor implements AutoCloseable {
   }
 
   /** Checks everything now, except that it does not contact the archive. */
-  synchronized Map<Problem, String> refresh() {
+  private synchronized Map<Problem, String> refresh() {
     StorageState storage = store.log().storage();
     Map<Problem, String> found = new EnumMap<>(Problem.class);
     // An erasure or a backup needs room for a second copy.
@@ -87,11 +90,7 @@ public final class StorageMonitor implements AutoCloseable {
         + error + "): SPIKE_NEXUS_AUDIT_ARCHIVE must name storage that all nodes share"));
     if (leader.isMet()) {
       compactionProblem.get().ifPresent(problem -> found.put(Problem.LIMIT_NOT_MET, problem));
-      if (storage.sizeLimit() > 0 && !storage.archives()
-          && store.state().logTime() - storage.trimmedTime() < MIN_HISTORY.toNanos()) {
-        found.put(Problem.SHORT_HISTORY, "the audit size limit has deleted records less than a day old: raise it with "
-            + COMMAND + ", or use an archive");
-      }
+      shortHistory(storage).ifPresent(problem -> found.put(Problem.SHORT_HISTORY, problem));
     }
     found.forEach((problem, text) -> {
       if (!problems.containsKey(problem)) {
@@ -100,6 +99,27 @@ public final class StorageMonitor implements AutoCloseable {
     });
     problems = Collections.unmodifiableMap(found);
     return problems;
+  }
+
+  /** This node's current problems, and those of the cluster that only the leader puts into its status. */
+  List<String> clusterWarnings() {
+    StorageState storage = store.log().storage();
+    Map<Problem, String> found = new EnumMap<>(Problem.class);
+    shortHistory(storage).ifPresent(problem -> found.put(Problem.SHORT_HISTORY, problem));
+    if (storage.isOverLimit()) {
+      found.put(Problem.LIMIT_NOT_MET, "the audit size limit is exceeded; if this lasts, 'spike status' shows why");
+    }
+    found.putAll(refresh());
+    return List.copyOf(found.values());
+  }
+
+  /** Not while the limit has ample room, as after it was raised. */
+  private Optional<String> shortHistory(StorageState storage) {
+    return storage.sizeLimit() > 0 && !storage.archives() && storage.sizeLimit() - storage.localBytes() < AMPLE_BYTES
+        && store.state().logTime() - storage.trimmedTime() < MIN_HISTORY.toNanos()
+            ? Optional.of("the audit size limit has deleted records less than a day old: raise it with " + COMMAND
+                + ", or use an archive")
+            : Optional.empty();
   }
 
   private Duration checkArchive() {
