@@ -41,10 +41,11 @@ export function loadCounts(query: Schema["AuditQuery"]): Loader<Page<Group>> {
   );
 }
 
-export function loadEffects(request: Schema["SimulateRequest"]): Loader<Page<Effect>> {
+export function loadEffects(request: Schema["SimulateRequest"], onMatches: (matches: Schema["PolicyMatches"][]) => void): Loader<Page<Effect>> {
   return mergePages(
     async (after, signal) => {
-      const { effects, next, gaps } = await api.simulate({ ...request, after }, { signal });
+      const { effects, next, gaps, matches = [] } = await api.simulate({ ...request, after }, { signal });
+      if (!after) onMatches(matches);
       return { items: effects, next, gaps };
     },
     (effect) => [effect.actor, effect.operation, effect.path],

@@ -1,6 +1,7 @@
 import { AsOfBanner } from "../components/as-of";
 import { Filters, Input, Select } from "../components/forms";
 import { Facts, Heading, Panel } from "../components/layout";
+import { RoleGrants } from "../components/role-grants";
 import { Gaps, Loaded, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { Identity, Time, wrappable } from "../components/values";
@@ -100,12 +101,24 @@ function Check({ params: { actor = "", path = "", action = "read", asOf } }: { p
   const load = useLoad([request, asOf], async (signal) => api.explain(request, { signal, asOf: asOfHeader(asOf) }));
   return (
     <Loaded load={load}>
-      {({ allowed, reason, near }) => (
+      {({ allowed, reason, near, credentials, roles, unavailable }) => (
         <>
           <Notice tone={allowed ? "good" : "warning"} title={allowed ? "Allowed" : "Denied"}>
             {sentence(reason)}
           </Notice>
-          {!allowed && (
+          {credentials && (
+            <Table
+              rows={credentials}
+              empty=""
+              columns={{
+                Credential: (row) => (row.issuer ? `A login through ${row.issuer}` : "An SVID"),
+                Seen: (row) => (row.seen ? "Yes" : "No"),
+                Result: (row) => `${row.granted ? "Granted" : "Denied"}: ${row.reason}`,
+              }}
+            />
+          )}
+          <RoleGrants roles={roles} />
+          {!allowed && !unavailable && (
             <Table
               rows={near}
               empty={NO_NEAR_POLICY}

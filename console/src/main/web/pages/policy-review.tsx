@@ -1,4 +1,4 @@
-import { useMemo } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { Badge, Panel } from "../components/layout";
 import { Failure, Notice } from "../components/states";
 import { Report } from "../components/tables";
@@ -11,6 +11,7 @@ import { loadEffects } from "../lib/reports";
 import { navigate } from "../lib/route";
 import { number, sentence } from "../lib/text";
 import { DAY, iso } from "../lib/time";
+import { PolicyMatches } from "./policy-matches";
 
 export type Draft = Schema["PutPolicyRequest"];
 export type Change = { put: Draft; delete?: never } | { put?: never; delete: string };
@@ -20,10 +21,11 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
   const { seesAudit, hasRole } = useCaller();
   const since = useMemo(() => iso(Date.now() - 30 * DAY), []);
   const policies = change.put ? [change.put] : [];
+  const [matches, setMatches] = useState<Schema["PolicyMatches"]>();
   const effects = useLoad(
     change,
     seesAudit
-      ? loadEffects({ policies, deleted: change.put ? [] : [change.delete], since })
+      ? loadEffects({ policies, deleted: change.put ? [] : [change.delete], since }, ([first]) => setMatches(first))
       : () => Promise.reject(new Error("only those who may read the audit log can simulate a change")),
   );
   const findings = useLoad(change, async (signal) =>
@@ -37,6 +39,8 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
   };
   if (invalid) return <Failure error={invalid} />;
   return (
+    <>
+    {matches && effects.data && <PolicyMatches matches={matches} />}
     <Panel title="Effect on the requests of the last 30 days">
       {findings.data?.map(({ rule, text }) => (
         <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
@@ -70,5 +74,6 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
         </button>
       </div>
     </Panel>
+    </>
   );
 }

@@ -10,10 +10,38 @@ import org.jspecify.annotations.Nullable;
  * @param reason a clause naming the role or policy that allows it, or what is missing
  * @param policy the policy that allows it; null if a role does or it is denied
  * @param near if denied, the policies that fail on only one condition
+ * @param credentials the result for an SVID and for each issuer that gave or can give this ID; empty if there is no such
+ *     issuer. {@code allowed} is true if it is for one that the identity has used
+ * @param roles the login roles through which it is allowed
+ * @param unavailable if the identity has the permission but cannot use it at present, the reason, such as a suspended
+ *     tenant or an expired secret
  */
 @Json
 public record ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVersion policy, List<Near> near,
-    @Nullable ErrorCode err) {
+    @Nullable ErrorCode err, @OmitEmpty List<ByCredential> credentials, @OmitEmpty List<RoleGrant> roles,
+    @OmitEmpty String unavailable) {
+
+  /** The result for an identity that only an SVID can have. */
+  public ExplainAnswer(boolean allowed, String reason, @Nullable PolicyVersion policy, List<Near> near,
+      @Nullable ErrorCode err) {
+    this(allowed, reason, policy, near, err, List.of(), List.of(), "");
+  }
+
+  /** Whether any credential with this ID has the permission, used or not, and usable at present or not. */
+  public boolean isGrantedToAnyCredential() {
+    return allowed || !unavailable.isEmpty() || credentials.stream().anyMatch(ByCredential::granted);
+  }
+
+  /**
+   * The result for one way to authenticate.
+   *
+   * @param issuer the issuer of a login, or {@code tenants/TENANT/*} for any issuer of another tenant; empty for an SVID
+   * @param seen whether the identity is known to have used it
+   * @param granted whether it has the permission, even if {@code reason} says that the request fails at present
+   * @param reason as in the overall result
+   */
+  @Json
+  public record ByCredential(@OmitEmpty String issuer, boolean seen, boolean granted, String reason) {}
 
   /**
    * A version of a policy.

@@ -12,14 +12,22 @@ import org.jspecify.annotations.Nullable;
  * @param next the cursor for the next page; empty for the last
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param matches on the first page, what each written policy matches now, whatever was requested
  */
 @Json
 public record SimulateAnswer(List<Effect> effects, long accesses, @OmitEmpty String next, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty List<PolicyMatches> matches) {
 
   public SimulateAnswer {
     effects = List.copyOf(effects);
     gaps = List.copyOf(gaps);
+    matches = List.copyOf(matches);
+  }
+
+  /** A page without matches. */
+  public SimulateAnswer(List<Effect> effects, long accesses, String next, @Nullable ErrorCode err,
+      List<AuditGap> gaps) {
+    this(effects, accesses, next, err, gaps, List.of());
   }
 
   /** A complete result. */

@@ -11,15 +11,24 @@ import org.jspecify.annotations.Nullable;
  * @param patterns the policies that also admit any other matching ID
  * @param err null on success
  * @param gaps what the result leaves out; empty if it is complete
+ * @param roles the login roles that can yield an identity with access, whether or not anyone has used them
+ * @param unavailable why even these requests fail at present, such as a suspended tenant or an expired secret; empty if
+ *     they do not
  */
 @Json
 public record WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err,
-    @OmitEmpty List<AuditGap> gaps) {
+    @OmitEmpty List<AuditGap> gaps, @OmitEmpty List<RoleGrant> roles, @OmitEmpty String unavailable) {
 
   public WhoCanAnswer {
     identities = List.copyOf(identities);
     patterns = List.copyOf(patterns);
     gaps = List.copyOf(gaps);
+    roles = List.copyOf(roles);
+  }
+
+  /** A result without login roles. */
+  public WhoCanAnswer(List<Able> identities, List<Admitting> patterns, @Nullable ErrorCode err, List<AuditGap> gaps) {
+    this(identities, patterns, err, gaps, List.of(), "");
   }
 
   /** A complete result. */

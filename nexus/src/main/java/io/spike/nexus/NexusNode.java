@@ -51,6 +51,7 @@ import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
 import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
+import io.spike.nexus.inspect.AccessRules;
 import io.spike.nexus.inspect.AllowingPolicyFinder;
 import io.spike.nexus.journal.AccessJournal;
 import io.spike.nexus.journal.Journal;
@@ -73,6 +74,7 @@ import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
 import io.spike.nexus.secret.ExpirationScanner;
+import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.storage.AuditStorage;
 import io.spike.nexus.storage.CompactionTask;
 import io.spike.nexus.storage.InitialStorageTask;
@@ -270,13 +272,15 @@ public final class NexusNode implements AutoCloseable {
     AuditFeature auditing = new AuditFeature(node, index);
     SecretFeature secrets = new SecretFeature(node, auditing);
     AuthFeature auth = new AuthFeature(node, identity);
-    PolicyFeature policies = new PolicyFeature(node, authorizer, auth.callers());
+    AccessRules accessRules = new AccessRules(store, authorizer, auth.callers(),
+        new SecretBindingLookup(store, node.newMetadataReader()));
+    PolicyFeature policies = new PolicyFeature(node, auditing, accessRules);
     TenantFeature tenants = new TenantFeature(node);
     RunningTask keyRefresh = auth.startKeyRefresh();
     components.<AutoCloseable>add(keyRefresh::stop);
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
-        auditing.routes(authorizer, auth.callers(), tenants),
+        auditing.routes(accessRules, tenants),
         tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage),
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),

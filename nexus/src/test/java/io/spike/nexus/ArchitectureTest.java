@@ -15,26 +15,27 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.wire.GoTime;
-import io.spike.nexus.call.AuditDetails;
-import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
+import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
-import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
+import io.spike.store.policy.Permission;
 import java.time.Instant;
 
 /**
@@ -80,6 +81,13 @@ class ArchitectureTest {
   static final ArchRule ONLY_PERMISSIONS_CLASS_CALLS_AUTHORIZER = noClasses().that()
       .doNotBelongToAnyOf(Permissions.class)
       .should().callMethod(Authorizer.class, "authorize", Access.class, LogState.class);
+
+  @ArchTest
+  static final ArchRule REPORTS_DECIDE_ONLY_THROUGH_ACCESS_EVALUATOR = noClasses().that()
+      .doNotBelongToAnyOf(Authorizer.class, Permissions.class)
+      .and().doNotHaveFullyQualifiedName("io.spike.nexus.inspect.AccessEvaluator")
+      .should().callMethod(Authorizer.class, "authorize", Access.class)
+      .orShould().callMethod(Authorizer.class, "authorizeWith", Permission.class, Access.class);
 
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_AUDITS_REQUESTS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)

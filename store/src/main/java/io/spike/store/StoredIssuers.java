@@ -33,6 +33,12 @@ public final class StoredIssuers {
     return log.issuers(tenant).stream().filter(IssuerHead::exists).map(IssuerHead::lastSequence).toList();
   }
 
+  /** The same as of the entry at {@code upTo}. */
+  public List<Long> definitionSequences(int tenant, long upTo) {
+    return log.issuers(tenant).stream().map(head -> definitionSequence(head, upTo)).filter(sequence -> sequence != 0)
+        .toList();
+  }
+
   /** The definition in the entry at {@code sequence}: JSON text. */
   public byte[] definition(long sequence) {
     return metadata.readContent(sequence);
@@ -40,7 +46,11 @@ public final class StoredIssuers {
 
   /** The entry with the issuer's definition as of the entry at {@code upTo}; 0 if it did not exist then. */
   public long definitionSequence(int tenant, String name, long upTo) {
-    long sequence = head(tenant, name).lastSequence();
+    return definitionSequence(head(tenant, name), upTo);
+  }
+
+  private long definitionSequence(IssuerHead head, long upTo) {
+    long sequence = head.lastSequence();
     while (sequence > upTo) {
       sequence = log.requireEntry(sequence).header().previousSequence();
     }

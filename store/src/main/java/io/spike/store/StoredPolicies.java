@@ -10,11 +10,11 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
+import io.spike.store.policy.PastPolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.Policy;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicyHistory;
-import io.spike.store.policy.PastPolicy;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.UnsealedState;
@@ -118,7 +118,8 @@ public final class StoredPolicies {
         permission);
   }
 
-  private static List<PolicySet> applicableSets(int tenant, boolean closed, IntFunction<PolicySet> sets) {
+  /** The sets that decide requests for a tenant's paths, in the order in which they are consulted. */
+  public static List<PolicySet> applicableSets(int tenant, boolean closed, IntFunction<PolicySet> sets) {
     return tenant == SYSTEM
         ? List.of(sets.apply(SYSTEM))
         : closed ? List.of(sets.apply(tenant)) : List.of(sets.apply(SYSTEM), sets.apply(tenant));

@@ -1,5 +1,6 @@
 package io.spike.cli.audit;
 
+import io.spike.api.AuditGap;
 import io.spike.api.AuditQuery;
 import io.spike.api.EscapedIds;
 import io.spike.api.SecretUse;
@@ -17,10 +18,13 @@ import io.spike.client.Audit;
 import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +56,12 @@ public final class AuditExposureReport extends ClusterVerb {
       List<String> ignoredKeys, @Nullable Boolean copies, boolean allKeys) {
 
     List<SecretUse> fetchUses(String path, String actor) {
-      return audit.uses(new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "",
-          copies, allKeys, 0));
+      return audit.uses(request(path, actor));
+    }
+
+    SecretUsesRequest request(String path, String actor) {
+      return new SecretUsesRequest(path, actor, timeRange.since(), timeRange.until(), "", ignoredKeys, "", copies,
+          allKeys, 0);
     }
   }
 
@@ -99,7 +107,16 @@ public final class AuditExposureReport extends ClusterVerb {
     String path = context.arguments.getFirst();
     if (path.isEmpty())
       throw CommandException.usage("the path is empty.");
-    return context.fetchUses(path, "").stream().filter(SecretUse::read).toList();
+    if (context.copies != null)
+      return context.fetchUses(path, "").stream().filter(SecretUse::read).toList();
+    List<SecretUse> direct = context.fetchUses(path, "");
+    // The readers of this path are complete without the copies, so only --copies makes their gaps an exit code.
+    Set<AuditGap> copyGaps = new LinkedHashSet<>();
+    List<SecretUse> withCopies = context.audit.onGap(copyGaps::add).uses(context.request(path, "").withCopies(true));
+    copyGaps.stream().filter(gap -> !context.gaps.contains(gap))
+        .forEach(gap -> context.console.notice("warning: copies may be missing: " + gap.message()));
+    return Stream.concat(direct.stream(), withCopies.stream().filter(use -> use.source() != null))
+        .filter(SecretUse::read).toList();
   }
 
   /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
@@ -114,7 +131,7 @@ public final class AuditExposureReport extends ClusterVerb {
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
     String target = context.arguments.getFirst();
     if (target.matches("(?!(?i)spiffe:)[^:]+:.+")) {
-      return usesOfLogin(context.audit, context.console, new SecretUsesRequest("", "", context.timeRange.since(),
+      return context.audit.uses(new SecretUsesRequest("", "", context.timeRange.since(),
           context.timeRange.until(), "", context.ignoredKeys, target, context.copies, context.allKeys, 0));
     }
     String id = requireSpiffeId(target);
@@ -180,7 +197,7 @@ public final class AuditExposureReport extends ClusterVerb {
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
             .repeatable())
         .with(Flag.toggle("also count keys that a secret stores as not secret", ALL_KEYS))
-        .with(Flag.toggle("follow values into other secrets; the default, except for who-read", COPIES))
+        .with(Flag.toggle("follow values into other secrets (default); also makes who-read exit with 9 if some may be missing", COPIES))
         .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
@@ -205,17 +222,8 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
     AuditGapCollector gaps = new AuditGapCollector();
-    List<SecretUse> uses = usesOfLogin(client.audit().onGap(gaps), console,
-        new SecretUsesRequest("", "", null, null, "", List.of(), login));
+    List<SecretUse> uses = client.audit().onGap(gaps).uses(new SecretUsesRequest("", "", null, null, "", List.of(), login));
     return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
-  }
-
-  private static List<SecretUse> usesOfLogin(Audit audit, Console console, SecretUsesRequest request) {
-    List<SecretUse> uses = audit.uses(request);
-    if (uses.isEmpty())
-      console.notice("warning: no reads or writes by " + request.login()
-          + " were found; check its spelling with 'spike audit query --group-by login'");
-    return uses;
   }
 
   private static int print(Console console, Format format, List<SecretUse> uses, String emptyMessage,

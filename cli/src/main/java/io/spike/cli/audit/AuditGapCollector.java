@@ -28,6 +28,10 @@ public final class AuditGapCollector implements Consumer<AuditGap> {
     return gaps.isEmpty();
   }
 
+  boolean contains(AuditGap gap) {
+    return gaps.containsKey(List.of(gap.reason(), gap.tenant()));
+  }
+
   private Collection<AuditGap> all() {
     return gaps.values();
   }

@@ -9,9 +9,10 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
+import io.spike.cli.output.RoleGrants;
 import io.spike.client.CallOptions;
 
-/** The {@code spike audit who-can} command: shows the identities and SPIFFE ID patterns that may access a secret. */
+/** The {@code spike audit who-can} command: shows the identities, SPIFFE ID patterns and login roles that may access a secret. */
 public final class AuditWhoCan extends ClusterVerb {
 
   private static final String ACTION = "--action";
@@ -24,7 +25,7 @@ public final class AuditWhoCan extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return ReadArguments.addTo(RowPrinter.addTo(Command.named("who-can", "<path>",
-        "Show who can access a secret: the allowed SPIFFE ID patterns, and known identities that match.",
+        "Show who can access a secret: known identities, SPIFFE ID patterns, groups and login roles.",
         "The GRANT column is the log position at which the policy was written. Superusers do not need a policy."
             + "\n\nExample:"
             + "\n  spike audit who-can tenants/acme/db/creds --action write")
@@ -55,6 +56,10 @@ public final class AuditWhoCan extends ClusterVerb {
           pattern.pattern() + (pattern.condition().isEmpty() ? "" : " where " + pattern.condition()),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
+      response.roles()
+          .forEach(role -> rows.printRow("role", RoleGrants.describe(role), role.policy(), null, null));
+      if (!response.unavailable().isEmpty())
+        console.notice(response.unavailable() + ", so even these requests fail");
       return rows.finish(console, "no identity has this permission", gaps);
     };
   }

@@ -2,7 +2,6 @@ package io.spike.cli.policy;
 
 import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
-import io.spike.api.SimulateAnswer.Effect;
 import io.spike.cli.audit.AuditGapCollector;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
@@ -147,9 +146,10 @@ public final class PolicyApply extends ClusterVerb {
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
-    List<Effect> effects = PolicyChangeSimulator.fetchEffects(client, written, deleted,
+    PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, written, deleted,
         PolicyChangeSimulator.since(parsed), gaps);
-    return PolicyChangeSimulator.print(console, Format.HUMAN, effects, gaps);
+    PolicyChangeSimulator.printMatches(console, Format.HUMAN, simulation.matches());
+    return PolicyChangeSimulator.print(console, Format.HUMAN, simulation.effects(), gaps);
   }
 
   /** Writes come before deletions, so that renaming a policy does not interrupt access. */

@@ -1,10 +1,12 @@
 package io.spike.cli.policy;
 
 import io.spike.api.EscapedIds;
+import io.spike.api.PolicyMatches;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
 import io.spike.api.SimulateRequest;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.RawJson;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.cli.audit.AuditGapCollector;
@@ -17,10 +19,13 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
+import io.spike.cli.output.RoleGrants;
 import io.spike.client.SpikeClient;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +54,12 @@ final class PolicyChangeSimulator {
     return since == null ? Instant.now().minus(DEFAULT_WINDOW) : since;
   }
 
-  static List<Effect> fetchEffects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted,
-      Instant since,
+  /** What the written policies match now, and what would change for recorded requests. */
+  record Simulation(List<PolicyMatches> matches, List<Effect> effects) {}
+
+  static Simulation fetch(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,
       AuditGapCollector gaps) {
+    List<PolicyMatches> matches = new ArrayList<>();
     Map<List<Object>, Effect> all = new LinkedHashMap<>();
     SimulateRequest request = new SimulateRequest(written, deleted, since, "");
     while (true) {
@@ -61,11 +69,35 @@ final class PolicyChangeSimulator {
             (newer, older) -> new Effect(newer.gains(), newer.actor(), newer.operation(), newer.path(), newer.rule(),
                 newer.count() + older.count(), newer.last()));
       }
+      matches.addAll(page.matches());
       page.gaps().forEach(gaps);
       if (page.next().isEmpty())
-        return List.copyOf(all.values());
+        return new Simulation(matches, List.copyOf(all.values()));
       request = new SimulateRequest(written, deleted, since, page.next());
     }
+  }
+
+  static void printMatches(Console console, Format format, List<PolicyMatches> all) {
+    PrintStream out = console.out();
+    for (PolicyMatches matches : all) {
+      new Renderer(out, format).printRecord(RawJson.of(Codecs.of(PolicyMatches.class).encode(matches)), () -> {
+        String atLeast = matches.truncated() ? "at least " : "";
+        out.println("policy " + matches.policy() + " matches " + atLeast + matches.secretCount()
+            + (matches.secretCount() == 1 ? " secret and " : " secrets and ") + atLeast + matches.identityCount()
+            + (matches.identityCount() == 1 ? " known identity" : " known identities"));
+        printList(out, "secret", matches.secrets(), matches.secretCount());
+        printList(out, "operation", matches.operations(), 0);
+        printList(out, "identity", matches.identities().stream().map(EscapedIds::toReadable).toList(),
+            matches.identityCount());
+        printList(out, "login role", matches.roles().stream().map(RoleGrants::describe).toList(), 0);
+      });
+    }
+  }
+
+  private static void printList(PrintStream out, String label, List<String> items, long total) {
+    items.forEach(item -> out.println("  " + label + ": " + item));
+    if (total > items.size())
+      out.println("  and " + (total - items.size()) + " more");
   }
 
   /** Returns the exit code; a change takes precedence over a gap (unavailable audit records). */

@@ -15,6 +15,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
+import io.spike.cli.output.RoleGrants;
 import io.spike.client.CallOptions;
 import java.io.PrintStream;
 import java.util.List;
@@ -76,6 +77,10 @@ public final class PolicyExplain extends ClusterVerb {
       response.near().forEach(closeMatch -> out.print("  policy " + closeMatch.policy().name() + " version "
           + closeMatch.policy().version() + ", written at " + closeMatch.policy().position() + ", "
           + closeMatch.missing() + "\n"));
+      response.credentials()
+          .forEach(each -> out.println("  with " + (each.issuer().isEmpty() ? "an SVID" : "a login through " + each.issuer())
+              + (each.seen() ? "" : " (none seen)") + (each.granted() ? ": granted: " : ": denied: ") + each.reason()));
+      response.roles().forEach(role -> out.println("  login role: " + RoleGrants.describe(role)));
     });
   }
 }

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 public final class PolicySimulate extends ClusterVerb {
 
   private static final String FILE = "--file";
+  private static final String MATCHES = "--matches";
 
   public PolicySimulate() {
     super(/* write= */ false);
@@ -28,7 +29,7 @@ public final class PolicySimulate extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format.addLongTo(PolicyChangeSimulator.addTo(Command.named("simulate", "",
-        "Show who would gain or lose access after a policy change, based on recent requests.",
+        "Show what a policy change matches, and which recent requests it would allow or deny.",
         "Changes nothing. Exits with 10 if any access would change, otherwise with 9 if audit records were\n"
             + "unavailable, otherwise with 0." + "\n\nExamples:" + "\n  spike policy simulate -f policies/ --since 7d"
             + "\n  spike policy simulate --without old-readers")
@@ -37,7 +38,8 @@ public final class PolicySimulate extends ClusterVerb {
                 .repeatable())
         .with(
             Flag.value("NAME", "simulate deleting this policy; repeatable", PolicyChangeSimulator.WITHOUT)
-                .repeatable())));
+                .repeatable())
+        .with(Flag.toggle("with --format json, also print what each policy matches", MATCHES))));
   }
 
   @Override
@@ -55,8 +57,11 @@ public final class PolicySimulate extends ClusterVerb {
     Instant since = PolicyChangeSimulator.since(parsed);
     return client -> {
       AuditGapCollector gaps = new AuditGapCollector();
-      return PolicyChangeSimulator.print(console, format,
-          PolicyChangeSimulator.fetchEffects(client, written, deleted, since, gaps), gaps);
+      PolicyChangeSimulator.Simulation simulation = PolicyChangeSimulator.fetch(client, written, deleted, since, gaps);
+      // Released scripts read every line of JSON as an effect.
+      if (format == Format.HUMAN || parsed.has(MATCHES))
+        PolicyChangeSimulator.printMatches(console, format, simulation.matches());
+      return PolicyChangeSimulator.print(console, format, simulation.effects(), gaps);
     };
   }
 

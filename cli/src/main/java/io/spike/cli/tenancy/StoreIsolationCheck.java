@@ -165,7 +165,8 @@ enum StoreIsolationCheck {
 
     private boolean isAllowed(String idPath, String path, String action) {
       try {
-        return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action)).allowed();
+        return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action))
+            .isGrantedToAnyCredential();
       } catch (SpikeException e) {
         // While a node does not know this permission, no policy can grant it.
         if ((action.equals("put") || action.equals("metadata")) && e.kind() == SpikeException.Kind.INVALID)

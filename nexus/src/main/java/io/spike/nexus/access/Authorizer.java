@@ -63,6 +63,20 @@ public final class Authorizer {
     this.tenants = tenants;
   }
 
+  /** The same rules over other policies, for reports about proposed or earlier ones. */
+  public Authorizer withPolicies(PolicyLookup other) {
+    return new Authorizer(trustRoots, other, tenants);
+  }
+
+  /** The same rules over an earlier state of the tenants. */
+  public Authorizer withTenants(TenantLookup other) {
+    return new Authorizer(trustRoots, policies, other);
+  }
+
+  public PolicyLookup policies() {
+    return policies;
+  }
+
   /** Whether a recorded denial was due to the caller's token, so that its SPIFFE ID's permissions do not explain it. */
   public static boolean isDueToToken(String reason) {
     return reason.startsWith("the token") || reason.equals(SYSTEM_ISSUER_REASON);
@@ -100,13 +114,16 @@ public final class Authorizer {
    * The tenant whose secrets, policies or keys the access needs; empty if it needs none or the tenant does not exist.
    */
   public Optional<Tenant> tenant(Access access, LogState view) {
-    return access.operation().requiresActiveTenant()
-        ? tenants.findNumber(access.tenant()).map(view.tenants()::get)
-        : Optional.empty();
+    return requiredTenant(access).map(view.tenants()::get);
+  }
+
+  /** The number of the tenant that must be serving for the access. */
+  public Optional<Integer> requiredTenant(Access access) {
+    return access.operation().requiresActiveTenant() ? tenants.findNumber(access.tenant()) : Optional.empty();
   }
 
   /** Authorizes the access, ignoring the tenant's state. */
-  AuthorizationDecision authorize(Access access) {
+  public AuthorizationDecision authorize(Access access) {
     Principal principal = access.principal();
     if (principal.restrictedTenant().isEmpty()) {
       return authorizeByIdentity(access);
@@ -161,7 +178,7 @@ public final class Authorizer {
     @Nullable
     Permission permission = required.permission();
     if (permission != null) {
-      return authorize(principal, access.resource(), permission, policies);
+      return authorize(principal, access.resource(), permission);
     }
     return required.roles().isEmpty()
         ? ALLOW_ANYONE
@@ -192,14 +209,15 @@ public final class Authorizer {
         : new AuthorizationDecision.Denied("outside " + scope, true);
   }
 
-  /** Checks whether the super permission allows this access to a secret, regardless of lesser permissions. */
-  public AuthorizationDecision authorizeSuper(Access access) {
-    return authorize(access.principal(), access.resource(), Permission.SUPER, policies);
+  /** Authorizes an access to a secret as if its operation needed this permission. */
+  public AuthorizationDecision authorizeWith(Permission permission, Access access) {
+    return access.principal().restrictedTenant().isEmpty() || isWithinRestriction(access)
+        ? authorize(access.principal(), access.resource(), permission)
+        : new AuthorizationDecision.Denied(OTHER_TENANT_REASON, true);
   }
 
-  /** Authorizes by roles and {@code activePolicies} a permission on a secret, or on a path that stands for an operation. */
-  public AuthorizationDecision authorize(Principal principal, String path, Permission permission,
-      PolicyLookup activePolicies) {
+  /** Authorizes by roles and policies a permission on a secret, or on a path that stands for an operation. */
+  private AuthorizationDecision authorize(Principal principal, String path, Permission permission) {
     if (principal.has(Role.SUPERUSER)) {
       return authorizeSuperuser(path);
     }
@@ -218,7 +236,7 @@ public final class Authorizer {
       Scope scope = callerScope.get();
       // Cipher keys belong to the whole tenant.
       return cipher && !scope.auditor() && scope.hasValidTenant() && !scope.isNested()
-          ? authorizeByPolicies(principal, path, permission, activePolicies)
+          ? authorizeByPolicies(principal, path, permission)
           : scopeDecision(scope, !scope.auditor() && scope.covers(path));
     }
     // Otherwise a superuser could enter a closed tenant by issuing itself the ID of one of its workloads.
@@ -226,20 +244,7 @@ public final class Authorizer {
         && tenants.isClosedToOperators(cipher ? TENANT_PATH_PREFIX + principal.tenant() + "/" + path : path)) {
       return new AuthorizationDecision.Denied(SYSTEM_ISSUER_REASON, false);
     }
-    return authorizeByPolicies(principal, path, permission, activePolicies);
-  }
-
-  /** The same for a report, which has no request whose tenant restriction was already checked. */
-  public AuthorizationDecision evaluate(Principal principal, String path, Permission permission,
-      PolicyLookup activePolicies) {
-    Operation operation = path.equals(ReservedPaths.CIPHER) && permission == Permission.EXECUTE
-        ? Operation.CIPHER_ENCRYPT
-        : path.equals(ReservedPaths.SECRETS) && permission == Permission.LIST
-            ? Operation.SECRET_NAMES
-            : Operation.SECRET_GET;
-    return principal.restrictedTenant().isEmpty() || isWithinRestriction(new Access(principal, operation, path))
-        ? authorize(principal, path, permission, activePolicies)
-        : new AuthorizationDecision.Denied(OTHER_TENANT_REASON, true);
+    return authorizeByPolicies(principal, path, permission);
   }
 
   /** The decision for a superuser on the path of a secret or an operation. */
@@ -249,10 +254,9 @@ public final class Authorizer {
         : allowedByRole(Role.SUPERUSER);
   }
 
-  private static AuthorizationDecision authorizeByPolicies(Principal principal, String path, Permission permission,
-      PolicyLookup activePolicies) {
+  private AuthorizationDecision authorizeByPolicies(Principal principal, String path, Permission permission) {
     for (String grantee : principal.grantees()) {
-      Optional<ActivePolicy> policy = activePolicies.findAllowingPolicy(grantee, path, permission);
+      Optional<ActivePolicy> policy = policies.findAllowingPolicy(grantee, path, permission);
       if (policy.isPresent()) {
         return new AuthorizationDecision.Allowed(policy.get().toString());
       }

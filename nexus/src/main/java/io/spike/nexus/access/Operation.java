@@ -226,12 +226,14 @@ public enum Operation {
     this.accessesValues = all.contains(VALUES);
   }
 
-  /**
-   * The permission that a policy must grant for the operation with this audit name; empty if no policy can allow it or
-   * the name is unknown.
-   */
+  /** The permission that a policy must grant for it; empty if no policy can allow it. */
+  public Optional<Permission> permission() {
+    return Optional.ofNullable(requiredPermissions.permission());
+  }
+
+  /** The same for the operation with this audit name; empty also if the name is unknown. */
   public static Optional<Permission> permission(String auditName) {
-    return findByAuditName(auditName).map(operation -> operation.requiredPermissions.permission());
+    return findByAuditName(auditName).flatMap(Operation::permission);
   }
 
   /** Finds an operation by its name in endpoint declarations and audit records. */

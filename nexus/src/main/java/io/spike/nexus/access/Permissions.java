@@ -2,6 +2,7 @@ package io.spike.nexus.access;
 
 import io.spike.nexus.access.DeniedException.Disclosure;
 import io.spike.store.log.LogState;
+import io.spike.store.policy.Permission;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
@@ -63,7 +64,7 @@ public final class Permissions {
 
   /** Throws unless the super permission also allows the access. */
   public void requireSuper() throws DeniedException, TenantClosedException {
-    caller(authorizer.authorizeSuper(access));
+    caller(authorizer.authorizeWith(Permission.SUPER, access));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.spike.nexus.feature;
 
 import io.spike.api.wire.ValuesJson;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.spike.AuditRoutes;
 import io.spike.nexus.api.spike.AuditTrailRoutes;
 import io.spike.nexus.api.spike.ReportRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.inspect.AccessRules;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.ChangeReport;
 import io.spike.nexus.inspect.DenialExplainer;
@@ -14,10 +14,9 @@ import io.spike.nexus.inspect.PolicySimulation;
 import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.SecretUsageReport;
 import io.spike.nexus.inspect.UnusedItemReport;
-import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.inspect.WhoCanReport;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.LogProofs;
-import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.tenant.RecordRetention;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
@@ -35,23 +34,22 @@ public final class AuditFeature {
     trail = new AuditTrail(node.store(), index, node.reader(), node.raft()::members);
   }
 
-  public List<SpikeRoute<?>> routes(Authorizer authorizer, KnownCallers callers, TenantFeature tenants) {
+  public List<SpikeRoute<?>> routes(AccessRules rules, TenantFeature tenants) {
     EventStore store = node.store();
     LogReader reader = node.reader();
-    SecretBindingLookup bindings = new SecretBindingLookup(store, node.newMetadataReader());
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
         AuditTrailRoutes.of(trail,
-            new SecretUsageReport(store, trail, authorizer, callers, bindings, node.newMetadataReader(),
+            new SecretUsageReport(trail, rules, node.newMetadataReader(),
                 ValuesJson::forEachScalar),
-            new UnusedItemReport(store, trail), tenants.lifecycle,
+            new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
         ReportRoutes
             .of(new Reports(new ChangeReport(store, reader),
-                new DenialExplainer(store, trail, authorizer, callers, bindings),
-                new PolicySimulation(store, trail, authorizer, callers, bindings))));
+                new DenialExplainer(trail, rules),
+                new PolicySimulation(trail, rules))));
     return routes;
   }
 }

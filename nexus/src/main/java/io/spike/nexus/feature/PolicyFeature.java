@@ -1,13 +1,12 @@
 package io.spike.nexus.feature;
 
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.api.spike.PolicyCheckRoutes;
 import io.spike.nexus.api.spike.PolicyRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
-import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.inspect.AccessExplainer;
+import io.spike.nexus.inspect.AccessRules;
 import io.spike.nexus.policy.Policies;
 import io.spike.nexus.policy.PolicyChecks;
-import io.spike.nexus.secret.SecretBindingLookup;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,12 +15,13 @@ public final class PolicyFeature {
 
   final Policies policies;
   private final PolicyChecks checks;
+  private final AccessExplainer explainer;
   private final boolean lite;
 
-  public PolicyFeature(NodeContext node, Authorizer authorizer, KnownCallers callers) {
+  public PolicyFeature(NodeContext node, AuditFeature auditing, AccessRules rules) {
     policies = new Policies(node.store(), node.tenants(), node.reader(), node.writer());
-    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), authorizer, callers,
-        new SecretBindingLookup(node.store(), node.newMetadataReader()));
+    checks = new PolicyChecks(node.store(), node.tenants(), node.reader(), rules.callers());
+    explainer = new AccessExplainer(auditing.trail, rules);
     lite = node.config().isLite();
   }
 
@@ -29,7 +29,7 @@ public final class PolicyFeature {
   public List<SpikeRoute<?>> routes() {
     return lite
         ? List.of()
-        : Stream.concat(PolicyRoutes.of(policies).stream(), PolicyCheckRoutes.of(checks).stream())
+        : Stream.concat(PolicyRoutes.of(policies).stream(), PolicyCheckRoutes.of(checks, explainer).stream())
             .toList();
   }
 }

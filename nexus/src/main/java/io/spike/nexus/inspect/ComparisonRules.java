@@ -1,18 +1,15 @@
 package io.spike.nexus.inspect;
 
 import io.spike.identity.Role;
-import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.inspect.VersionOrigins.Origin;
 import io.spike.store.EventStore;
-import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Decides which secrets a report may compare. A match between a guess and a secret would confirm the guess, so two
@@ -22,6 +19,7 @@ final class ComparisonRules {
 
   private final EventStore store;
   private final Authorizer authorizer;
+  private final AccessEvaluator access;
   private final Principal caller;
   private final Map<Origin, List<Zone>> zones = new HashMap<>();
 
@@ -40,9 +38,10 @@ final class ComparisonRules {
   /** One identity wrote them, in open tenants (0) or in one closed tenant. */
   private record ByWriter(String id, int closedTenant) implements Zone {}
 
-  ComparisonRules(EventStore store, Authorizer authorizer, Principal caller) {
+  ComparisonRules(EventStore store, Authorizer authorizer, AccessEvaluator access, Principal caller) {
     this.store = store;
     this.authorizer = authorizer;
+    this.access = access;
     this.caller = caller;
   }
 
@@ -62,9 +61,8 @@ final class ComparisonRules {
   private List<Zone> findZones(Origin origin) {
     int tenant = origin.tenant();
     List<Zone> found = new ArrayList<>();
-    // Without policies, only a role or scope that covers the whole tenant allows this.
-    if (caller.isAdministrator() && authorizer.evaluate(caller, anyPath(tenant), Permission.READ,
-        (_, _, _) -> Optional.empty()) instanceof AuthorizationDecision.Allowed) {
+    // An administrator is allowed by a role or scope that covers the whole tenant, never by a policy.
+    if (caller.isAdministrator() && access.decide(caller, AccessRequest.read(anyPath(tenant))).isGranted()) {
       found.add(new ReadableByCaller());
     }
     List<Principal> writers = origin.writers().stream().flatMap(id -> SecretUsageReport.parseId(id).stream())

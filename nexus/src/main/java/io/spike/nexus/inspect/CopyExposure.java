@@ -88,7 +88,7 @@ final class CopyExposure {
       VersionAt known = new VersionAt(path, secret, number, sequence);
       boolean assumed = !hasValue(known);
       for (CopyFinder.Copy copy : assumed ? copiesAfterMove(known) : copiesOf(known)) {
-        if (!copy.version().path().equals(path)) {
+        if (!copy.version().path().equals(path) && isCurrent(copy.version())) {
           byVersion.getOrDefault(number, List.of()).stream().filter(use -> counts.test(use, copy.version().path()))
               .forEach(use -> add(use, copy.version(), copy.keys(), assumed));
         }
@@ -131,6 +131,10 @@ final class CopyExposure {
       finder = finderFactory.apply(gaps);
     }
     return finder.find(version, () -> usesOf(version).filter(use -> use.newestRecord().isRead()).toList());
+  }
+
+  private boolean isCurrent(VersionAt version) {
+    return secrets.current(version.secret()).filter(current -> current.number() == version.number()).isPresent();
   }
 
   private boolean hasValue(VersionAt version) {

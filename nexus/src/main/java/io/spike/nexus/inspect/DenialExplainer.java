@@ -5,18 +5,15 @@ import io.spike.api.Position;
 import io.spike.api.Reason;
 import io.spike.api.WhyAnswer;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.AuthorizationDecision;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
-import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.Clocks;
-import io.spike.nexus.secret.SecretBindingLookup;
+import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexedRecord;
@@ -43,22 +40,19 @@ public final class DenialExplainer {
 
   private final EventStore store;
   private final AuditTrail trail;
-  private final Authorizer authorizer;
+  private final AccessRules rules;
   private final KnownCallers callers;
-  private final SecretBindingLookup bindings;
 
-  public DenialExplainer(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
-      SecretBindingLookup bindings) {
-    this.store = store;
+  public DenialExplainer(AuditTrail trail, AccessRules rules) {
+    this.store = rules.store();
     this.trail = trail;
-    this.authorizer = authorizer;
-    this.callers = callers;
-    this.bindings = bindings;
+    this.rules = rules;
+    this.callers = rules.callers();
   }
 
   /** @param requestId the ID of the denied request */
   public Result<WhyAnswer> explainDenial(Call call, String requestId) throws Exception {
-    return trail.run(call, (indexReader, _) -> {
+    return trail.run(call, (indexReader, view) -> {
       List<IndexedRecord> denials = new ArrayList<>();
       AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
           requestId,
@@ -81,11 +75,11 @@ public final class DenialExplainer {
             .notFound("no denial with this reference was found; when a caller is denied more than ten times per "
                 + "second, the denials are aggregated and most lose their request ID");
       }
-      return explain(call, denials.getFirst());
+      return explain(call, view, denials.getFirst());
     });
   }
 
-  private WhyAnswer explain(Call call, IndexedRecord denial) {
+  private WhyAnswer explain(Call call, ReadView view, IndexedRecord denial) {
     var access = denial.access();
     long sequence = denial.position().sequence();
     Optional<Permission> permission = Operation.permission(access.operation());
@@ -106,12 +100,10 @@ public final class DenialExplainer {
               grantee -> store.policies().lastRevocation(grantee, access.path(), permission.get(), sequence).stream())
           .max(Comparator.comparingLong(RevokedPermission::revokedAtSequence))
           .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
-      KnownCallers.RecordedCaller now = callers.ofRecord(id, access.login(), store.state().sequence());
-      Principal caller = now.principal();
-      allowedNow = now.canAuthenticate() && authorizer.evaluate(caller, access.path(), permission.get(),
-          store.policies()::findAllowingPolicy) instanceof AuthorizationDecision.Allowed
-          && (!access.policy().equals(WorkloadBinding.DENIAL_REASON)
-              || WorkloadBinding.allows(caller, bindings.attributesOf(access.path(), Permission.READ)));
+      KnownCallers.RecordedCaller now = callers.ofRecord(id, access.login(),
+          view.state().sequence());
+      allowedNow = now.canAuthenticate() && AccessRequest.of(access)
+          .filter(request -> rules.evaluator(call, view).decide(now.principal(), request).succeeds()).isPresent();
     }
     return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
         access.path(),

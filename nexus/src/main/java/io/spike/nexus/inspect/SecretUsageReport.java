@@ -3,21 +3,14 @@ package io.spike.nexus.inspect;
 import io.spike.api.AuditGap;
 import io.spike.api.LoginPattern;
 import io.spike.api.Position;
-import io.spike.api.SecretAttributes;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesAnswer;
 import io.spike.api.SecretUsesRequest;
-import io.spike.api.WhoCanAnswer;
 import io.spike.identity.Role;
-import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.AuthorizationDecision;
-import io.spike.nexus.access.Authorizer;
-import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
-import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -27,26 +20,17 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.move.TenantRestore;
 import io.spike.nexus.secret.MetadataReader;
-import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
-import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.PatternForm;
-import io.spike.store.policy.Permission;
-import io.spike.store.policy.PolicySet;
-import io.spike.store.tenant.PastSetting;
-import io.spike.store.tenant.TenantPath;
-import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,12 +38,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports who knows or could read which secret, for incident response. A caller confined to a tenant sees only that
+ * Reports who knows which secret, for incident response. A caller confined to a tenant sees only that
  * tenant. Thread-safe.
  */
 public final class SecretUsageReport {
@@ -75,9 +60,8 @@ public final class SecretUsageReport {
 
   private final EventStore store;
   private final AuditTrail trail;
-  private final Authorizer authorizer;
+  private final AccessRules rules;
   private final KnownCallers callers;
-  private final SecretBindingLookup bindings;
   private final ValueSplitter values;
   private final MetadataReader metadata;
   private final ValueIndexCache valueIndexes;
@@ -89,17 +73,14 @@ public final class SecretUsageReport {
     void forEach(byte[] stored, BiConsumer<String, byte[]> each);
   }
 
-  public SecretUsageReport(EventStore store, AuditTrail trail, Authorizer authorizer, KnownCallers callers,
-      SecretBindingLookup bindings,
-      MetadataReader metadata, ValueSplitter values) {
-    this.metadata = metadata;
-    this.valueIndexes = new ValueIndexCache(store, values);
-    this.values = values;
-    this.store = store;
+  public SecretUsageReport(AuditTrail trail, AccessRules rules, MetadataReader metadata, ValueSplitter values) {
+    this.store = rules.store();
     this.trail = trail;
-    this.authorizer = authorizer;
-    this.callers = callers;
-    this.bindings = bindings;
+    this.rules = rules;
+    this.callers = rules.callers();
+    this.metadata = metadata;
+    this.values = values;
+    this.valueIndexes = new ValueIndexCache(store, values);
   }
 
   /** Finds who used what, or who knows values that they may no longer read. */
@@ -109,7 +90,7 @@ public final class SecretUsageReport {
     }
     return trail.run(call, (indexReader, view) -> {
       String after = request.after().startsWith(REPEAT) ? request.after().substring(1) : request.after();
-      Query query = new Query(call, request.after(after), trail.visibleTenant(call, null), indexReader,
+      Query query = new Query(call, view, request.after(after), trail.visibleTenant(call, null), indexReader,
           request.after().isEmpty());
       try {
         return request.path().isEmpty() && request.actor().isEmpty() && request.login().isEmpty()
@@ -126,6 +107,7 @@ public final class SecretUsageReport {
   private final class Query {
 
     private final Call call;
+    private final AccessEvaluator access;
     private final SecretUsesRequest request;
     private final @Nullable Integer tenant;
     private final IndexReader indexReader;
@@ -140,8 +122,9 @@ public final class SecretUsageReport {
     private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
     private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
 
-    Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader, boolean isFirst) {
+    Query(Call call, ReadView view, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader, boolean isFirst) {
       this.call = call;
+      this.access = rules.evaluator(call, view);
       this.request = request;
       this.tenant = tenant;
       this.indexReader = indexReader;
@@ -153,7 +136,7 @@ public final class SecretUsageReport {
       this.exposure = new ValueExposureCheck(store, values, secrets);
       this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
           gaps -> new CopyFinder(store, valueIndexes.get(tenant, isFirst),
-              new ComparisonRules(store, authorizer, call.principal()), secrets, gaps, request.path().isEmpty()),
+              new ComparisonRules(store, rules.authorizer(), access, call.principal()), secrets, gaps, request.path().isEmpty()),
           this::usesInRange);
     }
 
@@ -164,10 +147,7 @@ public final class SecretUsageReport {
       AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
           "",
           since, until, 0, 0,
-          request.login().isEmpty()
-              ? null
-              : login -> LoginPattern.selects(request.login().toLowerCase(Locale.ROOT),
-                  login.toLowerCase(Locale.ROOT)));
+          request.login().isEmpty() ? null : loginsMatching(request.login()));
       IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
       Collection<SecretUseSummary> exported = request.path().isEmpty() || !request.after().isEmpty()
           ? List.of()
@@ -180,8 +160,14 @@ public final class SecretUsageReport {
       byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
       if (request.followsCopies() && request.path().isEmpty()) {
         byPath.forEach(this::followUses);
-      } else if (request.followsCopies() && request.after().isEmpty()) {
-        copies.traceBack(request.path(), use -> request.actor().isEmpty() || use.identity().equals(request.actor()));
+      } else if (request.followsCopies()) {
+        if (request.asCurrent() == 0) {
+          // Without this, a value that was moved away would look rotated.
+          byPath.forEach((path, pathUses) -> copies.follow(path, pathUses, (_, _) -> true));
+        }
+        if (request.after().isEmpty()) {
+          copies.traceBack(request.path(), use -> request.actor().isEmpty() || use.identity().equals(request.actor()));
+        }
       }
       return page(all, trail.encodeCursor(uses.next()));
     }
@@ -202,6 +188,9 @@ public final class SecretUsageReport {
       gaps.addAll(copies.gaps());
       if (uses.isEmpty() && !request.actor().isEmpty() && request.after().isEmpty()) {
         UnknownIdentity.findGap(store, indexReader, tenant, request.actor()).ifPresent(gaps::add);
+      }
+      if (uses.isEmpty() && !request.login().isEmpty() && request.after().isEmpty()) {
+        UnknownIdentity.findGapForLogin(store, indexReader, tenant, request.login()).ifPresent(gaps::add);
       }
       return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies());
     }
@@ -265,6 +254,11 @@ public final class SecretUsageReport {
     private boolean dependsOnUnconfirmedGroups(KnownCallers.RecordedCaller caller, String path) {
       return !caller.hasConfirmedGroups() && caller.principal().grantees().size() > 1
           && !mayRead(callers.assumingGroups(caller.principal(), List.of()), path);
+    }
+
+    /** A suspension or an expiry can be undone, so neither counts as a loss of access. */
+    private boolean mayRead(Principal caller, String path) {
+      return access.decide(caller, AccessRequest.read(path)).isGranted();
     }
 
     /** Empty if the caller can no longer authenticate as it did. */
@@ -334,25 +328,18 @@ public final class SecretUsageReport {
     }
   }
 
+  /** Ignores case, as a block does. */
+  static Predicate<String> loginsMatching(String pattern) {
+    String lower = pattern.toLowerCase(Locale.ROOT);
+    return login -> LoginPattern.selects(lower, login.toLowerCase(Locale.ROOT));
+  }
+
   private static boolean isTenantExport(SecretUseSummary use) {
     return use.newestRecord().isExport() && use.newestRecord().access().version() == 0;
   }
 
   private static Set<Long> versions(Collection<SecretUseSummary> uses) {
     return uses.stream().map(use -> use.newestRecord().access().version()).collect(Collectors.toSet());
-  }
-
-  private boolean mayRead(Principal caller, String path) {
-    return findAllowingRule(authorizer, caller, path, Permission.READ, store.policies()::findAllowingPolicy,
-        bindings.attributesOf(path, Permission.READ))
-        .isPresent();
-  }
-
-  /** The rule that allows it; empty when none does. */
-  private static Optional<String> findAllowingRule(Authorizer effectiveAuthorizer, Principal caller, String path,
-      Permission permission, Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
-    return WorkloadBinding.narrow(effectiveAuthorizer.evaluate(caller, path, permission, activePolicies), caller,
-        secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
   }
 
   static Optional<SpiffeId> parseId(String actor) {
@@ -365,118 +352,5 @@ public final class SecretUsageReport {
 
   private Position position(ActivePolicy policy) {
     return new Position(store.state().position().clusterEpoch(), policy.sequence());
-  }
-
-  /**
-   * Lists who may access a secret at the call's point in time: the identities seen so far, and the patterns that admit
-   * others.
-   */
-  public Result<WhoCanAnswer> whoCan(Call call, String path, Permission permission) throws Exception {
-    call.permissions().requireWithinScope(path);
-    return trail.runAsOf(call, (indexReader, view) -> {
-      Integer visibleTenant = trail.visibleTenant(call, null);
-      int tenant = TenantPath.find(path).flatMap(secretPath -> view.tenantNumber(secretPath.tenant())).orElse(SYSTEM);
-      Map<String, PolicySet> applicablePolicies = applicablePolicies(view, tenant);
-      Authorizer effectiveAuthorizer = view.isPast() ? authorizerAsOf(tenant, view.position().sequence()) : authorizer;
-      SecretAttributes secret = bindings.attributesOf(view, path, permission);
-      String boundSpiffeId = secret.spiffeId();
-      List<WhoCanAnswer.Able> allowedIdentities = new ArrayList<>();
-      for (Map.Entry<String, Long> each : lastSeenByIdentity(indexReader, visibleTenant, view.position().sequence())
-          .entrySet()) {
-        parseId(each.getKey()).stream().flatMap(id -> callers.withId(id, view.position().sequence()).stream())
-            .flatMap(caller -> {
-              Optional<ActivePolicy> policy = caller.grantees().stream()
-                  .flatMap(grantee -> applicablePolicies.values().stream()
-                      .flatMap(set -> set.findAllowingPolicy(grantee, path, permission).stream()))
-                  .findFirst();
-              return findAllowingRule(effectiveAuthorizer, caller, path, permission, (_, _, _) -> policy, secret)
-                  .stream()
-                  .map(rule -> new WhoCanAnswer.Able(each.getKey(), rule,
-                      policy.filter(by -> by.toString().equals(rule)).map(this::position).orElse(NO_POSITION),
-                      Clocks.instant(each.getValue())));
-            }).findFirst().ifPresent(allowedIdentities::add);
-      }
-      List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
-      applicablePolicies.forEach((owner, set) -> set.all().stream()
-          .filter(policy -> grantsOnPath(policy, path, permission))
-          .filter(
-              policy -> boundSpiffeId.isEmpty() || policy.text().isForGroup() || policy.matchesCaller(boundSpiffeId))
-          .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
-              boundSpiffeId.isEmpty() ? policy.text().spiffeIdPattern() : "^" + boundSpiffeId.replace(".", "\\.") + "$",
-              position(policy), policy.callerCondition(matchedPath(policy, path))))
-          .forEach(patterns::add));
-      // The patterns define who has access; the identities are only those seen so far. So only unreadable
-      // policies make the result incomplete.
-      return new WhoCanAnswer(allowedIdentities, patterns, null,
-          new AuditCoverage(store).gapIfUnavailable(tenant).stream().toList());
-    });
-  }
-
-  /** The policy sets that apply to a tenant's secrets, by owner name, in order of precedence. */
-  private Map<String, PolicySet> applicablePolicies(ReadView view, int tenant) {
-    Map<String, PolicySet> sets = new LinkedHashMap<>();
-    if (setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, view.position().sequence()) == 0) {
-      sets.put("", PolicySet.of("", view.policies(SYSTEM)));
-    }
-    if (tenant != SYSTEM && store.keys().isTenantLoaded(tenant)) {
-      String name = store.tenants().name(tenant).orElseThrow();
-      sets.put(name, PolicySet.of(name, view.policies(tenant)));
-    }
-    return sets;
-  }
-
-  private long setting(int tenant, TenantSetting setting, long sequence) {
-    return Optional.ofNullable(store.state().tenants().get(tenant))
-        .map(current -> PastSetting.of(current, setting, sequence, store.log()::requireEntry).value()).orElse(0L);
-  }
-
-  /**
-   * An authorizer that treats a tenant as closed to superusers if it was at {@code sequence}, and uses the policies
-   * passed to it.
-   */
-  private Authorizer authorizerAsOf(int tenant, long sequence) {
-    boolean closed = setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, sequence) == 1
-        && setting(tenant, TenantSetting.GRANTED_UNTIL, sequence) <= store.auditLog().newReader().timeOf(sequence);
-    return new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), new Authorizer.TenantLookup() {
-      @Override
-      public Optional<Integer> findNumber(String name) {
-        return store.tenants().number(name);
-      }
-
-      @Override
-      public boolean isClosedToOperators(String path) {
-        return closed;
-      }
-    });
-  }
-
-  private static boolean grantsOnPath(ActivePolicy policy, String path, Permission permission) {
-    return policy.text().permits(permission) && policy.matchesPath(matchedPath(policy, path));
-  }
-
-  private static String matchedPath(ActivePolicy policy, String path) {
-    return policy.text().form() == PatternForm.FULL ? path : TenantPath.find(path).map(TenantPath::path).orElse(path);
-  }
-
-  /** When each identity that can still authenticate was last seen. */
-  private Map<String, Long> lastSeenByIdentity(IndexReader indexReader, @Nullable Integer visibleTenant, long upTo) {
-    Map<String, Long> lastSeen = new HashMap<>();
-    for (int tenant : visibleTenant == null ? store.state().tenants().keySet() : List.of(visibleTenant)) {
-      for (IndexedRecord record : indexReader.newestRecordPerIdentity(tenant)) {
-        if (!hasLostLogin(record, upTo)) {
-          lastSeen.merge(record.access().actor(), record.position().time(), Math::max);
-        }
-      }
-    }
-    return lastSeen;
-  }
-
-  private boolean hasLostLogin(IndexedRecord record, long upTo) {
-    AccessRecord access = record.access();
-    // The actor of a rejected login is the client certificate, not an ID from the issuer.
-    boolean isRejectedLogin = access.operation().equals(Operation.LOGIN.auditName()) && !access.outcome().isEmpty();
-    return !isRejectedLogin && record.position().sequence() <= upTo && parseId(access.actor())
-        .filter(id -> !callers.ofRecord(id, access.login(), upTo).canAuthenticate() && !callers.mayShareWithBlocked(id))
-        .isPresent();
   }
 }

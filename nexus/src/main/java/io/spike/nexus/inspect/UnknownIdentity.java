@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Detects an ID that no record names, so that a typing error does not look like an identity that knows nothing. */
+/** Detects an ID or login that no record names, so that a typing error does not look like an identity that knows nothing. */
 final class UnknownIdentity {
 
   private static final int MAX_RECORDS = 20_000;
@@ -20,17 +21,31 @@ final class UnknownIdentity {
 
   /** Searches all times, in one tenant or, for null, in all. */
   static Optional<AuditGap> findGap(EventStore store, IndexReader indexReader, @Nullable Integer tenant, String id) {
+    return isKnown(store, indexReader, tenant, id, null) ? Optional.empty() : gap(store, tenant, id, "actor");
+  }
+
+  /** The same for a login pattern. */
+  static Optional<AuditGap> findGapForLogin(EventStore store, IndexReader indexReader, @Nullable Integer tenant,
+      String login) {
+    return isKnown(store, indexReader, tenant, "", SecretUsageReport.loginsMatching(login))
+        ? Optional.empty()
+        : gap(store, tenant, login, "login");
+  }
+
+  private static boolean isKnown(EventStore store, IndexReader indexReader, @Nullable Integer tenant, String id,
+      @Nullable Predicate<String> logins) {
     List<IndexedRecord> found = new ArrayList<>();
-    indexReader.scan(new AuditFilter(tenant, id, "", "", "", "", "", "", "", 0, 0, 0, 0), null, MAX_RECORDS,
+    indexReader.scan(new AuditFilter(tenant, id, "", "", "", "", "", "", "", 0, 0, 0, 0, logins), null, MAX_RECORDS,
         record -> !found.add(record));
     // The summary remembers identities whose records are removed.
-    boolean isKnown = !found.isEmpty() || (tenant == null ? store.state().tenants().keySet() : Set.of(tenant)).stream()
-        .flatMap(each -> indexReader.newestRecordPerIdentity(each).stream())
-        .anyMatch(record -> record.access().actor().equals(id));
-    return isKnown
-        ? Optional.empty()
-        : Optional.of(new AuditGap(AuditGap.IDENTITY_UNKNOWN,
-            tenant == null ? "" : store.tenants().name(tenant).orElse(""),
-            "no available record names " + id + "; check its spelling against 'spike audit query --group-by actor'"));
+    return !found.isEmpty() || (tenant == null ? store.state().tenants().keySet() : Set.of(tenant)).stream()
+        .flatMap(each -> indexReader.newestRecordPerCredential(each, id).stream())
+        .anyMatch(record -> logins == null || logins.test(record.access().login()));
+  }
+
+  private static Optional<AuditGap> gap(EventStore store, @Nullable Integer tenant, String name, String field) {
+    return Optional.of(new AuditGap(AuditGap.IDENTITY_UNKNOWN,
+        tenant == null ? "" : store.tenants().name(tenant).orElse(""), "no available record names " + name
+            + "; check its spelling against 'spike audit query --group-by " + field + "'"));
   }
 }

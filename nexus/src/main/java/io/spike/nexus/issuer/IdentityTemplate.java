@@ -2,11 +2,15 @@ package io.spike.nexus.issuer;
 
 import io.spike.api.EscapedIds;
 import io.spike.identity.SpiffeId;
+import io.spike.store.policy.IdShape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,14 +104,33 @@ final class IdentityTemplate {
         .anyMatch(segment -> segment.filters.size() > 1 || segment.filters.contains("lower"));
   }
 
-  /** Whether the ID has this template's literal segments, and one segment for each claim. */
-  boolean canYield(SpiffeId id) {
-    if (!id.isAtOrBelow(prefix)) {
-      return false;
+  /** The IDs that it can yield from JWTs that satisfy all of these sets of bound claims. */
+  IdShape shape(List<Map<String, List<String>>> boundClaims) {
+    return new IdShape(prefix.toString(),
+        remainingSegments.stream().map(segment -> new IdShape.Segment(valuesOf(segment, boundClaims))).toList());
+  }
+
+  /** Null for any. */
+  private static @Nullable Set<String> valuesOf(Segment segment, List<Map<String, List<String>>> boundClaims) {
+    UnaryOperator<String> filter = segment.filter;
+    if (filter == null) {
+      return Set.of(segment.text);
     }
+    return boundClaims.stream().flatMap(claims -> claims.entrySet().stream())
+        .filter(bound -> JwtClaims.claimName(bound.getKey()).equals(JwtClaims.claimName(segment.text))
+            && bound.getValue().stream().noneMatch(value -> value.contains("*")))
+        .map(bound -> bound.getValue().stream().map(filter).collect(Collectors.toSet()))
+        .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())).orElse(null);
+  }
+
+  /** Whether {@code id}, which has this template's shape, was built from this value of the claim, ignoring case. */
+  boolean isBuiltFrom(SpiffeId id, String claim, String value) {
     String[] rest = id.path().substring(prefix.path().length()).split("/", -1);
-    return rest.length == remainingSegments.size() + 1 && IntStream.range(0, remainingSegments.size())
-        .allMatch(i -> remainingSegments.get(i).filter != null || remainingSegments.get(i).text.equals(rest[i + 1]));
+    return distinguishes(claim) && IntStream.range(0, remainingSegments.size()).allMatch(i -> {
+      Segment segment = remainingSegments.get(i);
+      return segment.filter == null || !JwtClaims.claimName(segment.text).equals(claim)
+          || segment.filter.apply(value).equalsIgnoreCase(rest[i + 1]);
+    });
   }
 
   /** The segments before the first claim. */

@@ -66,6 +66,12 @@ public final class IssuerRegistry {
         .filter(sequence -> sequence != 0).map(this::loadFromEntry);
   }
 
+  /** A tenant's issuers as of the entry at {@code upTo}, sorted by name; none if it is sealed or erased. */
+  List<TrustedIssuer> listReadable(String tenant, long upTo) {
+    return readableTenant(tenant).stream().flatMap(number -> store.issuers().definitionSequences(number, upTo).stream())
+        .map(this::loadFromEntry).sorted(Comparator.comparing(issuer -> issuer.definition().name())).toList();
+  }
+
   /** The number of a tenant whose keys this node has. */
   Optional<Integer> readableTenant(String name) {
     return store.tenants().number(name).filter(store.keys()::isTenantLoaded);

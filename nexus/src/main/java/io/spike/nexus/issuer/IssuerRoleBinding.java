@@ -8,6 +8,7 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.policy.IdShape;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,8 +84,17 @@ final class IssuerRoleBinding {
                 : FeatureLevel.FIRST;
   }
 
-  boolean canYield(SpiffeId id) {
-    return template.canYield(id) && hasOnlyLiteralPrivileges(id);
+  IdShape shape(Map<String, List<String>> issuerClaims) {
+    return template.shape(List.of(role.boundClaims(), issuerClaims));
+  }
+
+  SpiffeId exampleId() {
+    return template.example();
+  }
+
+  /** Whether the role gives this ID, which it can yield, only to this subject. */
+  boolean isIdOf(SpiffeId id, String subjectClaim, String subject) {
+    return template.isBuiltFrom(id, JwtClaims.claimName(subjectClaim), subject);
   }
 
   /** Whether the ID is built from {@code sub} or from the issuer's subject claim. */

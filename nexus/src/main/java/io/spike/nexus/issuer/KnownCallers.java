@@ -40,16 +40,9 @@ public final class KnownCallers {
     this.clock = clock;
   }
 
-  /** The holder of a certificate with this ID, then each of its logins with groups, as of the entry at {@code upTo}. */
-  public List<Principal> withId(SpiffeId id, long upTo) {
-    Principal holder = Principal.of(trustRoots, id);
-    // A tenant's issuer yields only that tenant's IDs.
-    return Stream.concat(Stream.of(holder), Stream.of("", holder.tenant()).distinct()
-        .flatMap(tenant -> directory.list(id, tenant, upTo).stream()
-            .filter(each -> directory.isActive(id, tenant, each, upTo))
-            .map(each -> principal(id, new IssuerScopedName(tenant, each.issuer(), ""),
-                GroupDirectory.grantees(tenant, each)))))
-        .toList();
+  /** The ways to authenticate as of the entry at {@code upTo}. */
+  public CredentialFinder credentialsAt(long upTo) {
+    return new CredentialFinder(this, issuers, directory, upTo);
   }
 
   /** The caller with a record's actor and login, as of the entry at {@code upTo}. */
@@ -97,7 +90,7 @@ public final class KnownCallers {
         .flatMap(issuer -> issuer.definition().roles().stream()).anyMatch(role -> !role.groupsClaim().isEmpty());
   }
 
-  private Principal principal(SpiffeId id, IssuerScopedName login, List<String> groups) {
+  Principal principal(SpiffeId id, IssuerScopedName login, List<String> groups) {
     return Principal.of(trustRoots, new Credential(id, Credential.Method.TOKEN, login.tenant(),
         new Credential.Login(login.issuer(), 0, login.name()), Optional::empty, () -> groups));
   }

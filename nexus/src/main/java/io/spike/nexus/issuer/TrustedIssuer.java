@@ -6,6 +6,7 @@ import io.spike.api.IssuerRole;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Failure;
+import io.spike.store.policy.IdShape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,15 @@ public final class TrustedIssuer {
   private final KeySource keys;
   private final BlockedLogins blocks;
   private final List<IssuerRoleBinding> bindings;
+  private final List<EnabledRole> enabledRoles;
+
+  /** A role that accepts logins, and the IDs that it can yield. */
+  record EnabledRole(IssuerRoleBinding binding, IdShape ids) {
+
+    boolean canYield(SpiffeId id) {
+      return ids.contains(id.toString()) && binding.hasOnlyLiteralPrivileges(id);
+    }
+  }
 
   /** What a JWT authenticates; {@code groups} is null if the role has no groups claim. */
   public record Identity(SpiffeId id, IssuerRole role, String subject, @Nullable ClaimedGroups groups) {}
@@ -30,6 +40,8 @@ public final class TrustedIssuer {
     this.keys = keys;
     this.blocks = new BlockedLogins(definition.blocks());
     this.bindings = definition.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots)).toList();
+    this.enabledRoles = bindings.stream().filter(binding -> !PublicIdentityProvider.isRoleDisabled(definition, binding))
+        .map(binding -> new EnabledRole(binding, binding.shape(definition.boundClaims()))).toList();
   }
 
   public Issuer definition() {
@@ -70,7 +82,7 @@ public final class TrustedIssuer {
   }
 
   private String subject(JwtClaims claims) throws InvalidJwtException {
-    String selector = definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
+    String selector = subjectClaim();
     Optional<String> subject = claims.text(selector);
     if (subject.isEmpty()) {
       throw new InvalidJwtException("claim '" + selector + "' is missing or is not text");
@@ -81,18 +93,37 @@ public final class TrustedIssuer {
             "claim '" + selector + "' must be " + IssuerNames.CLAIMED_NAME_RULE));
   }
 
+  private String subjectClaim() {
+    return definition.subjectClaim().isEmpty() ? "sub" : definition.subjectClaim();
+  }
+
   /** The role with this ID, if it still exists and may still yield {@code id}. */
   public Optional<IssuerRole> role(long role, SpiffeId id) {
-    return bindings.stream()
-        .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id)
-            && !PublicIdentityProvider.isRoleDisabled(definition, binding))
+    return enabledRoles.stream().map(EnabledRole::binding)
+        .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id))
         .map(IssuerRoleBinding::role).findFirst();
+  }
+
+  List<EnabledRole> enabledRoles() {
+    return enabledRoles;
   }
 
   /** Whether some role could still give a login this ID. */
   boolean canYield(SpiffeId id) {
-    return bindings.stream()
-        .anyMatch(binding -> binding.canYield(id) && !PublicIdentityProvider.isRoleDisabled(definition, binding));
+    return enabledRoles.stream().anyMatch(role -> role.canYield(id));
+  }
+
+  /**
+   * The roles through which someone who is not blocked could get this ID.
+   *
+   * @param knownSubject who last used the ID; empty if unknown
+   */
+  List<IssuerRole> rolesAdmitting(SpiffeId id, String knownSubject) {
+    return enabledRoles.stream().filter(role -> role.canYield(id)).map(EnabledRole::binding)
+        .filter(binding -> knownSubject.isEmpty()
+            ? definition.blockedSubjects().stream().noneMatch(subject -> binding.isIdOf(id, subjectClaim(), subject))
+            : !(binding.identifiesSubject(subjectClaim()) && isBlocked(knownSubject)))
+        .map(IssuerRoleBinding::role).toList();
   }
 
   /** Whether the role with this ID still exists and gives its logins groups. */
@@ -111,7 +142,7 @@ public final class TrustedIssuer {
 
   /** Whether a role can give this ID to several subjects, while some subject is blocked. */
   boolean mayShareWithBlocked(SpiffeId id) {
-    return !definition.blockedSubjects().isEmpty() && bindings.stream()
-        .anyMatch(binding -> binding.canYield(id) && !binding.identifiesSubject(definition.subjectClaim()));
+    return !definition.blockedSubjects().isEmpty() && enabledRoles.stream()
+        .anyMatch(role -> role.canYield(id) && !role.binding.identifiesSubject(subjectClaim()));
   }
 }

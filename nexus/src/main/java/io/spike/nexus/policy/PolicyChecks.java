@@ -1,38 +1,26 @@
 package io.spike.nexus.policy;
 
-import io.spike.identity.SpiffeId;
-import io.spike.nexus.access.AuthorizationDecision;
-import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.IssuerScopedName;
-import io.spike.nexus.access.Principal;
-import io.spike.nexus.access.Scope;
-import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.ReadView;
-import io.spike.nexus.secret.SecretBindingLookup;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
-import io.spike.store.policy.Explanation;
-import io.spike.store.policy.GroupGrantee;
 import io.spike.store.policy.PatternForm;
-import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Explains policy decisions and checks policies for likely mistakes. Thread-safe. */
+/** Checks policies for likely mistakes. Thread-safe. */
 public final class PolicyChecks {
 
   /** The maximum path matches per request, so that it stays short with many policies and secrets. */
@@ -41,74 +29,13 @@ public final class PolicyChecks {
   private final EventStore store;
   private final Tenants tenants;
   private final LogReader reader;
-  private final Authorizer authorizer;
   private final KnownCallers callers;
-  private final SecretBindingLookup bindings;
 
-  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, Authorizer authorizer, KnownCallers callers,
-      SecretBindingLookup bindings) {
+  public PolicyChecks(EventStore store, Tenants tenants, LogReader reader, KnownCallers callers) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
-    this.authorizer = authorizer;
     this.callers = callers;
-    this.bindings = bindings;
-  }
-
-  /**
-   * The result of an explain request.
-   *
-   * @param decision the decision that a real call would get
-   * @param explanation the policies consulted, limited to those that the caller may see
-   */
-  public record ExplainedDecision(AuthorizationDecision decision, Explanation explanation) {}
-
-  /** Explains an access by {@code caller}; {@code path} must be in the caller's scope. */
-  public Result<ExplainedDecision> explain(Call call, SpiffeId caller, String path, Permission permission)
-      throws Exception {
-    call.permissions().requireWithinScope(path);
-    return reader.read(call, view -> {
-      List<ExplainedDecision> decisions = callers.withId(caller, view.position().sequence()).stream()
-          .map(principal -> explain(call, view, principal, path, permission)).toList();
-      return decisions.stream().filter(each -> each.decision instanceof AuthorizationDecision.Allowed).findFirst()
-          .orElse(decisions.getLast());
-    });
-  }
-
-  private ExplainedDecision explain(Call call, ReadView view, Principal principal, String path, Permission permission) {
-    Explanation explanation = Explanation
-        .combine(principal.grantees().stream().map(grantee -> view.explain(grantee, path, permission)).toList());
-    AuthorizationDecision decision = authorizer.evaluate(principal, path, permission,
-        (_, _, _) -> explanation.allowing());
-    if (decision instanceof AuthorizationDecision.Denied(String rule, boolean isPermanent) && !isPermanent
-        && !Authorizer.isDueToToken(rule)
-        && principal.isAuthorizedByPolicies() && isGrantedToGroup(view, path, permission)) {
-      decision = new AuthorizationDecision.Denied(
-          rule + ", except to groups that no login has shown this identity to be in", false);
-    }
-    return new ExplainedDecision(
-        WorkloadBinding.narrow(decision, principal, bindings.attributesOf(view, path, permission)),
-        filterToCallerScope(call, explanation));
-  }
-
-  /** A group without a name matches no policy, so group policies lead its near misses and are never cut off. */
-  private static boolean isGrantedToGroup(ReadView view, String path, Permission permission) {
-    return view.explain(GroupGrantee.of("", ""), path, permission).nearMisses().stream()
-        .anyMatch(near -> near.mismatch() == Explanation.Mismatch.GROUP);
-  }
-
-  /** A caller confined to a tenant sees the deciding policy and its own tenant's near misses, but no other tenant's. */
-  private Explanation filterToCallerScope(Call call, Explanation explanation) {
-    Optional<Scope> scope = call.principal().scope();
-    if (scope.isEmpty()) {
-      return explanation;
-    }
-    Optional<Integer> tenant = store.tenants().number(scope.get().tenant());
-    return new Explanation(explanation.allowing(), explanation.nearMisses().stream()
-        .filter(near -> tenant
-            .equals(Optional.of(store.log().requireEntry(near.policy().sequence()).header().tenant()))
-            && ScopedPolicyFilter.isOwnedByCaller(call, near.policy().text()))
-        .toList());
   }
 
   /**

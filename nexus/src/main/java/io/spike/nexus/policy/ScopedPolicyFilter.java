@@ -14,12 +14,12 @@ import java.util.Optional;
  * Determines which of a tenant's policies the administrator of a folder (scope) may manage: those that match no path
  * outside that folder. Such an administrator therefore never has more than the tenant's administrator.
  */
-final class ScopedPolicyFilter {
+public final class ScopedPolicyFilter {
 
   private ScopedPolicyFilter() {}
 
   /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
-  static boolean isOwnedByCaller(Call call, PolicyText text) {
+  public static boolean isOwnedByCaller(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
     return scope.isEmpty() || !scope.get().isNested() || patternReach(scope.get(), text) instanceof PatternReach.Inside;
   }

@@ -1,14 +1,15 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.SecretAttributes;
+import io.spike.nexus.call.Call;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
-import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
+import java.time.Instant;
 
 /**
- * Looks up a secret's attributes, which may bind it to one workload's SPIFFE ID, for reports about who can read it.
- * Thread-safe.
+ * Looks up a secret's attributes, which may bind it to one workload's SPIFFE ID or to a validity period, for reports about
+ * who can read it. Thread-safe.
  */
 public final class SecretBindingLookup {
 
@@ -20,23 +21,17 @@ public final class SecretBindingLookup {
     this.metadata = metadata;
   }
 
-  /** The current attributes, if they bear on {@code permission} and the tenant's keys are available. {@code path} may be invalid. */
-  public SecretAttributes attributesOf(String path, Permission permission) {
-    return attributesOf(metadata.latest(), path, permission);
+  /** What a secret's attributes require of a read at one time. */
+  public record Restrictions(SecretAttributes attributes, Instant time) {
+
+    private static final Restrictions NONE = new Restrictions(SecretAttributes.NONE, Instant.EPOCH);
   }
 
-  /** The same at the point in time of {@code view}. */
-  public SecretAttributes attributesOf(ReadView view, String path, Permission permission) {
-    return attributesOf(
-        view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(),
-        path,
-        permission);
-  }
-
-  private SecretAttributes attributesOf(MetadataReader.Snapshot snapshot, String path, Permission permission) {
-    return TenantPath.find(path).filter(_ -> permission == Permission.READ)
+  /** Those at the view's point in time; none if the tenant's keys are unavailable. {@code path} may be invalid. */
+  public Restrictions find(Call call, ReadView view, String path) {
+    return TenantPath.find(path)
         .flatMap(tenantPath -> store.tenants().number(tenantPath.tenant()).filter(store.keys()::isTenantLoaded)
-            .map(tenant -> snapshot.secretWithoutVersions(tenant, tenantPath.path()).attributes()))
-        .orElse(SecretAttributes.NONE);
+            .map(tenant -> metadata.snapshotFor(call, view).secretWithoutVersions(tenant, tenantPath.path())))
+        .map(secret -> new Restrictions(secret.attributes(), secret.instant())).orElse(Restrictions.NONE);
   }
 }

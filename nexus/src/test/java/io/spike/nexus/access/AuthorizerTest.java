@@ -239,7 +239,7 @@ class AuthorizerTest {
                 ? new AuthorizationDecision.Allowed("scope tenants/pepsi")
                 : new AuthorizationDecision.Denied("outside scope tenants/pepsi" + (auditor ? "/role/auditor" : ""),
                     true));
-        assertThat(authorizer.authorizeSuper(access) instanceof AuthorizationDecision.Allowed).isEqualTo(own);
+        assertThat(authorizer.authorizeWith(Permission.SUPER, access) instanceof AuthorizationDecision.Allowed).isEqualTo(own);
         Access listed = new Access(authorizer.principal(peer), Operation.SECRET_LIST, path);
         assertThat(authorizer.authorize(listed, LogState.EMPTY) instanceof AuthorizationDecision.Allowed)
             .as("the name %s", path)
@@ -302,17 +302,16 @@ class AuthorizerTest {
     Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
       assertThat(
-          new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(access))
+          new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeWith(Permission.SUPER, access))
           .isInstanceOf(permission == Permission.SUPER
               ? AuthorizationDecision.Allowed.class
               : AuthorizationDecision.Denied.class);
     }
     Access pilot = new Access(principal("spiffe://spike.ist" + Role.SUPERUSER.path()), Operation.SECRET_GET, "db");
-    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty()).authorizeSuper(pilot))
+    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty()).authorizeWith(Permission.SUPER, pilot))
         .isInstanceOf(AuthorizationDecision.Allowed.class);
   }
 
-  /** The overload that explain uses must decide as a real request would. */
   @Test
   void encryptionOnlyRoleMayOnlyEncryptAndDecrypt() {
     SpiffeId lite = SpiffeId.parse("spiffe://spike.ist" + Role.LITE.path());
@@ -320,8 +319,8 @@ class AuthorizerTest {
     for (Permission required : Permission.values()) {
       for (String path : List.of(ReservedPaths.CIPHER, ReservedPaths.CIPHER + "/", "db")) {
         assertThat(
-            authorizer.authorize(authorizer.principal(lite), path, required,
-                lookupWith(new Policy("", Permission.SUPER))))
+            authorizer.withPolicies(lookupWith(new Policy("", Permission.SUPER))).authorizeWith(required,
+                new Access(authorizer.principal(lite), Operation.SECRET_GET, path)))
             .isInstanceOf(required == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER)
                 ? AuthorizationDecision.Allowed.class
                 : AuthorizationDecision.Denied.class);

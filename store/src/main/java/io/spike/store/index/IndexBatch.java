@@ -77,7 +77,7 @@ final class IndexBatch {
     AccessRecord access = record.access();
     long actor = names.blind(SecondaryIndex.ACTOR, access.actor());
     List<byte[]> keys = new ArrayList<>();
-    keys.add(Totals.identityKey(record.tenant(), actor));
+    keys.add(Totals.identityKey(record.tenant(), actor, names.blind(Totals.IDENTITIES_TABLE, record.credentialKind())));
     if (record.isSecretUse()) {
       byte[] use = Totals.useKey(names.blind(SecondaryIndex.PATH, access.path()), actor, record.isRead(),
           access.version());

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.api.Position;
 import io.spike.store.history.AuditLog;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
@@ -226,11 +227,16 @@ public final class IndexReader {
         summary.all(SummaryTable.NODES).stream().map(each -> each.newestRecord().node())).distinct().toList();
   }
 
-  /** The newest record of each identity seen in a tenant. */
-  public List<IndexedRecord> newestRecordPerIdentity(int tenant) {
-    Map<String, IndexedRecord> newest = new LinkedHashMap<>();
-    newestFirst(index.newestRecordPerIdentity(tenant), summary.identities(tenant).stream())
-        .forEach(record -> newest.putIfAbsent(record.access().actor(), record));
+  /**
+   * For each identity seen in a tenant, its newest record with an SVID and its newest through each issuer.
+   *
+   * @param actor the only identity to look up; empty for all
+   */
+  public List<IndexedRecord> newestRecordPerCredential(int tenant, String actor) {
+    Map<List<String>, IndexedRecord> newest = new LinkedHashMap<>();
+    newestFirst(index.newestRecordPerCredential(tenant, actor), summary.identities(tenant, actor).stream()).stream()
+        .filter(record -> actor.isEmpty() || record.access().actor().equals(actor))
+        .forEach(record -> newest.putIfAbsent(List.of(record.access().actor(), record.credentialKind()), record));
     return List.copyOf(newest.values());
   }
 

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.api.Position;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
@@ -324,10 +325,12 @@ final class IndexScanner {
     return nodes;
   }
 
-  /** The newest record of each identity seen in a tenant. */
-  List<IndexedRecord> newestRecordPerIdentity(int tenant) {
-    return uses(Totals.identityKey(tenant), _ -> Optional.empty()).stream().map(SecretUseSummary::newestRecord)
-        .toList();
+  /** See {@link IndexReader#newestRecordPerCredential}. */
+  List<IndexedRecord> newestRecordPerCredential(int tenant, String actor) {
+    byte[] prefix = actor.isEmpty()
+        ? Totals.identityKey(tenant)
+        : Totals.identityKey(tenant, names.blind(SecondaryIndex.ACTOR, actor));
+    return uses(prefix, _ -> Optional.empty()).stream().map(SecretUseSummary::newestRecord).toList();
   }
 
   /**

@@ -94,6 +94,20 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
         && access.operation().equals(OperationNames.TOKEN_CHANGE);
   }
 
+  /**
+   * Whether the record shows how its actor authenticated. An overflow record has no login, and the login of a rejected
+   * attempt may belong to someone else.
+   */
+  public boolean showsCredential() {
+    return !access.operation().equals(OVERFLOW)
+        && !(access.operation().equals("login") && access.outcome().equals(DENIED));
+  }
+
+  /** Equal for an actor's records that show the same issuer, or none. Subjects are left out, as each CI run may have its own. */
+  String credentialKind() {
+    return showsCredential() ? access.login().substring(0, access.login().indexOf(':') + 1) : "?";
+  }
+
   /** Whether a policy allowed it, rather than a role. */
   public boolean isAllowedByPolicy() {
     return access.policy().startsWith("policy ");

@@ -75,8 +75,14 @@ public final class Summary {
     return read(SegmentKeys.summary(table.code()));
   }
 
-  List<SecretUseSummary> identities(int tenant) {
-    return read(SegmentKeys.summary(SummaryTable.IDENTITIES.code(), tenant));
+  /** @param actor empty for all */
+  List<SecretUseSummary> identities(int tenant, String actor) {
+    byte table = SummaryTable.IDENTITIES.code();
+    return actor.isEmpty()
+        ? read(SegmentKeys.summary(table, tenant))
+        : unsealedState.keys().of(tenant)
+            .map(keys -> read(SegmentKeys.summary(table, tenant, keys.blindSummaryName(table, actor))))
+            .orElse(List.of());
   }
 
   /** A request is recorded in the system tenant if its own lost its keys at that moment. */

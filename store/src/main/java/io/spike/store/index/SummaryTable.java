@@ -28,7 +28,7 @@ public enum SummaryTable {
     return code;
   }
 
-  /** Identifies a row before its names are blinded; {@code path} is empty except for uses. */
+  /** Identifies a row before its names are blinded; {@code path} is that of a use or the ID of an identity, and otherwise empty. */
   public record RowName(SummaryTable table, int tenant, RetentionState.RecordKind kind, String path, String item) {
 
     public byte[] key(TenantKeys keys) {
@@ -54,7 +54,8 @@ public enum SummaryTable {
       List<SecretUseSummary> uses = SecretUseSummary.of(record);
       BiConsumer<SummaryTable, String> count = (table, item) -> rows
           .merge(new RowName(table, record.tenant(), kind, "", item), uses.getFirst(), SecretUseSummary::plus);
-      count.accept(IDENTITIES, access.actor());
+      rows.merge(new RowName(IDENTITIES, record.tenant(), kind, access.actor(), record.credentialKind()),
+          uses.getFirst(), SecretUseSummary::plus);
       if (!record.node().isEmpty()) {
         count.accept(NODES, record.node());
       }

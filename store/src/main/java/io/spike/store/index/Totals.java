@@ -17,7 +17,7 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
   static final byte USES_TABLE = 'u';
   /** Requests that a policy allowed: {@code u8 table ‖ u64 rule}. */
   static final byte GRANTS_TABLE = 'g';
-  /** Identities seen: {@code u8 table ‖ u32 tenant ‖ u64 actor}. */
+  /** Identities seen: {@code u8 table ‖ u32 tenant ‖ u64 actor ‖ u64 kind of credential}. */
   static final byte IDENTITIES_TABLE = 'i';
 
   /** Nodes that records name, former members too: {@code u8 table ‖ name}. */
@@ -61,6 +61,10 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
 
   static byte[] identityKey(int tenant, long actor) {
     return ByteBuffer.allocate(1 + 4 + 8).put(IDENTITIES_TABLE).putInt(tenant).putLong(actor).array();
+  }
+
+  static byte[] identityKey(int tenant, long actor, long credential) {
+    return ByteBuffer.allocate(1 + 4 + 8 + 8).put(identityKey(tenant, actor)).putLong(credential).array();
   }
 
   static Totals decode(byte[] row) {

@@ -1,8 +1,11 @@
 package io.spike.store.policy;
 
+import io.spike.store.tenant.TenantPath;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,9 +136,35 @@ public final class ActivePolicy {
     return callerSegments == null || callerSegments.matches(caller, matched);
   }
 
-  /** What the ID pattern must capture for a path that {@link #matchesPath} accepts; empty if nothing. */
-  public String callerCondition(String matched) {
-    return callerSegments == null ? "" : callerSegments.condition(matched);
+  /** What the ID pattern must capture for a full path that it {@linkplain #appliesTo applies to}, such as {@code ns=web}. */
+  public String callerCondition(String fullPath) {
+    return captures(fullPath).entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  private Map<String, String> captures(String fullPath) {
+    return callerSegments == null ? Map.of() : callerSegments.captures(matchedPart(fullPath));
+  }
+
+  /** Whether it matches a full path, which must be within its tenant's reach, for some caller. */
+  public boolean appliesTo(String fullPath) {
+    return path.matches(matchedPart(fullPath))
+        && (!ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath));
+  }
+
+  private String matchedPart(String fullPath) {
+    return text.form() == PatternForm.FULL
+        ? fullPath
+        : TenantPath.find(fullPath).map(TenantPath::path).orElse(fullPath);
+  }
+
+  /**
+   * Whether its SPIFFE ID pattern matches any of these IDs; true if that is undecidable.
+   *
+   * @param fullPath the path that the ID must fit if the policy refers to its caller; null for any
+   */
+  public boolean matchesAnyCaller(IdShape ids, @Nullable String fullPath) {
+    return !text.isForGroup() && spiffeId.matchesAny(ids, fullPath == null ? Map.of() : captures(fullPath));
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */

@@ -2,9 +2,10 @@ package io.spike.store.policy;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,11 +108,11 @@ public final class CallerSegments {
         .allMatch(each -> segments[each.getKey()].equals(id.group(each.getValue())));
   }
 
-  /** What a caller must capture for this path, such as {@code ns=web}. */
-  String condition(String path) {
+  /** What a caller must capture for this path, by name. */
+  Map<String, String> captures(String path) {
     String[] segments = path.split("/", -1);
-    return namesBySegment.headMap(segments.length).entrySet().stream()
-        .map(each -> each.getValue() + "=" + segments[each.getKey()])
-        .collect(Collectors.joining(", "));
+    Map<String, String> captures = new LinkedHashMap<>();
+    namesBySegment.headMap(segments.length).forEach((index, name) -> captures.put(name, segments[index]));
+    return captures;
   }
 }

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -61,7 +62,10 @@ final class PatternAutomaton {
 
   /** @param distinguished characters that each get a class of their own, such as those of a prefix to be tested */
   PatternAutomaton(String pattern, String distinguished) throws UnsupportedPatternException {
-    PatternTree tree = PatternTree.of(pattern);
+    this(pattern, PatternTree.of(pattern), distinguished);
+  }
+
+  PatternAutomaton(String pattern, PatternTree tree, String distinguished) throws UnsupportedPatternException {
     characters = IntStream
         .concat(IntStream.concat(PREFERRED_CHARACTERS.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
             IntStream.concat(IntStream.concat(NON_ASCII_SAMPLES.codePoints(), distinguished.codePoints()),
@@ -211,6 +215,56 @@ final class PatternAutomaton {
       states = further;
     }
     return !states.isEmpty();
+  }
+
+  /** Whether the pattern matches any ID of the shape. */
+  boolean matchesAny(IdShape shape) {
+    BitSet segmentCharacters = acceptedCharacters("[A-Za-z0-9._-]");
+    BitSet states = afterLiteral(initialStates(), shape.prefix());
+    for (IdShape.Segment segment : shape.segments()) {
+      BitSet before = afterLiteral(states, "/");
+      BitSet after = new BitSet();
+      Set<String> values = segment.values();
+      if (values != null) {
+        values.forEach(value -> after.or(afterLiteral(before, value)));
+      } else {
+        BitSet added = afterAnyOf(before, segmentCharacters);
+        while (!added.isEmpty()) {
+          after.or(added);
+          added = afterAnyOf(added, segmentCharacters);
+          added.andNot(after);
+        }
+      }
+      if (after.isEmpty()) {
+        return false;
+      }
+      states = after;
+    }
+    return isMatch(states, false);
+  }
+
+  private BitSet afterLiteral(BitSet from, String text) {
+    BitSet states = from;
+    for (int c : text.toCharArray()) {
+      BitSet character = new BitSet();
+      IntStream.range(0, characters.length).filter(i -> characters[i] == c).forEach(character::set);
+      states = afterAnyOf(states, character);
+    }
+    return states;
+  }
+
+  /** Keeps the accepting state, because a pattern matches anywhere in a text. */
+  private BitSet afterAnyOf(BitSet states, BitSet anyOf) {
+    BitSet next = new BitSet();
+    states.stream().forEach(i -> {
+      NfaState nfaState = nfaStates.get(i);
+      if (nfaState.op == Op.ACCEPT) {
+        next.set(i);
+      } else if (nfaState.op == Op.CONSUME && nfaState.acceptedCharacters.intersects(anyOf)) {
+        next.set(nfaState.next);
+      }
+    });
+    return closure(next, false, false);
   }
 
   /** The epsilon closure of these states and the start state, which is included because patterns are unanchored. */

@@ -1,8 +1,10 @@
 package io.spike.store.policy;
 
+import com.google.re2j.Pattern;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +36,12 @@ sealed interface PatternTree {
 
   /** Parses {@code pattern}, which must compile. */
   static PatternTree of(String pattern) {
-    return new Scan(pattern).alternatives();
+    return of(pattern, Map.of());
+  }
+
+  /** The same, but each named group in {@code captures} matches only its value there. */
+  static PatternTree of(String pattern, Map<String, String> captures) {
+    return new Scan(pattern, captures).alternatives();
   }
 
   /** Whether every alternative begins, or with {@code atEnd} ends, with an element that passes the test. */
@@ -59,13 +66,16 @@ sealed interface PatternTree {
     /** Escapes for classes and characters that do not depend on context. */
     private static final String PLAIN = "dDsSwWafnrtv";
     private static final String IGNORING_CASE = "(?i)";
+    private static final Atom NO_CHARACTER = new Atom("[^\\s\\S]");
 
     private final String pattern;
+    private final Map<String, String> captures;
     private int offset;
     private boolean ignoresCase;
 
-    private Scan(String pattern) {
+    private Scan(String pattern, Map<String, String> captures) {
       this.pattern = pattern;
+      this.captures = captures;
     }
 
     /** Parses up to the end of the group or pattern. */
@@ -120,12 +130,25 @@ sealed interface PatternTree {
     private void group(List<PatternTree> parts) {
       boolean outside = ignoresCase;
       offset++;
+      String captured = pattern.startsWith("?P<", offset) || pattern.startsWith("?<", offset)
+          ? captures.get(pattern.substring(pattern.indexOf('<', offset) + 1, pattern.indexOf('>', offset)))
+          : null;
       if (pattern.startsWith("?", offset) && parseFlags()) {
         return;
       }
-      parts.add(alternatives());
+      int start = offset;
+      PatternTree content = alternatives();
+      parts.add(captured == null
+          ? content
+          : Pattern.matches((outside ? IGNORING_CASE : "") + pattern.substring(start, offset), captured)
+              ? new Concatenation(captured.chars().<PatternTree>mapToObj(c -> new Atom(quote(c))).toList())
+              : NO_CHARACTER);
       offset++;
       ignoresCase = outside;
+    }
+
+    private static String quote(int c) {
+      return c <= 0x7e ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c);
     }
 
     /** Reads a group's name or flags; returns whether the flags apply to what follows the group. */
@@ -192,7 +215,7 @@ sealed interface PatternTree {
     private void parseQuoted(List<PatternTree> parts) {
       int end = pattern.indexOf("\\E", offset);
       for (int c : pattern.substring(offset + 2, end < 0 ? pattern.length() : end).codePoints().toArray()) {
-        parts.add(parseAtom(c <= 0x7e ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c)));
+        parts.add(parseAtom(quote(c)));
       }
       offset = end < 0 ? pattern.length() : end + 2;
     }

@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,21 @@ public final class PolicyPattern {
     }
     try {
       return new PatternAutomaton(text, start).matchesAnyWithPrefix(start);
+    } catch (PatternAutomaton.UnsupportedPatternException _) {
+      return true;
+    }
+  }
+
+  /** Whether it matches any of these IDs with these values for its named groups; true if undecidable. */
+  boolean matchesAny(IdShape ids, Map<String, String> captures) {
+    if (shape.exact()) {
+      return ids.contains(shape.prefix());
+    }
+    if (!shape.prefix().startsWith(ids.prefix()) && !ids.prefix().startsWith(shape.prefix())) {
+      return false;
+    }
+    try {
+      return new PatternAutomaton(text, PatternTree.of(text, captures), "").matchesAny(ids);
     } catch (PatternAutomaton.UnsupportedPatternException _) {
       return true;
     }

@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.store.tenant.TenantPath;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,6 +61,11 @@ public final class PolicySet {
   /** All policies, sorted by name. */
   public List<ActivePolicy> all() {
     return index().all();
+  }
+
+  /** The name of their tenant; empty for the system tenant. */
+  public String tenant() {
+    return TenantPath.tenantOfPrefix(tenantPrefix);
   }
 
   /** Whether they are the system tenant's, which are not confined to its own secrets. */

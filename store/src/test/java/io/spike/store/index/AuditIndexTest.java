@@ -2,6 +2,7 @@ package io.spike.store.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.Position;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
@@ -192,7 +193,7 @@ class AuditIndexTest {
       assertThat(index.newReader().uses(filter(null, APP, "", ""), null, 100).uses())
           .extracting(SecretUseSummary::count)
           .containsExactly(3L);
-      assertThat(index.newReader().newestRecordPerIdentity(0)).hasSize(3);
+      assertThat(index.newReader().newestRecordPerCredential(0, "")).hasSize(3);
       assertThat(index.newReader().lastGrantTime(0, READER)).isEqualTo(9);
       assertThat(index.newReader().lastGrantTime(pepsi, READER)).isZero();
       f.store.projections().rebuild(AuditIndex.NAME);

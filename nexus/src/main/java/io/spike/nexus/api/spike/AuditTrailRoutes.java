@@ -14,6 +14,7 @@ import io.spike.nexus.inspect.AuditQueryValidator;
 import io.spike.nexus.inspect.AuditTrail;
 import io.spike.nexus.inspect.SecretUsageReport;
 import io.spike.nexus.inspect.UnusedItemReport;
+import io.spike.nexus.inspect.WhoCanReport;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.RecordRetention;
@@ -55,7 +56,7 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, UnusedItemReport unused,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, WhoCanReport whoCan, UnusedItemReport unused,
       TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
@@ -67,7 +68,7 @@ public final class AuditTrailRoutes {
                 request.actor().isEmpty() ? request.login() : request.actor()))
             .validatedBy(AuditQueryValidator::validationError),
         route(AuditEndpoints.AUDIT_WHO_CAN,
-            (call, request) -> uses.whoCan(call, request.path(),
+            (call, request) -> whoCan.find(call, request.path(),
                 ACTIONS.getOrDefault(request.action(), Permission.READ)))
             .auditedAs(request -> auditSubject(Routes.AUDIT_WHO_CAN, request.path(), ""))
             .validatedBy(AuditTrailRoutes::validationError),

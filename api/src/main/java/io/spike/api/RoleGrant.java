@@ -1,0 +1,19 @@
+package io.spike.api;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A login role that leads to access. Callers who may not read the issuer get only {@code issuer}, {@code group} and
+ * {@code policy}.
+ *
+ * @param issuer its name, or {@code tenants/TENANT/NAME} for a tenant's issuer
+ * @param role the role's name
+ * @param spiffeId the role's SPIFFE ID template
+ * @param boundClaims the claims that the role and its issuer require
+ * @param group the group that a login must also have; empty for none
+ * @param policy the built-in role, the scope, or the policy and its version that allows it
+ */
+@Json
+public record RoleGrant(String issuer, @OmitEmpty String role, @OmitEmpty String spiffeId,
+    @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String group, String policy) {}
