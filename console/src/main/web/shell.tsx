@@ -1,17 +1,21 @@
 import type { ComponentType } from "preact";
+import { useRef } from "preact/hooks";
 import { focusHeading, Heading } from "./components/layout";
+import { SessionGuard } from "./components/session-guard";
 import { Failure, Loading } from "./components/states";
 import { ThemePicker } from "./components/theme";
 import { wrappable } from "./components/values";
-import { api } from "./lib/api";
-import { type Caller, CallerContext, toCaller, UNKNOWN_CALLER } from "./lib/caller";
+import { type Caller, CallerContext, loadCaller, UNKNOWN_CALLER } from "./lib/caller";
 import { toReadable } from "./lib/ids";
 import { useLoad } from "./lib/load";
 import { href, type Route, useRoute } from "./lib/route";
+import { type Config, SIGN_IN_PAGE } from "./lib/session";
+import { count } from "./lib/text";
 import { AccessPage } from "./pages/access";
 import { AuditPage } from "./pages/audit";
 import { ClusterPage } from "./pages/cluster";
 import { IncidentPage } from "./pages/incident";
+import { IssuersPage } from "./pages/issuers";
 import { PoliciesPage } from "./pages/policies";
 import { PolicyPage } from "./pages/policy";
 import { SecretPage } from "./pages/secret";
@@ -27,7 +31,7 @@ interface Section {
 }
 
 const SECTIONS: Section[] = [
-  { label: "Cluster", offered: (caller) => caller.seesCluster, pages: { cluster: ClusterPage } },
+  { label: "Cluster", offered: (caller) => caller.may("cluster read"), pages: { cluster: ClusterPage } },
   {
     label: "Secrets",
     offered: () => true,
@@ -37,11 +41,12 @@ const SECTIONS: Section[] = [
   { label: "Incident", offered: (caller) => caller.seesAudit, pages: { incident: IncidentPage } },
   {
     label: "Policies",
-    offered: (caller) => caller.hasRole && !caller.isAuditor,
+    offered: (caller) => caller.may("policy list"),
     pages: { policies: PoliciesPage, policy: PolicyPage },
   },
-  { label: "Explain access", offered: (caller) => caller.hasRole, pages: { access: AccessPage } },
-  { label: "Tenants", offered: (caller) => caller.seesAudit, pages: { tenants: TenantsPage } },
+  { label: "Explain access", offered: (caller) => caller.may("policy explain"), pages: { access: AccessPage } },
+  { label: "Issuers", offered: (caller) => caller.may("issuer list"), pages: { issuers: IssuersPage } },
+  { label: "Tenants", offered: (caller) => caller.may("tenant get"), pages: { tenants: TenantsPage } },
 ];
 
 function startPage(section?: Section): string {
@@ -52,10 +57,13 @@ function NotFound() {
   return <Heading title="There is no such page" />;
 }
 
-export function Shell({ onSignOut }: { onSignOut?: () => void }) {
+export function Shell({ config, onSignOut }: { config: Config; onSignOut(): void }) {
   const { page: requested, params } = useRoute();
-  const identity = useLoad("caller", async (signal) => toCaller(await api.whoami({ signal })));
-  if (!identity.data && !identity.error) {
+  const identity = useLoad("caller", loadCaller);
+  // A failed refresh must not forget whose session this is.
+  const known = useRef<Caller>();
+  known.current = identity.data ?? known.current;
+  if (!known.current && !identity.error) {
     return (
       <main>
         <Loading />
@@ -63,9 +71,9 @@ export function Shell({ onSignOut }: { onSignOut?: () => void }) {
     );
   }
   // A sealed cluster cannot describe the caller, but can still report its status.
-  const caller = identity.data ?? UNKNOWN_CALLER;
+  const caller = known.current ?? UNKNOWN_CALLER;
   const offered = SECTIONS.filter((section) => section.offered(caller));
-  const page = requested || startPage(offered[0]);
+  const page = requested && requested !== SIGN_IN_PAGE ? requested : startPage(offered[0]);
   const current = SECTIONS.find((section) => Object.hasOwn(section.pages, page));
   const Page = current?.pages[page] ?? NotFound;
   return (
@@ -98,8 +106,14 @@ export function Shell({ onSignOut }: { onSignOut?: () => void }) {
                   <code>{wrappable(toReadable(caller.spiffeId))}</code>
                 </p>
               )}
+              {caller.groups.length > 0 && (
+                <details>
+                  <summary>{count(caller.groups.length, "group")}</summary>
+                  {caller.groups.join(", ")}
+                </details>
+              )}
               <ThemePicker />
-              {onSignOut && (
+              {config.login === "oidc" && (
                 <button type="button" onClick={onSignOut}>
                   Sign out
                 </button>
@@ -112,6 +126,7 @@ export function Shell({ onSignOut }: { onSignOut?: () => void }) {
           <Page key={page} route={{ page, params }} />
         </main>
       </div>
+      {known.current && <SessionGuard config={config} onSignOut={onSignOut} />}
     </CallerContext.Provider>
   );
 }

@@ -25,6 +25,14 @@ export function spikeAs(id, ...args) {
   return spike("dev", "as", "--data", variable("CONSOLE_TEST_DATA"), id, "--", LAUNCHER, ...args);
 }
 
+/** Writes through the Vault API, which accepts any path. @param {string} path @param {string} data */
+export async function put(path, data) {
+  const url = `${variable("VAULT_ADDR")}/v1/secret/data/${path.split("/").map(encodeURIComponent).join("/")}`;
+  const headers = { "X-Vault-Token": variable("VAULT_TOKEN") };
+  const response = await fetch(url, { method: "POST", headers, body: `{"data":${data}}` });
+  assert.equal(response.status, 200, await response.text());
+}
+
 export async function startProxy() {
   const child = spawn(LAUNCHER, ["ui", "--no-browser", "--timeout", "4s"], { stdio: ["ignore", "pipe", "inherit"] });
   const [link] = await once(createInterface(child.stdout), "line");

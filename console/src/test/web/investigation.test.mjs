@@ -9,6 +9,7 @@ import {
   link,
   openTab,
   panel,
+  put,
   settled,
   spike,
   spikeAs,
@@ -30,14 +31,6 @@ let browser;
 let proxy;
 /** @type {Awaited<ReturnType<typeof openTab>>} */
 let admin;
-
-/** Writes through the Vault API, which accepts any path. @param {string} path @param {string} data */
-async function put(path, data) {
-  const url = `${variable("VAULT_ADDR")}/v1/secret/data/${path.split("/").map(encodeURIComponent).join("/")}`;
-  const headers = { "X-Vault-Token": variable("VAULT_TOKEN") };
-  const response = await fetch(url, { method: "POST", headers, body: `{"data":${data}}` });
-  assert.equal(response.status, 200, await response.text());
-}
 
 /** @param {string} name @param {string} id @param {string} paths */
 function allow(name, id, paths) {
@@ -288,6 +281,7 @@ test("an earlier state can be viewed", async () => {
 test("a tenant's auditor signs in, investigates that tenant only, and downloads a proof", async () => {
   const console = `${variable("VAULT_ADDR")}/ui/`;
   const { page, problems } = await openTab(browser, `${console}#/incident?actor=${PAYMENTS}&ignore=user`, "dark");
+  await page.getByText("Choose a role, tenant or issuer").click();
   await page.getByLabel("Role").fill("auditor");
   await page.getByLabel("Tenant").fill("acme");
   await inspect(page, "sign-in");
@@ -300,7 +294,7 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   await inspect(page, "auditor-incident");
 
   await link(panel(page, "Left to rotate"), "tenants/acme/stripe/api-key").click();
-  await page.getByText("Auditors cannot read values").waitFor();
+  await page.getByText("You may not read the values").waitFor();
   await link(page, "Secrets").click();
   await link(page, DB).waitFor();
   await inspect(page, "auditor-secrets");
@@ -344,7 +338,7 @@ test("a tenant's auditor signs in, investigates that tenant only, and downloads 
   assert.equal((await fetch(`${variable("VAULT_ADDR")}/v1/sys/health`, foreign)).status, 403);
   const token = await page.evaluate(() => sessionStorage.getItem("spike.token"));
   await button(page, "Sign out").click();
-  await button(page, "Sign in").waitFor();
+  await button(page, "Sign in with sso of tenant acme as auditor").waitFor();
   const headers = { Authorization: `Bearer ${token}` };
   assert.equal((await fetch(`${variable("VAULT_ADDR")}/v1/acl/whoami`, { headers })).status, 401);
   assert.deepEqual(problems, []);

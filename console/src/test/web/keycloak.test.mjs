@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { launchBrowser, openTab, spike, startProxy, variable } from "./harness.mjs";
+import { awaitTile, button, launchBrowser, link, openTab, panel, spike, startProxy, variable } from "./harness.mjs";
 
 const KEYCLOAK = variable("CONSOLE_TEST_PROVIDER");
 const LAUNCHER = variable("CONSOLE_TEST_LAUNCHER");
@@ -45,9 +45,24 @@ function client(clientId, secret) {
   };
 }
 
+/** @param {string} id */
+function user(id) {
+  return {
+    id,
+    username: id,
+    enabled: true,
+    firstName: id,
+    lastName: "Lee",
+    email: `${id}@example.org`,
+    emailVerified: true,
+    groups: ["/pay", "/web"],
+    credentials: [{ type: "password", value: "password" }],
+  };
+}
+
 /** @param {import("playwright-core").Page} page */
-async function signIn(page) {
-  await page.locator("#username").fill("ann");
+async function signIn(page, name = "ann") {
+  await page.locator("#username").fill(name);
   await page.locator("#password").fill("password");
   await page.locator("#kc-login").click();
 }
@@ -80,8 +95,7 @@ function ann(...args) {
 
 async function useConsole() {
   const { page } = await openTab(browser, `${NEXUS}/ui/#/secret?path=tenants/pay/db`, "light");
-  await page.getByLabel("Issuer", { exact: true }).fill("sso");
-  await page.getByRole("button", { name: "Sign in" }).click();
+  await button(page, "Sign in with sso").click();
   await signIn(page);
   await page.getByText("people/ann@example.org").waitFor();
   await page.getByRole("button", { name: "Reveal" }).click();
@@ -97,19 +111,7 @@ before(async () => {
     oauth2DevicePollingInterval: 1,
     groups: ["pay", "web", "data"].map((name) => ({ id: name, name })),
     clients: [client("spike"), client("confidential", SECRET)],
-    users: [
-      {
-        id: "ann",
-        username: "ann",
-        enabled: true,
-        firstName: "Ann",
-        lastName: "Lee",
-        email: "ann@example.org",
-        emailVerified: true,
-        groups: ["/pay", "/web"],
-        credentials: [{ type: "password", value: "password" }],
-      },
-    ],
+    users: ["ann", "eve"].map(user),
   });
   for (const team of ["pay", "web", "data"]) spike("secret", "put", `tenants/${team}/db`, `password=value-of-${team}`);
   const [, setup = ""] = readFileSync("../docs/people.md", "utf8").split(/```(?:yaml)?/);
@@ -153,16 +155,66 @@ test("leaving a group creates rotation debt", async () => {
   assert.doesNotMatch(debt, /tenants\/pay/);
 });
 
-test("a blocked person is locked out, and the incident page lists both secrets", async (context) => {
+test("a blocked person cannot use her token or log in again", async () => {
   assert.match(spike("auth", "block", "sso:ann@example.org"), /tenants\/pay\/db/);
   assert.throws(() => ann("secret", "get", "tenants/pay/db"), { status: 3 });
   await assert.rejects(logIn("browser"), /blocked/);
+});
+
+test("a leaver's secrets are listed at their current paths until their values change", async (context) => {
+  const [kept, source, moved] = ["tenants/pay/card", "tenants/web/cdn", "tenants/data/cdn"];
+  for (const path of [kept, source]) spike("secret", "put", path, `key=value-of-${path}`);
+
+  const { page: eve } = await openTab(browser, `${NEXUS}/ui/`, "light");
+  await button(eve, "Sign in with sso").click();
+  await signIn(eve, "eve");
+  for (const path of [kept, source]) {
+    for (const name of ["Secrets", ...path.split(/(?<=\/)/)]) await link(eve, name).click();
+    await button(eve, "Reveal").click();
+    await eve.getByText(`value-of-${path}`).waitFor();
+  }
+
   const proxy = await startProxy();
   context.after(proxy.stop);
   const { page } = await openTab(browser, proxy.link, "light");
-  await page.getByRole("link", { name: "Incident", exact: true }).click();
-  await page.getByLabel("Compromised identity").fill("sso:ann@example.org");
-  await page.getByRole("button", { name: "Investigate" }).click();
-  await page.getByText("Secrets exposed").waitFor();
-  for (const team of ["pay", "web"]) await page.getByText(`tenants/${team}/db`).first().waitFor();
+  await panel(page, "Nodes").waitFor();
+  await page.goto(new URL(`#/secret?path=${source}`, page.url()).href);
+  await button(page, "Move").click();
+  await page.getByLabel("New path").fill(moved);
+  await button(page, "Move secret").click();
+  await page.getByRole("heading", { name: moved }).waitFor();
+
+  const headers = { Authorization: `Bearer ${await eve.evaluate(() => sessionStorage.getItem("spike.token"))}` };
+  const read = async () => (await fetch(`${NEXUS}/v1/secret/data/${kept}`, { headers })).status;
+  const isFollower = async () => !(await (await fetch(`${NEXUS}/v1/sys/leader`)).json()).is_self;
+  assert.ok(await isFollower());
+  assert.equal(await read(), 200);
+  spike("auth", "block", "sso:eve@example.org");
+  assert.equal(await read(), 403);
+  assert.ok(await isFollower());
+  await link(eve, "Secrets").click();
+  await eve.getByRole("dialog", { name: "Your session has ended" }).waitFor();
+
+  await link(page, "Issuers").click();
+  await link(page, "What it knows: eve@example.org").click();
+  /** @param {string[]} paths */
+  const expectLeftToRotate = async (...paths) => {
+    await awaitTile(page, "Left to rotate", String(paths.length));
+    assert.deepEqual((await panel(page, "Left to rotate").getByRole("link").allInnerTexts()).sort(), paths);
+  };
+  /** @param {string} path */
+  const rotate = async (path) => {
+    await link(panel(page, "Left to rotate"), path).click();
+    await button(page, "Change key").click();
+    await button(page, "Generate").click();
+    await button(page, "Save").click();
+    await page.getByText("Saved as version 2").waitFor();
+    await page.goBack();
+  };
+  await expectLeftToRotate(moved, kept);
+  await rotate(kept);
+  await expectLeftToRotate(moved);
+  await rotate(moved);
+  await expectLeftToRotate();
+  await page.getByText("Nothing is left to rotate").waitFor();
 });

@@ -1,4 +1,4 @@
-import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes } from "preact";
+import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes, TextareaHTMLAttributes } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { navigate, type Params, type Route } from "../lib/route";
 
@@ -8,6 +8,16 @@ export function Input({ label, wide, ...input }: InputHTMLAttributes & { label: 
     <div class={wide ? "field wide" : "field"}>
       <label for={id}>{label}</label>
       <input id={id} autocomplete="off" spellcheck={false} {...input} />
+    </div>
+  );
+}
+
+export function TextArea({ label, ...area }: TextareaHTMLAttributes & { label: string }) {
+  const id = useId();
+  return (
+    <div class="field wide">
+      <label for={id}>{label}</label>
+      <textarea id={id} class="mono" rows={1} autocomplete="off" spellcheck={false} {...area} />
     </div>
   );
 }
@@ -53,11 +63,13 @@ export function Form(props: { class: string; onSubmit(values: Params): void; chi
   );
 }
 
-function fields(parent: Element): (HTMLInputElement | HTMLSelectElement)[] {
-  return [...parent.querySelectorAll<HTMLInputElement | HTMLSelectElement>("input[name], select[name]")];
+type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
+
+function fields(parent: Element): Field[] {
+  return [...parent.querySelectorAll<Field>("input[name], select[name], textarea[name]")];
 }
 
-function fieldValue(field: HTMLInputElement | HTMLSelectElement): string {
+function fieldValue(field: Field): string {
   return field instanceof HTMLInputElement && field.type === "checkbox" && !field.checked ? "" : field.value;
 }
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
 
 export type Tone = "good" | "warning" | "bad" | "info";
 
@@ -43,16 +43,22 @@ export function Panel({ title, actions, children }: Titled) {
   );
 }
 
-export function Dialog({ title, onClose, children }: Titled & { onClose(): void }) {
+/** Without `onClose`, it cannot be dismissed and hides the page. */
+export function Dialog({ title, onClose, children }: Titled & { onClose?: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
-  useEffect(() => {
+  useLayoutEffect(() => {
     const opener = document.activeElement;
     dialog.current?.showModal();
     return () => queueMicrotask(() => opener instanceof HTMLElement && opener.focus());
   }, []);
   return (
-    <dialog ref={dialog} aria-labelledby={id} onClose={onClose}>
+    <dialog
+      ref={dialog}
+      aria-labelledby={id}
+      class={onClose ? undefined : "covering"}
+      onClose={onClose ?? (() => dialog.current?.showModal())}
+    >
       <div class="stack">
         <h2 id={id}>{title}</h2>
         {children}

@@ -33,7 +33,9 @@ function Rows<T>({ rows, columns }: { rows: T[]; columns: Columns<T> }) {
             // biome-ignore lint/suspicious/noArrayIndexKey: rows have no state
             <tr key={index}>
               {Object.entries(columns).map(([heading, cell]) => (
-                <td key={heading}>{cell(row)}</td>
+                <td key={heading} data-heading={heading}>
+                  {cell(row)}
+                </td>
               ))}
             </tr>
           ))}

@@ -1,5 +1,6 @@
 import { useCaller } from "../lib/caller";
 import { toReadable } from "../lib/ids";
+import { toText } from "../lib/json";
 import { href } from "../lib/route";
 import { showSpaces } from "../lib/text";
 
@@ -38,4 +39,19 @@ export function Labels({ labels = {} }: { labels?: Record<string, string> }) {
       <code>{key}</code> = <code>{value}</code>
     </div>
   ));
+}
+
+/** A secret value, which is undefined until the user reveals it. */
+export function Hidden({ json }: { json?: string }) {
+  return json === undefined ? <span class="muted">Hidden</span> : <pre>{toText(json)}</pre>;
+}
+
+/** A button in a table's row. `of` names the row for screen readers. */
+export function RowButton({ label, of, onClick }: { label: string; of: string; onClick(): void }) {
+  return (
+    <button type="button" class="link" onClick={onClick}>
+      {label}
+      <span class="hidden-label"> {of}</span>
+    </button>
+  );
 }

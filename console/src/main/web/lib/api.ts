@@ -17,18 +17,33 @@ function get<R extends keyof Schema>(target: Target) {
   return async (options?: Options): Promise<Schema[R]> => JSON.parse(await send(target, undefined, options));
 }
 
+/** Adds JSON text as it is, so that numbers keep their digits. */
+function withData(request: object, data?: string): string {
+  const json = JSON.stringify(request);
+  return data === undefined ? json : `${json.slice(0, -1)},"data":${data}}`;
+}
+
 /** `spike ui` forwards only the endpoints that ApiForwarder lists. */
 export const api = {
   authorize: post<"AuthorizeRequest", "AuthorizeResponse">("/v1/acl/login?action=authorize"),
   login: post<"CodeLoginRequest", "LoginAnswer">("/v1/acl/login?action=code"),
   logout: post<"EmptyRequest", "EmptyRequest">("/v1/acl/logout"),
   whoami: get<"WhoAmIAnswer">("/v1/acl/whoami"),
+  capabilities: post<"CapabilitiesRequest", "CapabilitiesResponse">("/v1/acl/capabilities"),
+  issuers: post<"IssuerRequest", "IssuersAnswer">("/v1/acl/issuers?action=list"),
+  block: post<"BlockLoginRequest", "EmptyRequest">("/v1/acl/issuers?action=block"),
+  unblock: post<"BlockLoginRequest", "EmptyRequest">("/v1/acl/issuers?action=unblock"),
   cluster: get<"ClusterAnswer">("/v1/cluster"),
   members: get<"MembersAnswer">("/v1/cluster/members"),
   names: post<"ListNamesRequest", "ListNamesAnswer">("/v1/secrets/names"),
   search: post<"SearchSecretsRequest", "SearchSecretsResponse">("/v1/secrets/search"),
   details: post<"GetSecretRequest", "SecretDetails">("/v1/secrets/details"),
   metadata: post<"ReadMetadataRequest", "ReadMetadataResponse">("/v1/secrets/metadata/read"),
+  writeMetadata: post<"WriteMetadataRequest", "WriteMetadataResponse">("/v1/secrets/metadata/write"),
+  writeValues: post<"WriteSecretRequest", "WriteSecretAnswer">("/v1/secrets/write"),
+  deleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/delete"),
+  undeleteVersions: post<"RemoveVersionsRequest", "RemoveVersionsAnswer">("/v1/secrets/undelete"),
+  tenantPolicies: post<"TenantPoliciesRequest", "ListPoliciesAnswer">("/v1/acl/policy?action=list-tenant"),
   policies: post<"ListPoliciesRequest", "ListPoliciesAnswer">("/v1/acl/policy?action=list"),
   policy: post<"PolicyIdRequest", "PolicyDetails">("/v1/acl/policy?action=get"),
   putPolicy: post<"PutPolicyRequest", "EmptyRequest">("/v1/acl/policy"),
@@ -64,17 +79,17 @@ export const api = {
     return { secret: JSON.parse(response).secret, data: new Map(members(response)).get("data") ?? "null" };
   },
 
-  /** Writes a version and the attributes atomically. */
-  async writeTyped(request: Schema["WriteTypedRequest"], data: string): Promise<Schema["WriteTypedResponse"]> {
-    return JSON.parse(await send("/v1/secrets/typed/write", `${JSON.stringify(request).slice(0, -1)},"data":${data}}`));
+  /** Writes the attributes, and atomically a version if there is `data`. */
+  async writeTyped(request: Schema["WriteTypedRequest"], data?: string): Promise<Schema["WriteTypedResponse"]> {
+    return JSON.parse(await send("/v1/secrets/typed/write", withData(request, data)));
+  },
+
+  async mergePatch(path: string, data: string, cas: number): Promise<Schema["WriteSecretAnswer"]> {
+    return JSON.parse(await send("/v1/secrets/json/write", withData({ path, cas, patch: true }, data)));
   },
 
   async write(path: string, data: string, cas: number): Promise<Schema["WriteSecretAnswer"]> {
-    const fields = `"path":${JSON.stringify(path)},"cas":${cas}`;
-    return JSON.parse(
-      await (data === "null"
-        ? send("/v1/secrets/write", `{${fields}}`)
-        : send("/v1/secrets/json/write", `{${fields},"data":${data}}`)),
-    );
+    if (data === "null") return api.writeValues({ path, cas });
+    return JSON.parse(await send("/v1/secrets/json/write", withData({ path, cas }, data)));
   },
 };

@@ -2,6 +2,8 @@ export interface Options {
   signal?: AbortSignal;
   /** A log position or an RFC 3339 time. */
   asOf?: string;
+  /** Replaces the session's token; empty for none. If it is invalid, the request fails and the session goes on. */
+  token?: string;
 }
 
 export class ApiError extends Error {
@@ -16,18 +18,49 @@ export class ApiError extends Error {
   ) {
     super(message);
   }
+
+  get isInvalidToken(): boolean {
+    return this.status === 401 && this.message.startsWith("invalid token");
+  }
 }
 
-let token = "";
-let onInvalidToken = (_message: string) => {};
+let sessionToken = "";
+let recover = async (_message: string) => {};
+let recovery: Promise<void> | undefined;
 
-export function authenticate(bearer: string, onInvalid: typeof onInvalidToken): void {
-  token = bearer;
-  onInvalidToken = onInvalid;
+export function currentToken(): string {
+  return sessionToken;
+}
+
+export function setToken(token: string): void {
+  sessionToken = token;
+}
+
+/** Requests wait for `handler`, and are sent again if it has set another token. */
+export function onInvalidToken(handler: typeof recover): void {
+  recover = handler;
 }
 
 /** Sends a POST, or a GET if there is no body, and returns the text of a successful response. */
-export async function send(target: string, body: string | undefined, { signal, asOf }: Options = {}): Promise<string> {
+export async function send(target: string, body: string | undefined, options: Options = {}): Promise<string> {
+  const token = options.token ?? sessionToken;
+  try {
+    return await sendOnce(target, body, { ...options, token });
+  } catch (error) {
+    if (options.token !== undefined || !(error instanceof ApiError && error.isInvalidToken)) throw error;
+    if (token === sessionToken) {
+      recovery ??= recover(error.message).finally(() => {
+        recovery = undefined;
+      });
+      await recovery;
+    }
+    if (!sessionToken || token === sessionToken) throw error;
+    // A request that was rejected for its token has had no effect.
+    return send(target, body, options);
+  }
+}
+
+async function sendOnce(target: string, body: string | undefined, { signal, asOf, token }: Options): Promise<string> {
   const headers = new Headers({ "Content-Type": "application/json" });
   if (token) headers.set("Authorization", `Bearer ${token}`);
   if (asOf) headers.set("X-Spike-As-Of", asOf);
@@ -42,7 +75,6 @@ export async function send(target: string, body: string | undefined, { signal, a
   if (response.ok) return text;
   const header = (name: string) => response.headers.get(`X-Spike-${name}`) ?? "";
   const message = header("Message") || `the server responded with status ${response.status}`;
-  if (response.status === 401 && message.startsWith("invalid token")) onInvalidToken(message);
   const code = /"err":"(\w+)"/.exec(text)?.[1];
   throw new ApiError(message, response.status, code, header("Reason"), header("Request-Id"));
 }

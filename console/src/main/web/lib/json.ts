@@ -34,3 +34,11 @@ export function isString(json: string): boolean {
 export function toText(json: string): string {
   return isString(json) ? JSON.parse(json) : json;
 }
+
+/** One spelling for JSON texts that differ only in escapes, or in the order of an object's keys. */
+export function canonical(json: string): string {
+  if (isString(json)) return JSON.stringify(JSON.parse(json));
+  if (!json.startsWith("{")) return json;
+  const sorted = members(json).sort(([a], [b]) => (a < b ? -1 : 1));
+  return toObject(sorted.map(([key, value]) => [key, canonical(value)]));
+}

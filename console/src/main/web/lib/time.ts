@@ -38,3 +38,8 @@ export function asOfHeader(asOf: string | undefined): string | undefined {
 export function isPosition(text: string): boolean {
   return /^\d+\.\d+$/.test(text);
 }
+
+/** Formats seconds as `8h`, `90m` or `20s`. */
+export function duration(seconds: number): string {
+  return seconds % 3600 === 0 ? `${seconds / 3600}h` : seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
+}

@@ -1,15 +1,16 @@
 import type { Schema } from "./api";
 import { fromInput, isPosition } from "./time";
 
-/**
- * Why the validity period keeps a secret from being read; undefined if it does not.
- * A log position has no known time, so the period is not evaluated there.
- */
+/** Undefined at a log position, which has no known time. */
+export function hasPassed(time: string, asOf?: string): boolean | undefined {
+  if (asOf && isPosition(asOf)) return undefined;
+  return Date.parse(time) <= (asOf ? fromInput(asOf) + 999 : Date.now());
+}
+
+/** Why the validity period keeps a secret from being read; undefined if it does not, or if that is unknown. */
 export function invalidity(attributes: Schema["SecretAttributes"] | null | undefined, asOf?: string) {
-  if (!attributes || (asOf && isPosition(asOf))) return undefined;
-  const time = asOf ? fromInput(asOf) + 999 : Date.now();
-  if (attributes.expirationDate && Date.parse(attributes.expirationDate) <= time) return "expired";
-  return attributes.notBefore && Date.parse(attributes.notBefore) > time ? "not yet valid" : undefined;
+  if (attributes?.expirationDate && hasPassed(attributes.expirationDate, asOf)) return "expired";
+  return attributes?.notBefore && hasPassed(attributes.notBefore, asOf) === false ? "not yet valid" : undefined;
 }
 
 /** The earlier of a version's own expiry and the secret's expiration date. */

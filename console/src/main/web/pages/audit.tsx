@@ -1,5 +1,5 @@
 import { useMemo, useState } from "preact/hooks";
-import { Filters, Input, Select } from "../components/forms";
+import { Checkbox, Filters, Input, Select } from "../components/forms";
 import { Badge, Dialog, Facts, Heading, Panel } from "../components/layout";
 import { Failure } from "../components/states";
 import { CursorTable } from "../components/tables";
@@ -7,7 +7,7 @@ import { Timeline } from "../components/timeline";
 import { Identity, SecretLink, Time, wrappable } from "../components/values";
 import { api, type Schema } from "../lib/api";
 import { useAction } from "../lib/load";
-import { href, type Params, type Route } from "../lib/route";
+import { href, navigate, type Params, type Route } from "../lib/route";
 import { number } from "../lib/text";
 import { fromInput, iso, MINUTE, period, type Range } from "../lib/time";
 
@@ -28,7 +28,9 @@ export function AuditPage({ route }: { route: Route }) {
   const { params } = route;
   const range = useMemo(() => toRange(params), [params]);
   const { actor, login, path, prefix, operation, outcome, tenant } = params;
-  const query = { actor, login, path, prefix, operation, outcome, tenant };
+  // A search for an operation must find all of its records.
+  const hideOwnLookups = !params.lookups && !operation;
+  const query = { actor, login, path, prefix, operation, outcome, tenant, hideOwnLookups };
   return (
     <>
       <Heading title="Audit" actions={<a href={href("audit")}>Clear filters</a>} />
@@ -53,6 +55,12 @@ export function AuditPage({ route }: { route: Route }) {
         <Input label="From (UTC)" name="since" type="datetime-local" step={1} />
         <Input label="Until (UTC)" name="until" type="datetime-local" step={1} />
       </Filters>
+      <Checkbox
+        label="Hide my own browsing: listings, metadata reads and audit queries"
+        checked={hideOwnLookups}
+        disabled={Boolean(operation)}
+        onChange={() => navigate("audit", { ...params, lookups: hideOwnLookups ? "show" : "" })}
+      />
       {range instanceof Error ? (
         <Failure error={range} />
       ) : (

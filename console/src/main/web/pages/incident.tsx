@@ -2,12 +2,14 @@ import { useMemo } from "preact/hooks";
 import { Filters, Input } from "../components/forms";
 import { Heading, Panel, Tile } from "../components/layout";
 import { Failure, Gaps, Notice } from "../components/states";
-import { Report } from "../components/tables";
+import { Report, Table } from "../components/tables";
 import { Timeline } from "../components/timeline";
 import { identityColumn, newestFirst, secretColumn, useColumns } from "../components/uses";
 import type { Schema } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
+import { tenantOf } from "../lib/paths";
+import { listPolicies } from "../lib/policies";
 import { loadUses, type Use } from "../lib/reports";
 import { href, type Params, type Route } from "../lib/route";
 import { count, number } from "../lib/text";
@@ -64,11 +66,22 @@ function onePerSecret(uses: Use[]): Use[] {
   return uses.filter(({ path }) => !seen.has(path) && seen.add(path));
 }
 
-/** A record does not say who owns a policy, so the link searches the caller's own policies. */
-function Rule({ text }: { text: string }) {
-  const { isAuditor } = useCaller();
-  const name = /^policy (.*) version \d+$/s.exec(text)?.[1];
-  return name && !isAuditor ? <a href={href("policies", { contains: name })}>{text}</a> : <span>{text}</span>;
+/** A record does not say who owns a policy, so this links only to one that the caller's lists contain. */
+function Rule({ use: { policy: text, path } }: { use: Use }) {
+  const { may, isSuperuser, tenant } = useCaller();
+  const name = may("policy list") ? /^policy (.*) version \d+$/s.exec(text)?.[1] : undefined;
+  const owners = new Set(["", isSuperuser ? tenantOf(path) : ""]);
+  const { data: found } = useLoad([name, path], async (signal) => {
+    for (const owner of name ? owners : []) {
+      if ((await listPolicies(owner, { signal })).some((policy) => policy.name === name)) return { owner };
+    }
+    return null;
+  });
+  if (found) return <a href={href("policies", { contains: name, tenant: found.owner })}>{text}</a>;
+  const isForeign = name && tenant && found === null;
+  return (
+    <span>{isForeign ? `${text} (not one of your tenant's; only a superuser can change a system policy)` : text}</span>
+  );
 }
 
 function BlastRadius({ request }: { request: Request }) {
@@ -88,7 +101,9 @@ function BlastRadius({ request }: { request: Request }) {
   }, [items]);
   const partial = load.loading || Boolean(load.data?.gaps?.length) || exposed.some((use) => use.version === 0);
   const figure = (uses: Use[]) => `${partial ? "≥ " : ""}${number(uses.length)}`;
-  const rules = [...new Set(readable.map((use) => use.policy))];
+  const rules = [...new Map(readable.map((use) => [use.policy, use])).values()];
+  const listed = new Set(current);
+  const others = all.filter((use) => !listed.has(use));
   const since = request.since ? Math.min(Date.parse(request.since), range.until - MINUTE) : range.since;
   if (load.error) return <Failure error={load.error} retry={load.reload} />;
   if (all.length === 0 && load.data?.gaps?.some((gap) => gap.reason === "identity_unknown")) {
@@ -116,7 +131,8 @@ function BlastRadius({ request }: { request: Request }) {
       {readable.length > 0 && (
         <Notice tone="warning" title="Revoke its access before you rotate">
           This identity can still read {count(readable.length, "exposed secret")}, and would learn the new values. It
-          last used: {rules.slice(0, 5).flatMap((rule, index) => [index > 0 && "; ", <Rule key={rule} text={rule} />])}
+          last used:{" "}
+          {rules.slice(0, 5).flatMap((rule, index) => [index > 0 && "; ", <Rule key={rule.policy} use={rule} />])}
           {rules.length > 5 && ` and ${rules.length - 5} more`}.
         </Notice>
       )}
@@ -135,14 +151,11 @@ function BlastRadius({ request }: { request: Request }) {
           columns={{ ...secretColumn, ...useColumns }}
         />
       </Panel>
-      <Panel title="Blast radius">
-        <Report
-          load={load}
-          select={() => all}
-          empty="No secrets are recorded as exposed to this identity."
-          columns={{ ...secretColumn, ...useColumns }}
-        />
-      </Panel>
+      {others.length > 0 && (
+        <Panel title="Other reads and writes">
+          <Table rows={others} empty="" columns={{ ...secretColumn, ...useColumns }} />
+        </Panel>
+      )}
     </>
   );
 }

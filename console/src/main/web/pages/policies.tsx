@@ -4,16 +4,19 @@ import { Heading, Panel } from "../components/layout";
 import { Loaded } from "../components/states";
 import { Table } from "../components/tables";
 import { Time } from "../components/values";
-import { api } from "../lib/api";
 import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
+import { listPolicies } from "../lib/policies";
 import { href, type Route } from "../lib/route";
 import { asOfHeader } from "../lib/time";
 
 export function PoliciesPage({ route }: { route: Route }) {
   const { contains = "", asOf } = route.params;
-  const { tenant } = useCaller();
-  const load = useLoad([asOf], async (signal) => api.policies({}, { signal, asOf: asOfHeader(asOf) }));
+  const caller = useCaller();
+  // A superuser can list a tenant's policies, but not open or change them.
+  const other = caller.tenant ? undefined : route.params.tenant;
+  const tenant = other || caller.tenant;
+  const load = useLoad([other, asOf], async (signal) => listPolicies(other, { signal, asOf: asOfHeader(asOf) }));
   const matches = (...texts: string[]) => texts.some((text) => text.toLowerCase().includes(contains.toLowerCase()));
   return (
     <>
@@ -22,7 +25,7 @@ export function PoliciesPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
-            {!asOf && (
+            {!asOf && !other && caller.may("policy put") && (
               <a class="button" href={href("policy")}>
                 New policy
               </a>
@@ -33,21 +36,24 @@ export function PoliciesPage({ route }: { route: Route }) {
       <AsOfBanner route={route} />
       <Filters route={route} submit="Search">
         <Input label="Name or pattern contains" name="contains" type="search" wide />
+        {caller.isSuperuser && <Input label="Tenant" name="tenant" placeholder="empty for the system" />}
       </Filters>
       <Panel title={tenant ? `Policies of tenant ${tenant}` : "System policies"}>
         <p class="muted">
-          {tenant
-            ? "System policies can also grant access to this tenant. They are not listed here, and only a superuser can change them."
-            : "A tenant's own policies are not listed here. Only its pilot can manage them."}
+          {other
+            ? "Only the tenant's pilot can change these. System policies can also grant access to this tenant."
+            : tenant
+              ? "System policies can also grant access to this tenant. They are not listed here, and only a superuser can change them."
+              : "Each tenant can also have its own policies, which its pilot manages."}
         </p>
         <Loaded load={load}>
-          {({ policies }) => (
+          {(policies) => (
             <Table
-              rows={(policies ?? []).filter((each) => matches(each.name, each.spiffiedPattern, each.pathPattern))}
+              rows={policies.filter((each) => matches(each.name, each.spiffiedPattern, each.pathPattern))}
               empty={contains ? "No policy contains this text." : "There are none yet."}
               columns={{
                 Name: ({ name }) =>
-                  asOf ? (
+                  asOf || other || !caller.may("policy get") ? (
                     <code>{name}</code>
                   ) : (
                     <a class="mono" href={href("policy", { name })}>

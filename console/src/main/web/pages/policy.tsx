@@ -5,6 +5,7 @@ import { Loaded } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Identity, Time } from "../components/values";
 import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import type { Route } from "../lib/route";
 import { type Change, type Draft, Review } from "./policy-review";
@@ -53,6 +54,7 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
     pathPattern: stored?.pathPattern ?? "",
     permissions: PERMISSIONS.filter((permission) => stored?.permissions?.includes(permission)),
   });
+  const { may } = useCaller();
   const [change, setChange] = useState<Change>();
   const edit = (fields: Partial<Draft>) => {
     setDraft({ ...draft, ...fields });
@@ -90,8 +92,8 @@ function Editor({ stored }: { stored?: Schema["PolicyDetails"] }) {
             ))}
           </fieldset>
           <div class="row">
-            <button type="submit">Simulate change</button>
-            {stored && (
+            {may("policy put") && <button type="submit">Simulate change</button>}
+            {stored && may("policy delete") && (
               <button type="button" onClick={() => setChange({ delete: stored.name })}>
                 Simulate deletion
               </button>

@@ -1,12 +1,15 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { Checkbox, Form, Input } from "../components/forms";
+import { EnvFileInput } from "../components/env-file";
+import { Checkbox, Form, Input, TextArea } from "../components/forms";
 import { Heading } from "../components/layout";
-import { Failure } from "../components/states";
+import { Failure, Notice } from "../components/states";
 import { api } from "../lib/api";
+import { loadCapabilities } from "../lib/caller";
 import { isString, type Member, toObject, toText } from "../lib/json";
-import { useAction } from "../lib/load";
-import { navigate, type Route } from "../lib/route";
+import { useAction, useLoad } from "../lib/load";
+import { checkNewPath } from "../lib/paths";
+import { navigate, type Params, type Route } from "../lib/route";
 import { random } from "../lib/session";
 
 interface Row {
@@ -43,7 +46,8 @@ function toData(rows: Row[]): string {
 
 export function SecretEditor(props: {
   initial: Member[];
-  save(data: string): Promise<void>;
+  /** `fields` are the named inputs among the children. */
+  save(data: string, fields: Params): Promise<void>;
   onCancel(): void;
   children?: ComponentChildren;
 }) {
@@ -57,8 +61,14 @@ export function SecretEditor(props: {
   const change = (row: Row, changes: Partial<Row>) =>
     setRows(rows.map((each) => (each === row ? { ...row, ...changes } : each)));
   const setValue = (row: Row, changes: Partial<Row>) => change(row, { ...changes, stored: undefined });
+  const addFromFile = (values?: Map<string, string>) =>
+    values &&
+    setRows((current) => [
+      ...current.filter(({ key, text }) => (key || text) && !values.has(key)),
+      ...[...values].map(([key, value]) => toRow([key, JSON.stringify(value)])),
+    ]);
   return (
-    <Form class="stack editor" onSubmit={() => action.run(async () => props.save(toData(rows)))}>
+    <Form class="stack editor" onSubmit={(fields) => action.run(async () => props.save(toData(rows), fields))}>
       {props.children}
       {rows.map((row, index) => (
         <fieldset key={row.id} class="filters" aria-label={`Entry ${index + 1}`}>
@@ -68,18 +78,7 @@ export function SecretEditor(props: {
             value={row.key}
             onInput={(e) => change(row, { key: e.currentTarget.value })}
           />
-          <div class="field wide">
-            <label for={`value-${row.id}`}>Value</label>
-            <textarea
-              id={`value-${row.id}`}
-              class="mono"
-              rows={1}
-              autocomplete="off"
-              spellcheck={false}
-              value={row.text}
-              onInput={(event) => setValue(row, { text: event.currentTarget.value })}
-            />
-          </div>
+          <TextArea label="Value" value={row.text} onInput={(e) => setValue(row, { text: e.currentTarget.value })} />
           <Checkbox label="JSON" checked={row.isJson} onChange={() => setValue(row, { isJson: !row.isJson })} />
           <button type="button" onClick={() => setValue(row, { text: random(), isJson: false })}>
             Generate
@@ -89,6 +88,7 @@ export function SecretEditor(props: {
           </button>
         </fieldset>
       ))}
+      <EnvFileInput onRead={addFromFile} />
       <Failure error={action.error} />
       <div class="row">
         <button type="submit" class="primary" aria-disabled={action.busy}>
@@ -108,10 +108,12 @@ export function SecretEditor(props: {
 export function NewSecretPage({ route }: { route: Route }) {
   const { prefix = "" } = route.params;
   const [path, setPath] = useState(prefix);
+  const [entered, setEntered] = useState("");
+  const isDenied = useLoad(entered, async (signal) =>
+    entered ? !(await loadCapabilities(entered, signal)).may("secret put") : false,
+  ).data;
   const create = async (data: string) => {
-    // The API accepts these for SPIKE's Go clients. Here the user has most likely left the folder as the path.
-    if (/^\/|\/$/.test(path))
-      throw new Error("the path must start with a folder or name, and end with a name, not '/'");
+    checkNewPath(path);
     await api.write(path, data, 0);
     navigate("secret", { path });
   };
@@ -120,7 +122,14 @@ export function NewSecretPage({ route }: { route: Route }) {
       <Heading title="New secret" />
       <div class="panel">
         <SecretEditor initial={[]} save={create} onCancel={() => navigate("secrets", { prefix })}>
-          <Input label="Path" required value={path} onInput={(event) => setPath(event.currentTarget.value)} />
+          <Input
+            label="Path"
+            required
+            value={path}
+            onInput={(event) => setPath(event.currentTarget.value)}
+            onBlur={() => setEntered(path)}
+          />
+          {isDenied && entered === path && <Notice tone="warning">You may not write to this path.</Notice>}
         </SecretEditor>
       </div>
     </>

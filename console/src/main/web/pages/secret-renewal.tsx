@@ -1,30 +1,22 @@
 import { useState } from "preact/hooks";
-import { Input } from "../components/forms";
 import { focusHeading, Panel } from "../components/layout";
 import { Empty, Failure } from "../components/states";
+import { ValidityFields, withValidity } from "../components/validity-fields";
 import { api, type Schema } from "../lib/api";
-import { useCaller } from "../lib/caller";
 import { type Member, members } from "../lib/json";
 import { useAction } from "../lib/load";
-import { fromInput, iso, toInput } from "../lib/time";
+import type { Params } from "../lib/route";
 import { invalidity } from "../lib/validity";
+import { type SecretProps, saved } from "./secret-context";
 import { SecretEditor } from "./secret-editor";
 
-type OnWritten = (written: Schema["WriteSecretAnswer"]) => void;
-
-interface Current {
-  secret: Schema["SecretInfo"];
-  values: Member[];
-}
-
 /** Takes the place of the values while a secret is outside its validity period. */
-export function SecretRenewal(props: { details: Schema["SecretDetails"]; asOf?: string; onWritten: OnWritten }) {
-  const { path, currentVersion } = props.details;
-  const { isAuditor } = useCaller();
-  const [current, setCurrent] = useState<Current>();
+export function SecretRenewal({ details, capabilities: { may }, onChanged }: SecretProps) {
+  const { path, currentVersion } = details;
+  const [current, setCurrent] = useState<{ secret: Schema["SecretInfo"]; values: Member[] }>();
   const action = useAction();
-  const edit = async () => {
-    const { secret, data } = currentVersion
+  const edit = async (reveal: boolean) => {
+    const { secret, data } = reveal
       ? await api.readIgnoringValidity(path)
       : { ...(await api.metadata({ path })), data: "null" };
     setCurrent({ secret, values: members(data) });
@@ -34,63 +26,44 @@ export function SecretRenewal(props: { details: Schema["SecretDetails"]; asOf?: 
     focusHeading();
   };
   if (current) {
-    const onWritten: OnWritten = (written) => {
+    const { secret, values } = current;
+    const save = async (data: string, fields: Params) => {
+      const attributes = withValidity(secret.attributes, fields);
+      if (invalidity(attributes) === "expired") {
+        throw new Error("the new version would already be expired; set a later 'Valid until', or clear it");
+      }
+      const written = await api.writeTyped({ path, attributes, revision: secret.revision }, data);
+      const kept = new Map(members(data));
+      const lostKeys = values.map(([key]) => key).filter((key) => !kept.has(key));
       close();
-      props.onWritten(written);
+      onChanged(saved({ version: written.secret.version, lostKeys }));
     };
     return (
       <Panel title="New version">
-        <Editor {...current} onWritten={onWritten} onCancel={close} />
+        <SecretEditor initial={values} save={save} onCancel={close}>
+          <ValidityFields stored={secret.attributes} />
+        </SecretEditor>
       </Panel>
     );
   }
-  const button = !isAuditor && !props.asOf && (
-    <button type="button" aria-disabled={action.busy} onClick={() => action.run(edit)}>
-      Reveal and edit
-    </button>
+  const mayReveal = currentVersion > 0 && may("secret get");
+  const actions = may("secret terms") && (
+    <>
+      {mayReveal && (
+        <button type="button" onClick={() => action.run(() => edit(true))}>
+          Reveal and edit
+        </button>
+      )}
+      <button type="button" onClick={() => action.run(() => edit(false))}>
+        New version
+      </button>
+    </>
   );
   return (
-    <Panel title="Values" actions={button}>
+    <Panel title="Values" actions={actions}>
       <Failure error={action.error} />
       <Empty>Clients cannot read the values outside the validity period.</Empty>
-      {button && <p class="muted">Editing needs the write permission. The audit log records a read.</p>}
+      {actions && mayReveal && <p class="muted">The audit log records Reveal as a read.</p>}
     </Panel>
-  );
-}
-
-function toField(time?: string | null): string {
-  return time ? toInput(Date.parse(time)) : "";
-}
-
-/** An unchanged field keeps the stored time, which may have a fraction of a second. */
-function fromField(text: string, stored?: string | null): string | undefined {
-  if (!text) return undefined;
-  return stored && fromInput(text) === fromInput(toField(stored)) ? stored : iso(fromInput(text));
-}
-
-function Editor({ secret, values, onWritten, onCancel }: Current & { onWritten: OnWritten; onCancel(): void }) {
-  const stored = secret.attributes;
-  const [from, setFrom] = useState(toField(stored.notBefore));
-  const [until, setUntil] = useState(toField(stored.expirationDate));
-  const save = async (data: string) => {
-    const notBefore = fromField(from, stored.notBefore);
-    const attributes = { ...stored, notBefore, expirationDate: fromField(until, stored.expirationDate) };
-    if (invalidity(attributes) === "expired") {
-      throw new Error("the new version would already be expired; set a later 'Valid until', or clear it");
-    }
-    const written = await api.writeTyped({ path: secret.path, attributes, revision: secret.revision }, data);
-    const kept = new Map(members(data));
-    const lostKeys = values.map(([key]) => key).filter((key) => !kept.has(key));
-    onWritten({ version: written.secret.version, lostKeys, neighbours: [] });
-  };
-  const time = { type: "datetime-local", step: 1 };
-  return (
-    <SecretEditor initial={values} save={save} onCancel={onCancel}>
-      <fieldset class="filters" aria-label="Validity period">
-        <Input label="Valid from (UTC)" {...time} value={from} onInput={(e) => setFrom(e.currentTarget.value)} />
-        <Input label="Valid until (UTC)" {...time} value={until} onInput={(e) => setUntil(e.currentTarget.value)} />
-      </fieldset>
-      <p class="muted">An empty date sets no limit. The dates also apply to earlier versions.</p>
-    </SecretEditor>
   );
 }

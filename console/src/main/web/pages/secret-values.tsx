@@ -1,98 +1,134 @@
 import { useState } from "preact/hooks";
 import { focusHeading, Panel } from "../components/layout";
-import { Empty, Failure } from "../components/states";
+import { Failure } from "../components/states";
 import { Table } from "../components/tables";
-import { api, type Schema } from "../lib/api";
-import { useCaller } from "../lib/caller";
+import { Hidden, RowButton } from "../components/values";
+import { api } from "../lib/api";
 import { type Member, members, toText } from "../lib/json";
 import { useAction } from "../lib/load";
 import { asOfHeader } from "../lib/time";
+import { keysOf, type SecretProps, saved } from "./secret-context";
 import { SecretEditor } from "./secret-editor";
+import { KeyDialog, RemoveKeyDialog } from "./secret-keys";
 
-/** The only place that shows values. It reads them on a click, and forgets them when they are hidden. */
-export function SecretValues(props: {
-  details: Schema["SecretDetails"];
-  /** 0 if none is live. */
-  version: number;
-  asOf?: string;
-  onWritten(written: Schema["WriteSecretAnswer"]): void;
-}) {
-  const { details, version, asOf } = props;
-  const { isAuditor } = useCaller();
-  const [revealed, setRevealed] = useState<Member[]>();
-  const [editing, setEditing] = useState(false);
-  const [copied, setCopied] = useState<string>();
-  const action = useAction();
-  const title = version ? `Values of version ${version}` : "Values";
-  const reveal = async () => setRevealed(members(await api.read(details.path, version, { asOf: asOfHeader(asOf) })));
-  const copy = async ([key, json]: Member) => {
-    await navigator.clipboard.writeText(toText(json));
-    setCopied(key);
-  };
+/** `version` is 0 if none is live. */
+type Props = SecretProps & { version: number };
+type KeyChange = { name?: string; remove?: false } | { name: string; remove: true };
 
-  if (isAuditor) {
-    return (
-      <Panel title={title}>
-        <Empty>Auditors cannot read values.</Empty>
-      </Panel>
-    );
-  }
-  if (editing) {
+export function SecretValues(props: Props) {
+  // These outlive the version that is shown, so that a reload does not discard input.
+  const [change, setChange] = useState<KeyChange>();
+  const [edited, setEdited] = useState<{ values: Member[]; cas: number }>();
+  const { details, version } = props;
+  const onClose = () => setChange(undefined);
+  if (edited) {
+    const close = () => {
+      setEdited(undefined);
+      focusHeading();
+    };
+    const save = async (data: string) => {
+      props.onChanged(saved(await api.write(details.path, data, edited.cas)));
+      close();
+    };
     return (
       <Panel title="New version">
-        <SecretEditor
-          initial={revealed ?? []}
-          onCancel={() => {
-            setEditing(false);
-            focusHeading();
-          }}
-          save={async (data) => props.onWritten(await api.write(details.path, data, version))}
-        />
+        <SecretEditor initial={edited.values} onCancel={close} save={save} />
       </Panel>
     );
   }
-  const keys = details.versions.find((each) => each.version === version)?.keys ?? [];
+  return (
+    <>
+      <Values key={version} {...props} onEdit={(values) => setEdited({ values, cas: version })} onChange={setChange} />
+      {change &&
+        (change.remove ? (
+          <RemoveKeyDialog {...props} name={change.name} onClose={onClose} />
+        ) : (
+          <KeyDialog {...props} name={change.name} onClose={onClose} />
+        ))}
+    </>
+  );
+}
+
+/** Reads values on a click, keeps only those that are shown, and forgets them when they are hidden. */
+function Values(props: Props & { onEdit(values: Member[]): void; onChange(change: KeyChange): void }) {
+  const { details, version, asOf, onChange } = props;
+  const { may } = props.capabilities;
+  const [all, setAll] = useState<Member[]>();
+  const [one, setOne] = useState<Member>();
+  const [copied, setCopied] = useState<string>();
+  const action = useAction();
+  const mayRead = version > 0 && may("secret get");
+  const mayWrite = version === details.currentVersion && may("secret put");
+  const shown = new Map(all ?? (one && [one]));
+
+  const readAll = async () => members(await api.read(details.path, version, { asOf: asOfHeader(asOf) }));
+  const read = async (key: string) => {
+    const json = shown.get(key) ?? new Map(await readAll()).get(key);
+    if (json === undefined) throw new Error(`version ${version} has no key '${key}'`);
+    return json;
+  };
+  const copy = async (key: string) => {
+    setCopied(undefined);
+    const blob = read(key).then((json) => new Blob([toText(json)], { type: "text/plain" }));
+    // Safari allows a write only during the click, so it starts before the value arrives.
+    await Promise.all([blob, navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })])]);
+    setCopied(key);
+  };
+  const toggleAll = async () => {
+    setAll(all ? undefined : await readAll());
+    setOne(undefined);
+  };
+  const toggle = async (key: string) => setOne(shown.has(key) ? undefined : [key, await read(key)]);
+
   const actions = (
     <>
-      {version > 0 && (
-        <button type="button" onClick={() => (revealed ? setRevealed(undefined) : action.run(reveal))}>
-          {revealed ? "Hide" : "Reveal"}
+      {mayRead && (
+        <button type="button" onClick={() => action.run(toggleAll)}>
+          {all ? "Hide" : "Reveal"}
         </button>
       )}
-      {!asOf && version === details.currentVersion && (revealed || !version) && (
-        <button type="button" onClick={() => setEditing(true)}>
-          Edit
+      {mayWrite && version > 0 && (
+        <button type="button" onClick={() => onChange({})}>
+          Add key
+        </button>
+      )}
+      {mayWrite && (all || !version) && (
+        <button type="button" onClick={() => props.onEdit(all ?? [])}>
+          {version ? "Edit" : "New version"}
         </button>
       )}
     </>
   );
+  const keyActions = (key: string) => (
+    <div class="row">
+      {mayRead && !all && (
+        <RowButton label={shown.has(key) ? "Hide" : "Show"} of={key} onClick={() => action.run(() => toggle(key))} />
+      )}
+      {mayRead && (
+        <RowButton label={copied === key ? "Copied" : "Copy"} of={key} onClick={() => action.run(() => copy(key))} />
+      )}
+      {mayWrite && <RowButton label="Change" of={key} onClick={() => onChange({ name: key })} />}
+      {mayWrite && <RowButton label="Remove" of={key} onClick={() => onChange({ name: key, remove: true })} />}
+    </div>
+  );
   return (
-    <Panel title={title} actions={actions}>
+    <Panel title={version ? `Values of version ${version}` : "Values"} actions={actions}>
       <Failure error={action.error} />
-      {revealed ? (
-        <Table
-          rows={revealed}
-          empty="This version has no values."
-          columns={{
-            Key: ([key]) => <code>{key}</code>,
-            Value: ([, json]) => <pre>{toText(json)}</pre>,
-            Actions: (member) => (
-              <button type="button" onClick={() => action.run(() => copy(member))}>
-                {copied === member[0] ? "Copied" : "Copy"}
-                <span class="hidden-label"> {member[0]}</span>
-              </button>
-            ),
-          }}
-        />
-      ) : (
-        <>
-          <Table
-            rows={keys}
-            empty={version ? "No keys are visible." : "There is no current version."}
-            columns={{ Key: (key) => <code>{key}</code>, Value: () => <span class="muted">Hidden</span> }}
-          />
-          {version > 0 && <p class="muted">Reveal the values to see or edit them. The audit log records a read.</p>}
-        </>
+      <Table
+        rows={all ? [...shown.keys()] : keysOf(details, version)}
+        empty={all ? "This version has no values." : version ? "No keys are visible." : "There is no current version."}
+        columns={{
+          Key: (key) => <code>{key}</code>,
+          Value: (key) => <Hidden json={shown.get(key)} />,
+          ...((mayRead || mayWrite) && { Actions: keyActions }),
+        }}
+      />
+      {version > 0 && !all && (
+        <p class="muted">
+          {mayRead
+            ? "The audit log records Reveal, Show and Copy as a read of all keys."
+            : "You may not read the values."}
+        </p>
       )}
     </Panel>
   );

@@ -5,16 +5,23 @@ import { Notice } from "../components/states";
 import { CursorTable } from "../components/tables";
 import { Labels, SecretLink, Time } from "../components/values";
 import { api, type Gap } from "../lib/api";
-import { useCaller } from "../lib/caller";
+import { loadCapabilities, useCaller } from "../lib/caller";
+import { useLoad } from "../lib/load";
 import { href, type Params, type Route } from "../lib/route";
 import { showSpaces } from "../lib/text";
 import { asOfHeader, iso, period } from "../lib/time";
-import { invalidity } from "../lib/validity";
+import { hasPassed, invalidity } from "../lib/validity";
 
 export function SecretsPage({ route }: { route: Route }) {
-  const { isAuditor, folder } = useCaller();
+  const { isAuditor, hasRole, folder } = useCaller();
   const params = { prefix: folder, ...route.params };
   const { prefix, asOf, expires, selector } = route.params;
+  // Someone whose folder is still empty cannot open it, and so starts from the root.
+  const mayCreate = useLoad(
+    params.prefix,
+    async (signal) =>
+      (!params.prefix && !hasRole) || (await loadCapabilities(`${params.prefix}new`, signal)).may("secret put"),
+  ).data;
   return (
     <>
       <Heading
@@ -22,7 +29,7 @@ export function SecretsPage({ route }: { route: Route }) {
         actions={
           <>
             <AsOfPicker route={route} />
-            {!asOf && !isAuditor && (
+            {!asOf && mayCreate && (
               <a class="button" href={href("new-secret", { prefix: params.prefix })}>
                 New secret
               </a>
@@ -75,6 +82,15 @@ function toGaps(skippedTenants: string[] = []): Gap[] {
   }));
 }
 
+function Expiry({ time, asOf }: { time?: string | null; asOf?: string }) {
+  if (!time) return <span class="muted">Never</span>;
+  return (
+    <>
+      <Time value={time} /> {hasPassed(time, asOf) && <Badge tone="warning">expired</Badge>}
+    </>
+  );
+}
+
 function Names({ params }: { params: Params }) {
   const { prefix = "", contains, deleted, asOf } = params;
   return (
@@ -83,7 +99,7 @@ function Names({ params }: { params: Params }) {
       fetch={async (after, limit, signal) => {
         const request = { prefix, contains, deep: Boolean(contains), withDeleted: Boolean(deleted), after, limit };
         const options = { signal, asOf: asOfHeader(asOf) };
-        const { names, next } = await api.names(request, options);
+        const { names, next } = await api.names({ ...request, withSummary: true }, options);
         // Only the metadata search says which tenants a listing omits.
         const spansTenants = "tenants/".startsWith(prefix) && (contains || prefix);
         const search = spansTenants ? await api.search({ prefix, limit: 1 }, options) : undefined;
@@ -97,6 +113,9 @@ function Names({ params }: { params: Params }) {
           </a>
         ),
         Kind: (name) => (name.folder ? "Folder" : name.deleted ? <Badge tone="warning">deleted</Badge> : "Secret"),
+        Version: ({ summary }) => summary?.version,
+        "Updated (UTC)": ({ summary }) => summary && <Time value={summary.lastUpdated} />,
+        "Expires (UTC)": ({ summary }) => summary && <Expiry time={summary.expiryTime} asOf={asOf} />,
       }}
     />
   );

@@ -12,7 +12,7 @@ type Tenant = Schema["TenantDetails"];
 
 export function TenantsPage({ route }: { route: Route }) {
   const { contains = "" } = route.params;
-  const own = useCaller().tenant;
+  const { tenant: own, isSuperuser } = useCaller();
   const load = useLoad(own, (signal) => (own ? api.tenant({ name: own }, { signal }) : api.tenants({}, { signal })));
   return (
     <>
@@ -37,7 +37,16 @@ export function TenantsPage({ route }: { route: Route }) {
                 Secrets: (tenant) => <Usage tenant={tenant} limit="secrets" format={number} />,
                 Versions: (tenant) => <Usage tenant={tenant} limit="versions" format={number} />,
                 Storage: (tenant) => <Usage tenant={tenant} limit="bytes" format={bytes} />,
-                Policies: (tenant) => <Usage tenant={tenant} limit="policies" format={number} />,
+                Policies: (tenant) => (
+                  <>
+                    <Usage tenant={tenant} limit="policies" format={number} />{" "}
+                    {isSuperuser && Boolean(tenant.use.policies) && (
+                      <a href={href("policies", { tenant: tenant.name })}>
+                        List<span class="hidden-label"> the policies of {tenant.name}</span>
+                      </a>
+                    )}
+                  </>
+                ),
                 "Largest value": ({ limits }) => (limits["value-bytes"] ? bytes(limits["value-bytes"]) : "No quota"),
                 "Requests per node": ({ limits }) => (limits.requests ? `${number(limits.requests)}/s` : "No quota"),
               }}

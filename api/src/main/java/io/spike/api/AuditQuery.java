@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param limit the page size; at most, and for 0, {@link Limits#MAX_AUDIT_RECORDS}
  * @param groupBy one of {@link #GROUPS}, to count records instead of listing them
  * @param login the caller's {@code ISSUER:SUBJECT}, in which {@code *} matches any text
+ * @param hideOwnLookups whether to omit the caller's own successful listings, metadata reads and audit queries, made
+ *     with the same login from the same address. Never omits a read of a value or a change
  */
 @Json
 @OmitEmpty
@@ -34,7 +36,7 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
     @JsonField(oneOf = {
         "", "all", "actor", "login", "path", "tenant", "operation", "outcome", "policy", "node", "day",
         "hour", "minute"}) String groupBy,
-    String login) {
+    String login, boolean hideOwnLookups) {
 
   /** Counts all records as one group. */
   public static final String ALL = "all";
@@ -45,6 +47,14 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
   /** Everything, newest first. */
   public static final AuditQuery EVERYTHING = new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 0, 0, "",
       0, "");
+
+  /** Includes the caller's own lookups. */
+  public AuditQuery(@Nullable String tenant, String actor, String path, String prefix, String operation,
+      String outcome, String policy, String request, String node, @Nullable Instant since, @Nullable Instant until,
+      long from, long to, String after, long limit, String groupBy, String login) {
+    this(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from, to, after, limit,
+        groupBy, login, false);
+  }
 
   /** Without a login filter. */
   public AuditQuery(@Nullable String tenant, String actor, String path, String prefix, String operation,
@@ -57,12 +67,12 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
   /** Returns this query restricted to the logins that match a {@linkplain LoginPattern pattern}. */
   public AuditQuery withLogin(String pattern) {
     return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, after, limit, groupBy, pattern);
+        to, after, limit, groupBy, pattern, hideOwnLookups);
   }
 
   /** Returns this query continued at a page's cursor. */
   public AuditQuery after(String next) {
     return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, next, limit, groupBy, login);
+        to, next, limit, groupBy, login, hideOwnLookups);
   }
 }

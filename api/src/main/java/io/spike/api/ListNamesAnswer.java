@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,25 @@ public record ListNamesAnswer(List<Name> names, String next, @Nullable ErrorCode
    * @param path the full path; a folder's ends with a slash
    * @param folder whether it is a folder
    * @param deleted whether it has no live version
+   * @param summary null unless it was requested, the secret is live, and the caller may read its metadata
    */
   @Json
-  public record Name(String path, @OmitEmpty boolean folder, @OmitEmpty boolean deleted) {}
+  public record Name(String path, @OmitEmpty boolean folder, @OmitEmpty boolean deleted,
+      @OmitEmpty @Nullable Summary summary) {
+
+    /** Without a summary. */
+    public Name(String path, boolean folder, boolean deleted) {
+      this(path, folder, deleted, null);
+    }
+  }
+
+  /**
+   * The metadata of a listed secret.
+   *
+   * @param version the version that a get reads by default
+   * @param lastUpdated when that version or the metadata last changed
+   * @param expiryTime the earlier of the expiration date and the expiry of that version; null if there is neither
+   */
+  @Json
+  public record Summary(long version, Instant lastUpdated, @OmitEmpty @Nullable Instant expiryTime) {}
 }

@@ -59,6 +59,8 @@ public final class Routes {
   public static final String LOGOUT = "/v1/acl/logout";
   /** {@code GET}, extension: describes the caller. */
   public static final String WHOAMI = "/v1/acl/whoami";
+  /** {@code POST}, extension: the operations that the caller is authorized for. */
+  public static final String CAPABILITIES = "/v1/acl/capabilities";
   /** Encrypts under the cipher key of the caller's tenant. */
   public static final String CIPHER_ENCRYPT = "/v1/cipher/encrypt";
   /** Decrypts with the cipher keys of the caller's tenant. */

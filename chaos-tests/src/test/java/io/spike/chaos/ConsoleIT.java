@@ -11,19 +11,20 @@ import io.spike.testkit.process.Spike;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the console's browser test on its own cluster, which the test seals. Screenshots go to console/target/screenshots. */
+/** Runs the console's browser tests on their own cluster, which the last one seals. Screenshots go to console/target/screenshots. */
 @Tag("clients")
 class ConsoleIT {
 
   @Test
   @Timeout(600)
-  void leakedSecretInvestigationWorksInChromium(@TempDir Path home) throws Exception {
+  void dailyWorkAndLeakInvestigationWorkInChromium(@TempDir Path home) throws Exception {
     Path console = Spike.root().resolve("console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");
@@ -38,9 +39,7 @@ class ConsoleIT {
       // Only nexus-1 has a token listener, and the console should work on a follower.
       Spike.run(variables, "operator", "transfer", "nexus-2").orFail();
       int port = ports.next();
-      ProcessBuilder test = Spike.command()
-          .command("node", "--test-reporter=spec", "src/test/web/investigation.test.mjs")
-          .directory(console.toFile()).redirectErrorStream(true);
+      ProcessBuilder test = Spike.command().directory(console.toFile()).redirectErrorStream(true);
       test.environment().putAll(variables);
       test.environment().putAll(Map.of("NODE_EXTRA_CA_CERTS", String.valueOf(variables.get("VAULT_CACERT")),
           "CONSOLE_TEST_LAUNCHER", Spike.root().resolve("spike").toString(), "CONSOLE_TEST_DATA",
@@ -48,10 +47,13 @@ class ConsoleIT {
           "CONSOLE_TEST_SCREENSHOTS", console.resolve("target/screenshots").toString()));
       try (ExternalServer _ = ExternalServer.start(home, port, "node", "provider.cjs", Integer.toString(port),
           variables.get("VAULT_ADDR") + "/ui/")) {
-        Process node = test.start();
-        String output = new String(node.getInputStream().readAllBytes(), UTF_8);
-        assertThat(node.waitFor()).as(output).isZero();
-        assertThat(output).contains("fail 0").doesNotContain("pass 0");
+        for (String name : List.of("dotenv", "daily-work", "investigation")) {
+          Process node = test.command("node", "--test-reporter=spec", "src/test/web/" + name + ".test.mjs").start();
+          String output = new String(node.getInputStream().readAllBytes(), UTF_8);
+          System.out.println(output);
+          assertThat(node.waitFor()).as(output).isZero();
+          assertThat(output).contains("fail 0").doesNotContain("pass 0");
+        }
       }
     }
   }

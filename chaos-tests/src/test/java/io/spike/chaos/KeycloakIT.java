@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Browser, device and console logins with groups, against Keycloak in Chromium. {@code KEYCLOAK_HOME} names its distribution. */
+/** Browser, device and console logins with groups, and offboarding, against Keycloak in Chromium. {@code KEYCLOAK_HOME} names its distribution. */
 @Tag("nightly")
 class KeycloakIT {
 
@@ -30,7 +30,8 @@ class KeycloakIT {
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.require(Files.isDirectory(console.resolve("node_modules")), "console/node_modules (run 'npm ci')");
     try (HeldPorts ports = new HeldPorts();
-        ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3")) {
+        ProcessCluster cluster = ProcessCluster.start(home.resolve("cluster"), "--zones", "3", "--set",
+            "SPIKE_NEXUS_CONSOLE_ISSUER=sso")) {
       Map<String, String> variables = cluster.environment();
       // Only nexus-1 has a token listener, and logins should work on a follower.
       Spike.run(variables, "operator", "transfer", "nexus-2").orFail();
@@ -38,7 +39,8 @@ class KeycloakIT {
       ProcessBuilder test = Spike.command().command("node", "--test-reporter=spec", "src/test/web/keycloak.test.mjs")
           .directory(console.toFile()).redirectErrorStream(true);
       test.environment().putAll(variables);
-      test.environment().putAll(Map.of("CONSOLE_TEST_LAUNCHER", Spike.root().resolve("spike").toString(),
+      test.environment().putAll(Map.of("NODE_EXTRA_CA_CERTS", String.valueOf(variables.get("VAULT_CACERT")),
+          "CONSOLE_TEST_LAUNCHER", Spike.root().resolve("spike").toString(),
           "CONSOLE_TEST_DATA", home.toString(), "CONSOLE_TEST_PROVIDER", "http://127.0.0.1:" + port));
       try (ExternalServer _ = ExternalServer.start(home, port, Duration.ofMinutes(5), keycloak + "/bin/kc.sh",
           "start-dev",

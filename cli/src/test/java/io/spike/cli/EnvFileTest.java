@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.connection.ContextConnector;
 import io.spike.cli.env.EnvFile;
@@ -13,8 +14,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +167,29 @@ class EnvFileTest {
   @ValueSource(strings = {"", "\n\n", "# nothing\n"})
   void fileWithoutValuesIsRejected(String file) {
     assertThatThrownBy(() -> read(file)).hasMessage("-: contains no KEY=value lines.");
+  }
+
+  /** The console has its own parser, whose test runs the same cases. */
+  @Test
+  void resultsMatchConsoleParser() throws Exception {
+    List<RawJson> cases = RawJson.parse(Files.readAllBytes(Path.of("../console/src/test/web/dotenv-cases.json")))
+        .elements();
+    assertThat(cases).isNotEmpty();
+    for (RawJson each : cases) {
+      Map<String, RawJson> fields = each.members();
+      String text = fields.get("file").text();
+      byte[] file = text.getBytes(fields.containsKey("encoding") ? fields.get("encoding").text() : "UTF-8");
+      if (fields.containsKey("error")) {
+        assertThatThrownBy(() -> read(file), text).hasMessage(fields.get("error").text());
+        continue;
+      }
+      Map<String, String> expected = new LinkedHashMap<>();
+      fields.get("values").members().forEach((key, value) -> expected.put(key, value.text()));
+      err.reset();
+      assertThat(read(file)).as(text).containsExactlyEntriesOf(expected);
+      assertThat(err.toString(UTF_8).lines()).as(text).containsExactlyElementsOf(
+          fields.get("notices").elements().stream().map(notice -> "spike: " + notice.text()).toList());
+    }
   }
 
   @Test

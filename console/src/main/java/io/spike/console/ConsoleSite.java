@@ -65,9 +65,9 @@ public final class ConsoleSite {
     return new ConsoleSite(url, "{\"login\":\"link\"}");
   }
 
-  /** A site whose sign-in form suggests {@code issuer}, which must be a valid issuer name or empty. */
-  public static ConsoleSite withOidcLogin(URI url, String issuer) {
-    return new ConsoleSite(url, "{\"login\":\"oidc\",\"issuer\":\"" + issuer + "\"}");
+  /** A site with a sign-in button for each of {@code issuers}: valid issuer names separated by commas, or empty. */
+  public static ConsoleSite withOidcLogin(URI url, String issuers) {
+    return new ConsoleSite(url, "{\"login\":\"oidc\",\"issuer\":\"" + issuers + "\"}");
   }
 
   /** The console's address, which is also its OAuth redirect URI. */

@@ -3,6 +3,8 @@ package io.spike.api.endpoint;
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.CapabilitiesRequest;
+import io.spike.api.CapabilitiesResponse;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
@@ -42,6 +44,10 @@ public final class AuthEndpoints {
   /** Describe the caller. */
   public static final Endpoint<EmptyRequest, WhoAmIAnswer> WHOAMI = Endpoint
       .get(Routes.WHOAMI, EmptyRequest.class, WhoAmIAnswer.class, "offer read");
+
+  /** List what the caller may do, in general or with one secret. */
+  public static final Endpoint<CapabilitiesRequest, CapabilitiesResponse> CAPABILITIES = Endpoint
+      .read(Routes.CAPABILITIES, CapabilitiesRequest.class, CapabilitiesResponse.class, "offer read");
 
   /**
    * Create or replace an issuer. Tokens of a role become invalid if the role is removed, or if its SPIFFE ID or the

@@ -15,6 +15,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateRequest;
+import io.spike.api.TenantPoliciesRequest;
 
 /** Endpoints for policies. Those at {@code /v1/acl/policy} are compatible with SPIKE. */
 public final class PolicyEndpoints {
@@ -40,6 +41,11 @@ public final class PolicyEndpoints {
   public static final Endpoint<ListPoliciesRequest, ListPoliciesAnswer> LIST_POLICIES = Endpoint
       .read(Routes.POLICIES, ListPoliciesRequest.class, ListPoliciesAnswer.class, "policy list")
       .withAction(Routes.ACTION_LIST).fromNearestNode().withErrorsAs(ListPoliciesAnswer.class);
+
+  /** List a tenant's own policies, as a superuser or as that tenant's pilot. SPIKE does not have this action. */
+  public static final Endpoint<TenantPoliciesRequest, ListPoliciesAnswer> LIST_TENANT_POLICIES = Endpoint
+      .read(Routes.POLICIES, TenantPoliciesRequest.class, ListPoliciesAnswer.class, "policy list")
+      .withAction("list-tenant");
 
   /** List who wrote or deleted each version of a policy, and when. A page has up to 100 changes, newest first. */
   public static final Endpoint<PolicyHistoryRequest, PolicyHistoryAnswer> POLICY_HISTORY = Endpoint

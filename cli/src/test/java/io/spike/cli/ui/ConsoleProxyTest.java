@@ -65,7 +65,8 @@ class ConsoleProxyTest {
     String session = session();
 
     for (String request : List.of("POST /v1/operator/recover", "POST /v1/tenants?action=erase",
-        "POST /v1/tenants?action=list&action=erase", "POST /v1/acl/logout")) {
+        "POST /v1/tenants?action=list&action=erase", "POST /v1/acl/logout", "POST /v1/secrets/destroy",
+        "POST /v1/acl/issuers")) {
       assertThat(send(request, session)).startsWith("HTTP/1.1 400").contains("forwards only");
     }
   }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,12 +136,13 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
       throw new ConfigException("the web console needs " + Setting.CONSOLE_URL.variable() + " and the token listener, "
           + Setting.VAULT_PORT.variable());
     }
-    if (!issuer.isEmpty() && !IssuerNames.isValidIssuerName(issuer)) {
+    List<String> names = issuer.isEmpty() ? List.of() : Stream.of(issuer.split(",", -1)).map(String::strip).toList();
+    if (!names.stream().allMatch(IssuerNames::isValidIssuerName)) {
       throw new ConfigException(sources.nameOf(Setting.CONSOLE_ISSUER) + " is '" + issuer
-          + "'; use a name from 'spike auth issuer list'");
+          + "'; use names from 'spike auth issuer list', separated by commas");
     }
     try {
-      return ConsoleSite.withOidcLogin(HttpsUrl.parse(url), issuer);
+      return ConsoleSite.withOidcLogin(HttpsUrl.parse(url), String.join(",", names));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(sources.nameOf(Setting.CONSOLE_URL) + ": " + e.getMessage());
     }

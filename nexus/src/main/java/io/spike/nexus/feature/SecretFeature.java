@@ -1,6 +1,7 @@
 package io.spike.nexus.feature;
 
 import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
 import io.spike.nexus.api.spike.SecretEditRoutes;
 import io.spike.nexus.api.spike.SecretMetadataRoutes;
@@ -9,6 +10,7 @@ import io.spike.nexus.api.spike.SecretRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TypedSecretRoutes;
 import io.spike.nexus.api.spike.WatchRoutes;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
@@ -25,6 +27,7 @@ public final class SecretFeature {
   private final SecretService secrets;
   private final Watches watches;
   private final MountAliases aliases;
+  private final LogReader reader;
   private final boolean lite;
 
   public SecretFeature(NodeContext node, AuditFeature audit) {
@@ -36,6 +39,7 @@ public final class SecretFeature {
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
+    reader = node.reader();
     lite = node.config().isLite();
   }
 
@@ -48,6 +52,7 @@ public final class SecretFeature {
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));
+      routes.addAll(CallerCapabilityRoutes.of(reader, metadata));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;

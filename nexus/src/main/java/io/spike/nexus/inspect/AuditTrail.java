@@ -24,6 +24,7 @@ import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
+import io.spike.store.proposal.Caller;
 import io.spike.store.segment.StorageState;
 import io.spike.store.tenant.Tenant;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -156,9 +158,11 @@ public final class AuditTrail {
     return run(call, (indexReader, view) -> {
       AuditFilter filter = filter(visibleTenant(call, query.tenant()), query);
       requireKnownNode(query.node(), indexReader);
+      Caller caller = call.permissions().authorize(view.state());
+      Predicate<AccessRecord> isHidden = record -> query.hideOwnLookups() && OwnLookups.includes(caller, record);
       return query.groupBy().isEmpty()
-          ? page(indexReader, filter, query, view.state())
-          : count(indexReader, filter, query);
+          ? page(indexReader, filter, isHidden, query, view.state())
+          : count(indexReader, filter, isHidden, query);
     });
   }
 
@@ -197,11 +201,14 @@ public final class AuditTrail {
     return time == null ? 0 : Clocks.nanos(time);
   }
 
-  private AuditPage page(IndexReader indexReader, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
+  private AuditPage page(IndexReader indexReader, AuditFilter filter, Predicate<AccessRecord> isHidden,
+      AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
     IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_SCANNED_RECORDS, record -> {
-      records.add(toAuditRecord(record));
+      if (!isHidden.test(record.access())) {
+        records.add(toAuditRecord(record));
+      }
       return records.size() < limit;
     });
     return new AuditPage(records, List.of(), encodeCursor(last), firstSequence(filter, state),
@@ -224,10 +231,13 @@ public final class AuditTrail {
     return store.auditLog().newReader().sequenceAt(instant, state.sequence());
   }
 
-  private AuditPage count(IndexReader indexReader, AuditFilter filter, AuditQuery query) throws Failure {
+  private AuditPage count(IndexReader indexReader, AuditFilter filter, Predicate<AccessRecord> isHidden,
+      AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
     IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_COUNTED_RECORDS, record -> {
-      counts.merge(groupKey(query.groupBy(), record), (long) record.access().count(), Long::sum);
+      if (!isHidden.test(record.access())) {
+        counts.merge(groupKey(query.groupBy(), record), (long) record.access().count(), Long::sum);
+      }
       return true;
     });
     return new AuditPage(List.of(),

@@ -2,7 +2,10 @@ package io.spike.nexus.policy;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
+import io.spike.api.Reason;
+import io.spike.identity.Role;
 import io.spike.nexus.access.Scope;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -21,6 +24,7 @@ import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -139,6 +143,26 @@ public final class Policies {
   /** All active policies, sorted by name. */
   public Result<List<ActivePolicy>> list(Call call) throws Exception {
     return reader.read(call, view -> ScopedPolicyFilter.filterOwned(call, view.policies(tenant(call, view))));
+  }
+
+  /** The same for a named tenant. A superuser may list any tenant's policies, as it may lint them and read their log entries. */
+  public Result<List<ActivePolicy>> listOfTenant(Call call, String tenant) throws Exception {
+    return reader.read(call, view -> {
+      if (!call.principal().has(Role.SUPERUSER) && !tenantOf(call).equals(tenant)) {
+        throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may list a tenant's policies");
+      }
+      int number = view.tenantNumber(tenant).orElseThrow(Tenants::notFound);
+      // The policies of a sealed tenant would look like none.
+      Tenant stored = store.state().tenants().get(number);
+      if (stored != null) {
+        TenantClosedException.requireKeys(stored.state());
+      }
+      if (!store.keys().isTenantLoaded(number)) {
+        throw Failure.notReady(Reason.SEALED,
+            "this node does not have the tenant's keys yet; retry, or use another node");
+      }
+      return ScopedPolicyFilter.filterOwned(call, view.policies(number));
+    });
   }
 
   private static int tenant(Call call, ReadView view) throws Failure {

@@ -2,6 +2,7 @@ package io.spike.nexus.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.ListNamesAnswer.Summary;
 import io.spike.api.SecretInfo;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the secret names that the caller may see: all if it may list all, otherwise those that a policy lets it list or
@@ -70,12 +72,19 @@ public final class SecretNames {
    * @param contains text that paths must contain, ignoring case
    * @param withDeleted whether to include secrets without a live version
    * @param after the last name of the previous page; empty for the first page
+   * @param withSummary whether to describe the live secrets whose metadata the caller may read
    */
   public record Query(String prefix, boolean recursive, String contains, boolean withDeleted, String after,
-      int limit) {}
+      int limit, boolean withSummary) {
+
+    /** Requests only names. */
+    public Query(String prefix, boolean recursive, String contains, boolean withDeleted, String after, int limit) {
+      this(prefix, recursive, contains, withDeleted, after, limit, false);
+    }
+  }
 
   /** A secret, or a folder if the path ends with a slash. */
-  public record Name(String path, boolean folder, boolean deleted) {}
+  public record Name(String path, boolean folder, boolean deleted, @Nullable Summary summary) {}
 
   /** A page of names, in order; {@code next} is the cursor for the next page, empty for the last. */
   public record Page(List<Name> names, String next) {}
@@ -131,7 +140,8 @@ public final class SecretNames {
       return new Page(List.of(), "");
     }
     Scan scan = new Scan(call, view, VersionSelection.CURRENT,
-        new Query(prefix, query.recursive, query.contains, query.withDeleted, decryptCursor(query.after), query.limit));
+        new Query(prefix, query.recursive, query.contains, query.withDeleted, decryptCursor(query.after), query.limit,
+            query.withSummary));
     boolean complete = scan.run(maxScannedPerPage, selection);
     return new Page(scan.names, complete ? "" : scan.isLastVisible ? scan.last : encryptCursor(scan.last));
   }
@@ -243,11 +253,20 @@ public final class SecretNames {
       if (isVaultListing && !isAddressable(path.substring(query.prefix.length()))) {
         hasOmittedPaths = true;
       } else if (slash < 0) {
-        names.add(new Name(path, false, secret.currentVersionNumber() == 0));
+        names.add(new Name(path, false, secret.currentVersionNumber() == 0, summary(path, secret)));
       } else {
-        names.add(new Name(path.substring(0, slash + 1), true, false));
+        names.add(new Name(path.substring(0, slash + 1), true, false, null));
         last = names.getLast().path + MAX_CHAR;
       }
+    }
+
+    private @Nullable Summary summary(String path, SecretState secret) {
+      if (!query.withSummary || secret.currentVersionNumber() == 0
+          || !call.permissions().allows(Operation.SECRET_METADATA, path, view.state())) {
+        return null;
+      }
+      SecretInfo info = secret.info(path);
+      return new Summary(info.version(), info.lastUpdated(), info.expiryTime());
     }
   }
 

@@ -55,6 +55,10 @@ class NexusConfigTest {
     assertThatThrownBy(() -> read(listener, "--console-url=https://a/ui/")).hasMessageStartingWith("--console-url");
     assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=\""))
         .hasMessageStartingWith("--console-issuer");
+    assertThat(read(listener, "--console-url=https://a", "--console-issuer=sso, partners").logins().console()
+        .serve("GET", "/ui/config.json").body()).asString().contains("\"sso,partners\"");
+    assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=sso,"))
+        .hasMessageContaining("separated by commas");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.spike.api.PolicyHistoryRequest;
 import io.spike.api.PolicyIdRequest;
 import io.spike.api.Position;
 import io.spike.api.PutPolicyRequest;
+import io.spike.api.TenantPoliciesRequest;
 import io.spike.api.Validation;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.call.Call;
@@ -48,6 +49,9 @@ public final class PolicyRoutes {
             .auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.LIST_POLICIES, routes::list).authorizedOn(ReservedPaths.ACL),
+        route(PolicyEndpoints.LIST_TENANT_POLICIES, routes::listOfTenant).authorizedOn(ReservedPaths.ACL)
+            .auditedAs(request -> "tenants/" + request.tenant() + "/")
+            .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.POLICY_HISTORY, routes::history).authorizedOn(ReservedPaths.ACL)
             .auditedAs(PolicyHistoryRequest::name)
             .validatedBy(PolicyRoutes::validationError));
@@ -63,6 +67,11 @@ public final class PolicyRoutes {
 
   private static @Nullable String validationError(PolicyHistoryRequest request) {
     return request.from() < 0 ? "from must not be negative" : Validation.policyName(request.name());
+  }
+
+  private static @Nullable String validationError(TenantPoliciesRequest request) {
+    String error = Validation.tenantName(request.tenant());
+    return error == null ? null : "tenant " + error;
   }
 
   private HttpResponse put(Call call, PutPolicyRequest request) throws Exception {
@@ -83,6 +92,11 @@ public final class PolicyRoutes {
     Result<List<ActivePolicy>> all = policies.list(call);
     List<PolicyDetails> found = all.value().stream().filter(filter(request)).map(PolicyRoutes::details).toList();
     return new Result<>(new ListPoliciesAnswer(found, null), all.position());
+  }
+
+  private Result<ListPoliciesAnswer> listOfTenant(Call call, TenantPoliciesRequest request) throws Exception {
+    return policies.listOfTenant(call, request.tenant())
+        .map(all -> new ListPoliciesAnswer(all.stream().map(PolicyRoutes::details).toList(), null));
   }
 
   private static Predicate<ActivePolicy> filter(ListPoliciesRequest request) {

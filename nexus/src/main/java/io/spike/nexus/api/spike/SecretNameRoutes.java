@@ -60,9 +60,9 @@ public final class SecretNameRoutes {
   private Result<ListNamesAnswer> listNames(Call call, ListNamesRequest request) throws Exception {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
     Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Query(request.prefix(), request.deep(),
-        request.contains(), request.withDeleted(), request.after(), limit));
+        request.contains(), request.withDeleted(), request.after(), limit, request.withSummary()));
     List<ListNamesAnswer.Name> page = found.value().names().stream()
-        .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted())).toList();
+        .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted(), name.summary())).toList();
     return new Result<>(new ListNamesAnswer(page, found.value().next(), null),
         found.position());
   }

@@ -1,0 +1,9 @@
+/** The API accepts these for SPIKE's Go clients. Here the user has most likely left the folder as the path. */
+export function checkNewPath(path: string): void {
+  if (/^\/|\/$/.test(path)) throw new Error("the path must start with a folder or name, and end with a name, not '/'");
+}
+
+/** The tenant that a path belongs to; empty for the system tenant. */
+export function tenantOf(path: string): string {
+  return /^tenants\/([^/]+)\//.exec(path)?.[1] ?? "";
+}

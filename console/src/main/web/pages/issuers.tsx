@@ -1,0 +1,205 @@
+import { useState } from "preact/hooks";
+import { ActionDialog } from "../components/action-dialog";
+import { Filters, Input } from "../components/forms";
+import { Facts, Heading, Panel } from "../components/layout";
+import { Empty, Loaded, Notice } from "../components/states";
+import { Table } from "../components/tables";
+import { RowButton, wrappable } from "../components/values";
+import { api, type Schema } from "../lib/api";
+import { useCaller } from "../lib/caller";
+import { type Load, useLoad } from "../lib/load";
+import { listPolicies } from "../lib/policies";
+import { href, type Params, type Route } from "../lib/route";
+import { sentence } from "../lib/text";
+import { duration } from "../lib/time";
+
+type Issuer = Schema["Issuer"];
+type Policies = Load<Schema["PolicyDetails"][]>;
+
+export function IssuersPage({ route }: { route: Route }) {
+  const caller = useCaller();
+  const tenant = caller.tenant || route.params.tenant || "";
+  const load = useLoad(tenant, (signal) => api.issuers({ tenant }, { signal }));
+  const policies = useLoad(tenant, async (signal) => {
+    if (!caller.may("policy list")) return [];
+    const owners = tenant && caller.isSuperuser ? ["", tenant] : [""];
+    return (await Promise.all(owners.map((owner) => listPolicies(owner, { signal })))).flat();
+  });
+  return (
+    <>
+      <Heading title={tenant ? `Issuers of tenant ${tenant}` : "System issuers"} />
+      {!caller.tenant && (
+        <Filters route={route} submit="Show">
+          <Input label="Tenant" name="tenant" placeholder="empty for the system" />
+        </Filters>
+      )}
+      <Loaded load={load}>
+        {({ issuers, warnings }) =>
+          issuers.length === 0 ? (
+            <Empty>There are none. Create one with 'spike auth issuer create'.</Empty>
+          ) : (
+            issuers.map((issuer) => (
+              <IssuerPanel
+                key={issuer.name}
+                issuer={issuer}
+                warnings={warnings?.filter((each) => each.issuer === issuer.name) ?? []}
+                policies={policies}
+                reload={load.reload}
+              />
+            ))
+          )
+        }
+      </Loaded>
+    </>
+  );
+}
+
+/** As logins and groups name it. */
+function qualifiedName({ tenant, name }: Issuer): string {
+  return tenant ? `tenants/${tenant}/${name}` : name;
+}
+
+function Claims({ claims = {} }: { claims?: Record<string, string[]> }) {
+  const entries = Object.entries(claims);
+  if (entries.length === 0) return <span class="muted">None</span>;
+  return entries.map(([claim, values]) => (
+    <div key={claim}>
+      <code>{claim}</code> = {values.flatMap((value, i) => [i > 0 && " or ", <code key={value}>{value}</code>])}
+    </div>
+  ));
+}
+
+function IssuerPanel(props: {
+  issuer: Issuer;
+  warnings: Schema["IssuerWarning"][];
+  policies: Policies;
+  reload(): void;
+}) {
+  const { issuer } = props;
+  const { may } = useCaller();
+  const code = (text?: string) => text && <code>{text}</code>;
+  return (
+    <Panel title={issuer.name}>
+      {props.warnings.map(({ text }) => (
+        <Notice key={text} tone="warning">
+          {sentence(text)}
+        </Notice>
+      ))}
+      <Facts
+        facts={{
+          Issuer: code(issuer.issuer),
+          Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
+          Audiences: issuer.audiences.join(", "),
+          "Client ID": code(issuer.clientId),
+          "Subject claim": code(issuer.subjectClaim || "sub"),
+          "Bound claims": <Claims claims={issuer.boundClaims} />,
+        }}
+      />
+      <h3>Roles</h3>
+      <Table
+        rows={issuer.roles ?? []}
+        empty="There are none, so nobody can log in."
+        columns={{
+          Role: (role) => role.name,
+          Identity: (role) => <code>{wrappable(role.spiffeId)}</code>,
+          "Bound claims": (role) => <Claims claims={role.boundClaims} />,
+          "Groups claim": (role) => code(role.groupsClaim),
+          TTL: (role) => (role.ttlSeconds ? duration(role.ttlSeconds) : "Default"),
+          "Maximum TTL": (role) => (role.maxTtlSeconds ? duration(role.maxTtlSeconds) : "Default"),
+        }}
+      />
+      {may("policy list") && issuer.roles?.some((role) => role.groupsClaim) && <Groups {...props} />}
+      <BlockedLogins {...props} />
+    </Panel>
+  );
+}
+
+function Groups({ issuer, policies }: { issuer: Issuer; policies: Policies }) {
+  const prefix = `group:${qualifiedName(issuer)}:`;
+  const isComplete = useCaller().isSuperuser && issuer.tenant;
+  return (
+    <>
+      <h3>Groups</h3>
+      <Loaded load={policies}>
+        {(all) => (
+          <Table
+            rows={all
+              .filter((policy) => policy.spiffiedPattern.startsWith(prefix))
+              .sort((a, b) => a.spiffiedPattern.localeCompare(b.spiffiedPattern))}
+            empty="No policy that is listed here grants to a group of this issuer."
+            columns={{
+              Group: (policy) => <code>{policy.spiffiedPattern.slice(prefix.length)}</code>,
+              Paths: (policy) => <code>{policy.pathPattern}</code>,
+              Permissions: (policy) => policy.permissions?.join(", "),
+              Policy: (policy) => policy.name,
+            }}
+          />
+        )}
+      </Loaded>
+      {!isComplete && (
+        <p class="muted">
+          {issuer.tenant ? "System policies" : "A tenant's own policies"} can also grant to these groups, and are not
+          listed here.
+        </p>
+      )}
+    </>
+  );
+}
+
+function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
+  const { may, seesAudit } = useCaller();
+  const [dialog, setDialog] = useState<{ unblock?: string }>();
+  const mayChange = may("issuer put");
+  const login = (subject: string) => ({ tenant: issuer.tenant, issuer: issuer.name, subject });
+  const block = async ({ subject = "" }: Params) => api.block(login(subject.trim())).then(reload);
+  const onClose = () => setDialog(undefined);
+  const unblock = dialog?.unblock;
+  return (
+    <>
+      <div class="heading">
+        <h3>Blocked logins</h3>
+        {mayChange && (
+          <button type="button" onClick={() => setDialog({})}>
+            Block a login
+          </button>
+        )}
+      </div>
+      <Table
+        rows={issuer.blocks?.filter((each) => !each.unblockedAt).map((each) => each.subject) ?? []}
+        empty="No login is blocked."
+        columns={{
+          Login: (subject) => <code>{subject}</code>,
+          Actions: (subject) => (
+            <div class="row">
+              {seesAudit && (
+                <a href={href("incident", { actor: `${qualifiedName(issuer)}:${subject}` })}>
+                  What it knows<span class="hidden-label">: {subject}</span>
+                </a>
+              )}
+              {mayChange && <RowButton label="Unblock" of={subject} onClick={() => setDialog({ unblock: subject })} />}
+            </div>
+          ),
+        }}
+      />
+      {dialog && unblock === undefined && (
+        <ActionDialog title={`Block a login at ${issuer.name}`} submit="Block" danger run={block} onClose={onClose}>
+          <Input label={`Value of the '${issuer.subjectClaim || "sub"}' claim`} name="subject" required />
+          <p>
+            This rejects its logins, and revokes all its tokens at once. Then choose <strong>What it knows</strong> to
+            check the spelling and see what to rotate.
+          </p>
+        </ActionDialog>
+      )}
+      {unblock !== undefined && (
+        <ActionDialog
+          title={`Unblock ${unblock}?`}
+          submit="Unblock"
+          run={() => api.unblock(login(unblock)).then(reload)}
+          onClose={onClose}
+        >
+          <p>It can log in again. Its earlier tokens stay revoked.</p>
+        </ActionDialog>
+      )}
+    </>
+  );
+}

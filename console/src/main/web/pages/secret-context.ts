@@ -1,0 +1,37 @@
+import type { Schema } from "../lib/api";
+import type { Capabilities } from "../lib/caller";
+import { sentence } from "../lib/text";
+
+export interface Outcome {
+  title: string;
+  warnings?: string[];
+}
+
+/** What the panels and dialogs of a secret's page share. */
+export interface SecretProps {
+  details: Schema["SecretDetails"];
+  /** Allows no changes while an earlier state is shown. */
+  capabilities: Capabilities;
+  asOf?: string;
+  /** Reports a change, and loads the secret again. */
+  onChanged(outcome: Outcome): void;
+  reload(): void;
+}
+
+export interface SecretDialogProps extends SecretProps {
+  onClose(): void;
+}
+
+export function quoted(keys: string[]): string {
+  return keys.map((key) => `'${key}'`).join(", ");
+}
+
+export function saved({ version, warning, lostKeys }: Omit<Schema["WriteSecretAnswer"], "neighbours">): Outcome {
+  const lost = lostKeys.length > 0 ? [`It no longer has these keys: ${quoted(lostKeys)}`] : [];
+  return { title: `Saved as version ${version}`, warnings: [...(warning ? [sentence(warning)] : []), ...lost] };
+}
+
+/** Empty if the caller may not see them. */
+export function keysOf(details: Schema["SecretDetails"], version = details.currentVersion): string[] {
+  return details.versions.find((each) => each.version === version)?.keys ?? [];
+}

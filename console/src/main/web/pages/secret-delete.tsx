@@ -1,0 +1,69 @@
+import { ActionDialog } from "../components/action-dialog";
+import { api, type Schema } from "../lib/api";
+import { RollbackExposure } from "./rollback-exposure";
+import type { SecretDialogProps } from "./secret-context";
+
+/** The versions of the latest deletion, newest first. Those that were deleted before it were meant to be gone. */
+export function lastDeleted({ versions }: Schema["SecretDetails"]): number[] {
+  const deleted = versions.filter((each) => each.restorable);
+  const ended = (version: Schema["SecretDetailsVersion"]) => Date.parse(version.endedTime ?? "");
+  const latest = Math.max(...deleted.map(ended));
+  return deleted.filter((each) => ended(each) === latest).map((each) => each.version);
+}
+
+export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps) {
+  const run = async () => {
+    await api.deleteVersions({ path: details.path, all: true, cas: details.currentVersion });
+    onChanged({ title: "Deleted all versions" });
+  };
+  return (
+    <ActionDialog title="Delete this secret?" submit="Delete secret" danger run={run} onClose={onClose}>
+      <p>Clients can no longer read any of its versions. You can undelete them for 30 days.</p>
+    </ActionDialog>
+  );
+}
+
+export function DeleteVersion({ details, version, onChanged, onClose }: SecretDialogProps & { version: number }) {
+  const { path, currentVersion } = details;
+  const next = details.versions.find((each) => each.state === "live" && each.version !== version)?.version;
+  const run = async () => {
+    await api.deleteVersions({ path, versions: [version], cas: currentVersion });
+    onChanged({ title: `Deleted version ${version}` });
+  };
+  return (
+    <ActionDialog title={`Delete version ${version}?`} submit="Delete version" danger run={run} onClose={onClose}>
+      <p>
+        {version === currentVersion &&
+          (next
+            ? `Version ${next} becomes current, and Vault clients get no value until a new version is written. `
+            : "The secret is left without a version that clients can read. ")}
+        You can undelete it for 30 days.
+      </p>
+      {version === currentVersion && next && <RollbackExposure path={path} version={next} />}
+    </ActionDialog>
+  );
+}
+
+export function UndeleteSecret(props: SecretDialogProps) {
+  return <Undelete {...props} versions={lastDeleted(props.details)} />;
+}
+
+export function UndeleteVersion(props: SecretDialogProps & { version: number }) {
+  return <Undelete {...props} versions={[props.version]} />;
+}
+
+function Undelete({ details, versions, onChanged, onClose }: SecretDialogProps & { versions: number[] }) {
+  const { path, currentVersion } = details;
+  const newest = Math.max(...versions);
+  const named = `version${versions.length > 1 ? "s" : ""} ${versions.join(", ")}`;
+  const run = async () => {
+    await api.undeleteVersions({ path, versions, cas: currentVersion });
+    onChanged({ title: `Undeleted ${named}` });
+  };
+  return (
+    <ActionDialog title={`Undelete ${named}?`} submit="Undelete" run={run} onClose={onClose}>
+      <p>Version {newest > currentVersion ? `${newest} becomes` : `${currentVersion} stays`} current.</p>
+      {newest > currentVersion && <RollbackExposure path={path} version={newest} />}
+    </ActionDialog>
+  );
+}

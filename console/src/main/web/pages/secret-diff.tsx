@@ -1,0 +1,86 @@
+import { useState } from "preact/hooks";
+import { Select } from "../components/forms";
+import { Badge, Dialog } from "../components/layout";
+import { Failure } from "../components/states";
+import { Table } from "../components/tables";
+import { Hidden, RowButton } from "../components/values";
+import { api } from "../lib/api";
+import { canonical, members } from "../lib/json";
+import { useAction } from "../lib/load";
+import { asOfHeader } from "../lib/time";
+import { keysOf, type SecretDialogProps } from "./secret-context";
+
+export function DiffDialog(props: SecretDialogProps & { version: number }) {
+  const { details, version, onClose } = props;
+  const [other, setOther] = useState(details.currentVersion);
+  const others = details.versions.filter((each) => each.state === "live" && each.version !== version);
+  return (
+    <Dialog title={`Compare version ${version}`} onClose={onClose}>
+      <Select
+        label="With"
+        value={String(other)}
+        options={Object.fromEntries(others.map((each) => [each.version, `Version ${each.version}`]))}
+        onChange={(event) => setOther(Number(event.currentTarget.value))}
+      />
+      <Diff key={other} {...props} older={Math.min(version, other)} newer={Math.max(version, other)} />
+    </Dialog>
+  );
+}
+
+/** Starts from the key names, because comparing values is an audited read of both versions. */
+function Diff({ details, asOf, older, newer, onClose }: SecretDialogProps & { older: number; newer: number }) {
+  const [values, setValues] = useState<Map<string, string>[]>();
+  const [revealed, setRevealed] = useState<string>();
+  const action = useAction();
+  const read = async (version: number) =>
+    new Map(members(await api.read(details.path, version, { asOf: asOfHeader(asOf) })));
+  const compare = async () => setValues(await Promise.all([older, newer].map(read)));
+  const [before = [], after = []] =
+    values?.map((each) => [...each.keys()]) ?? [older, newer].map((version) => keysOf(details, version));
+  const change = (key: string) => {
+    if (!before.includes(key)) return <Badge tone="good">added</Badge>;
+    if (!after.includes(key)) return <Badge tone="bad">removed</Badge>;
+    if (!values) return <span class="muted">not compared</span>;
+    const [a, b] = values.map((each) => canonical(each.get(key) ?? ""));
+    return a === b ? <Badge>same</Badge> : <Badge tone="warning">changed</Badge>;
+  };
+  const value = (side: number, keys: string[]) => (key: string) =>
+    keys.includes(key) && <Hidden json={key === revealed ? values?.[side]?.get(key) : undefined} />;
+  const toggle = (key: string) => (
+    <RowButton
+      label={key === revealed ? "Hide" : "Show"}
+      of={key}
+      onClick={() => setRevealed(key === revealed ? undefined : key)}
+    />
+  );
+  return (
+    <>
+      <Table
+        rows={[...new Set([...before, ...after])].sort()}
+        empty="No keys are visible."
+        columns={{
+          Key: (key) => <code>{key}</code>,
+          Change: change,
+          [`Version ${older}`]: value(0, before),
+          [`Version ${newer}`]: value(1, after),
+          ...(values && { Actions: toggle }),
+        }}
+      />
+      <p class="muted">Comparing values does not show them, but the audit log records a read of both versions.</p>
+      <Failure error={action.error} />
+      <div class="row">
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+        <button
+          type="button"
+          class="primary"
+          aria-disabled={action.busy || Boolean(values)}
+          onClick={() => values || action.run(compare)}
+        >
+          Compare values
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,345 @@
+// Daily work on secrets and logins: a superuser through `spike ui`, and people through OpenID Connect at Nexus.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import {
+  button,
+  inspect,
+  launchBrowser,
+  link,
+  openTab,
+  panel,
+  put,
+  settled,
+  startProxy,
+  variable,
+} from "./harness.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const NEXUS = variable("VAULT_ADDR");
+const FOLDER = "tenants/daily/";
+const ISSUER = { tenant: "daily", name: "staff" };
+const TYPED = '{"user":"app","password":"canary-1","port":12345678901234567890}';
+
+/** @type {import("playwright-core").Browser} */
+let browser;
+/** @type {Awaited<ReturnType<typeof startProxy>>} */
+let proxy;
+/** @type {Awaited<ReturnType<typeof openTab>>} */
+let admin;
+
+/** @param {string} target @param {object} request */
+async function call(target, request, token = variable("VAULT_TOKEN")) {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(`${NEXUS}/v1/${target}`, { method: "POST", headers, body: JSON.stringify(request) });
+  assert.equal(response.status, 200, `${target}: ${response.headers.get("X-Spike-Message")}`);
+  return response.text();
+}
+
+/** The current values, as JSON text. @param {string} name */
+async function stored(name) {
+  return /"data":(.*)}$/s.exec(await call("secrets/json/read", { path: FOLDER + name }))?.[1];
+}
+
+/** @param {Page} page @param {string} route */
+async function visit(page, route) {
+  await page.goto(new URL(`#/${route}`, page.url()).href);
+}
+
+/** Writes the versions, and opens the secret as the superuser. @param {string} name @param {string[]} versions */
+async function open(name, ...versions) {
+  for (const data of versions) await put(FOLDER + name, data);
+  await visit(admin.page, `secret?path=${FOLDER}${name}`);
+  await admin.page.getByRole("heading", { name: FOLDER + name }).waitFor();
+  return admin.page;
+}
+
+/** @param {Page} page @param {string} opener @param {string} submit */
+async function confirm(page, opener, submit) {
+  await button(page, opener).click();
+  await button(page.getByRole("dialog"), submit).click();
+}
+
+/** @param {Page} page @param {string | RegExp} name */
+function awaitRow(page, name) {
+  return page.getByRole("row", { name }).first().waitFor();
+}
+
+/** @param {string} name */
+async function signIn(name, role = "") {
+  const tab = await openTab(browser, `${NEXUS}/ui/#/sign-in?issuer=staff&tenant=daily&role=${role}`, "dark");
+  await button(tab.page, `Sign in with staff of tenant daily${role && ` as ${role}`}`).click();
+  await tab.page.locator("[name=login]").fill(name);
+  await tab.page.locator("[name=password]").fill("any");
+  await button(tab.page, "Sign-in").click();
+  await button(tab.page, "Continue").click();
+  await tab.page.getByText("Signed in as").waitFor();
+  return tab;
+}
+
+/** @param {Page} page */
+async function tokenOf(page) {
+  return String(await page.evaluate(() => sessionStorage.getItem("spike.token")));
+}
+
+before(async () => {
+  await put(`${FOLDER}shared`, '{"password":"shared-1"}');
+  const provider = variable("CONSOLE_TEST_PROVIDER");
+  const roles = [
+    { name: "default", spiffeId: "/tenant/daily/people/{sub}", groupsClaim: "groups", boundClaims: { sub: ["b*"] } },
+    { name: "pilot", spiffeId: "/spike/pilot/scope/tenants/daily", boundClaims: { sub: ["pat"] } },
+  ];
+  const client = { issuer: provider, discoveryUrl: provider, clientId: "console", audiences: ["console"] };
+  await call("acl/issuers", { issuer: { ...ISSUER, ...client, roles } });
+  // The test provider expects the redirect URI that a tenant's provider gets if the cluster has another one.
+  const other = { issuer: "https://sso.example.org", jwksUrl: `${provider}/jwks`, clientId: "spike" };
+  await call("acl/issuers", { issuer: { name: "other", audiences: ["spike"], ...other } });
+  const readers = { pathPattern: `^${FOLDER}shared$`, permissions: ["read"] };
+  await call("acl/policy", { name: "staff", spiffeidPattern: "^spiffe://spike\\.ist/tenant/daily/.*$", ...readers });
+  await call("acl/policy", { name: "ops", spiffeidPattern: "group:tenants/daily/staff:ops", ...readers });
+  [browser, proxy] = await Promise.all([launchBrowser(), startProxy()]);
+  admin = await openTab(browser, proxy.link, "light");
+  await admin.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await panel(admin.page, "Nodes").waitFor();
+});
+
+after(async () => {
+  proxy?.stop();
+  await browser?.close();
+  // The investigation runs on the same cluster.
+  for (const issuer of [ISSUER, { name: "other" }]) await call("acl/issuers?action=delete", issuer);
+  assert.deepEqual(admin.problems, []);
+});
+
+test("undelete restores only the latest deletion", async () => {
+  const page = await open("deleted", '{"k":"1"}', '{"k":"2"}', '{"k":"3"}');
+  await button(page, "Delete version 3").click();
+  await page.getByText("Version 2 becomes current").waitFor();
+  await button(page, "Delete version").click();
+  await awaitRow(page, /^2 current/);
+  await confirm(page, "Delete", "Delete secret");
+  await page.getByText("This secret is deleted").waitFor();
+  await assert.rejects(stored("deleted"));
+  await button(page, "Undelete").click();
+  await inspect(page, "secret-undelete");
+  assert.equal(await page.getByRole("alert").count(), 0);
+  await button(page.getByRole("dialog"), "Undelete").click();
+  await page.getByText("Undeleted versions 2, 1").waitFor();
+  assert.equal(await stored("deleted"), '{"k":"2"}');
+});
+
+test("metadata can be edited, and a folder shows the expiry", async () => {
+  const page = await open("labeled", TYPED);
+  await button(page, "Edit metadata").click();
+  await page.getByLabel("Labels").fill("app=shop\nno value");
+  await button(page, "Save").click();
+  await page.getByText("line 2 of the labels").waitFor();
+  await page.getByLabel("Labels").fill("app=shop\n");
+  await page.getByLabel("Valid until (UTC)").fill("2020-01-02T03:04:05");
+  await page.getByLabel("user", { exact: true }).check();
+  await page.getByLabel("Lifetime").fill("soon");
+  await button(page, "Save").click();
+  await page.getByText("must be 0 or a duration").waitFor();
+  await page.getByLabel("Lifetime").fill("720h");
+  await inspect(page, "secret-metadata");
+  await button(page, "Save").click();
+  await page.getByText("Saved the metadata").waitFor();
+  await page.getByText("This secret is expired").waitFor();
+  const { settings, secret } = JSON.parse(await call("secrets/metadata/read", { path: `${FOLDER}labeled` }));
+  assert.deepEqual(secret.attributes.labels, { app: "shop" });
+  assert.deepEqual([settings.nonSecretKeys, settings.deleteVersionAfter], [["user"], "720h0m0s"]);
+
+  admin.requests.length = 0;
+  await link(page, "daily").click();
+  await awaitRow(page, /^labeled Secret 1 .* 2020-01-02 03:04:05 expired/);
+  await inspect(page, "folder");
+  assert.deepEqual(
+    admin.requests.filter((path) => path.startsWith("/v1/secrets")),
+    ["/v1/secrets/names"],
+  );
+});
+
+test("a move keeps types and metadata, and overwrites only on request", async () => {
+  const [path, target] = [`${FOLDER}source`, `${FOLDER}new/source`];
+  const attributes = { type: "workload", spiffeId: "spiffe://spike.ist/workload/shop", labels: { app: "shop" } };
+  await call("secrets/typed/write", { path, attributes });
+  await call("secrets/metadata/write", { path, maxVersions: 7, nonSecretKeys: ["user"] });
+  await put(target, '{"other":"value"}');
+  const page = await open("source", '{"old":"version"}', TYPED);
+  await button(page, "Move").click();
+  await page.getByLabel("New path").fill(`${FOLDER}new/`);
+  await button(page, "Move secret").click();
+  await page.getByText("exists and differs").waitFor();
+  assert.equal(await stored("new/source"), '{"other":"value"}');
+  await inspect(page, "secret-move");
+  await page.getByLabel("Write a new version there").check();
+  await button(page, "Move secret").click();
+  await page.getByRole("heading", { name: target }).waitFor();
+
+  assert.equal(await stored("new/source"), TYPED);
+  await assert.rejects(stored("source"));
+  const { settings, secret } = JSON.parse(await call("secrets/metadata/read", { path: target }));
+  assert.deepEqual([secret.attributes, settings.maxVersions, settings.nonSecretKeys], [attributes, 7, ["user"]]);
+
+  await open("unbound", '{"k":"v"}');
+  await button(page, "Move").click();
+  await page.getByLabel("New path").fill(target);
+  await button(page, "Move secret").click();
+  await page.getByText("would let others read its earlier versions").waitFor();
+  await page.getByLabel("New path").fill(`${FOLDER}renamed`);
+  await button(page, "Move secret").click();
+  await page.getByRole("heading", { name: `${FOLDER}renamed` }).waitFor();
+  assert.equal(await stored("renamed"), '{"k":"v"}');
+});
+
+test("a .env file is imported without showing its values", async () => {
+  const page = await open("imported", '{"A":"old","KEPT":1}');
+  /** @param {string} text */
+  const choose = (text) =>
+    page
+      .getByLabel(".env file")
+      .last()
+      .setInputFiles({ name: "app.env", mimeType: "", buffer: Buffer.from(text) });
+  await button(page, "Import .env").click();
+  await choose("A=1\r\nB='canary\r\n");
+  await page.getByText("app.env, line 2: missing closing quote.").waitFor();
+  await choose("\ufeffexport A='canary #1'\r\nB=\"x\r\ny\"\r\n");
+  await awaitRow(page, "KEPT kept");
+  await inspect(page, "secret-import");
+  assert.doesNotMatch(await page.content(), /canary/);
+  await button(page, "Import").click();
+  await page.getByText("Saved as version 2").waitFor();
+  assert.equal(await stored("imported"), '{"A":"canary #1","KEPT":1,"B":"x\\ny"}');
+
+  await visit(page, `new-secret?prefix=${FOLDER}created`);
+  await page.getByRole("heading", { name: "New secret" }).waitFor();
+  await choose("A='1\r\n2'\nB=3\n");
+  await page.getByRole("group", { name: "Entry 2" }).waitFor();
+  await button(page, "Save").click();
+  await panel(page, "Values of version 1").waitFor();
+  assert.equal(await stored("created"), '{"A":"1\\r\\n2","B":"3"}');
+});
+
+test("one key is copied, shown and changed without the others", async () => {
+  const page = await open("keys", TYPED);
+  await button(page, "Copy password").click();
+  await button(page, "Copied password").waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "canary-1");
+  await button(page, "Show port").click();
+  await page.getByText("12345678901234567890").waitFor();
+  await inspect(page, "secret-keys");
+  assert.doesNotMatch(await page.content(), /canary/);
+
+  admin.requests.length = 0;
+  await button(page, "Change password").click();
+  await page.getByLabel("New value").fill("canary-2");
+  await put(`${FOLDER}keys`, TYPED.replace("app", "concurrent"));
+  await button(page, "Save").click();
+  await page.getByText("someone has just changed").waitFor();
+  await page.getByText("other keys of version 2").waitFor();
+  await button(page, "Save").click();
+  await page.getByText("Saved as version 3").waitFor();
+  assert.equal(await stored("keys"), TYPED.replace("app", "concurrent").replace("canary-1", "canary-2"));
+  await panel(page, "Values of version 3").waitFor();
+  await confirm(page, "Remove port", "Remove key");
+  await panel(page, "Values of version 4").waitFor();
+  assert.equal(await stored("keys"), '{"user":"concurrent","password":"canary-2"}');
+  assert.ok(!admin.requests.includes("/v1/secrets/json/read"));
+});
+
+test("a diff hides values until they are shown", async () => {
+  const page = await open("diff", '{"a":"canary-1","b":1,"c":"x"}', '{"a":"canary-2","b":1,"d":"y"}');
+  await button(page, "Compare version 1").click();
+  for (const row of ["a not compared", "c removed", "d added"]) await awaitRow(page, row);
+  await button(page, "Compare values").click();
+  for (const row of ["a changed", "b same"]) await awaitRow(page, row);
+  assert.doesNotMatch(await page.content(), /canary/);
+  await button(page.getByRole("dialog"), "Show a").click();
+  await awaitRow(page, "a changed canary-1 canary-2");
+  await inspect(page, "secret-diff");
+  await button(page, "Close").click();
+});
+
+test("the audit page hides only the viewer's own browsing", async () => {
+  const { page } = admin;
+  await visit(page, `audit?path=${FOLDER}keys`);
+  for (const operation of ["secret put", "secret get"]) await awaitRow(page, operation);
+  await settled(page);
+  assert.equal(await page.getByRole("row", { name: "secret metadata" }).count(), 0);
+  await inspect(page, "audit");
+  await page.getByLabel("Hide my own browsing").click();
+  await awaitRow(page, "secret metadata");
+});
+
+test("a reader is offered no changes, and can be blocked and unblocked", async () => {
+  const { page: bob, problems } = await signIn("bob");
+  await visit(bob, `secrets?prefix=${FOLDER}`);
+  await link(bob, "shared").waitFor();
+  assert.deepEqual(await bob.getByRole("navigation", { name: "Main" }).getByRole("link").allInnerTexts(), ["Secrets"]);
+  assert.equal(await link(bob, "New secret").count(), 0);
+  await link(bob, "shared").click();
+  await button(bob, "Reveal").click();
+  await bob.getByText("shared-1").waitFor();
+  const offered = await bob.locator("main").getByRole("button").allTextContents();
+  assert.deepEqual(offered, ["View", "Hide", "Copy password"]);
+
+  const { page } = admin;
+  await visit(page, "issuers?tenant=daily");
+  await awaitRow(page, /^pilot .* sub = pat/);
+  await awaitRow(page, /^ops .* read/);
+  await button(page, "Block a login").click();
+  await page.getByLabel("Value of the 'sub' claim").fill("bob");
+  await button(page, "Block").click();
+  await button(page, "Unblock bob").waitFor();
+  await inspect(page, "issuers");
+  await assert.rejects(call("acl/capabilities", {}, await tokenOf(bob)), /invalid token/);
+
+  await link(page, "What it knows: bob").click();
+  await link(panel(page, "Left to rotate"), `${FOLDER}shared`).waitFor();
+  assert.equal(await page.getByRole("table").count(), 1);
+  await page.setViewportSize({ width: 375, height: 700 });
+  await inspect(page, "incident-phone");
+  const state = await page.getByText("still current").boundingBox();
+  assert.ok(state && state.x + state.width <= 375);
+  await page.setViewportSize({ width: 1360, height: 860 });
+  await page.goBack();
+  await confirm(page, "Unblock bob", "Unblock");
+  await page.getByText("No login is blocked").waitFor();
+
+  await button(bob, "Sign out").click();
+  await button(bob, "Sign in with sso").waitFor();
+  await inspect(bob, "sign-in-buttons");
+  assert.deepEqual(problems, []);
+  await bob.close();
+});
+
+test("an editor survives the end of its session", async () => {
+  const { page, problems } = await signIn("pat", "pilot");
+  await visit(page, "incident?actor=spiffe://spike.ist/tenant/daily/people/bob");
+  await page.getByText("only a superuser can change a system policy").waitFor();
+
+  await visit(page, `secret?path=${FOLDER}shared`);
+  await button(page, "Change password").click();
+  await page.getByLabel("New value").fill("typed-before-expiry");
+  await call("acl/logout", {}, await tokenOf(page));
+  await button(page, "Save").click();
+  await link(page, "Sign in again").waitFor();
+  await page.keyboard.press("Escape");
+  await inspect(page, "session-ended");
+  await link(page, "Sign in again").click();
+  await page.getByText("Saved as version 2").waitFor();
+  assert.equal(await stored("shared"), '{"password":"typed-before-expiry"}');
+
+  const policy = { name: "own", spiffeidPattern: "^spiffe://spike\\.ist/own$", pathPattern: `^${FOLDER}own$` };
+  await call("acl/policy", { ...policy, permissions: ["read"] }, await tokenOf(page));
+  assert.deepEqual(problems, []);
+});
+
+test("a superuser lists a tenant's policies", async () => {
+  const { page } = admin;
+  await link(page, "Tenants").click();
+  await link(page, "List the policies of daily").click();
+  await awaitRow(page, /^own /);
+  assert.equal(await page.locator("tbody tr").count(), 1);
+  assert.equal(await link(page, "New policy").count(), 0);
+});
