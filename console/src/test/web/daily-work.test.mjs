@@ -294,7 +294,7 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await inspect(page, "issuers");
   await assert.rejects(call("acl/capabilities", {}, await tokenOf(bob)), /invalid token/);
 
-  await link(page, "What it knows: bob").click();
+  await link(page, "What it knows (bob)").click();
   await link(panel(page, "Left to rotate"), `${FOLDER}shared`).waitFor();
   assert.equal(await page.getByRole("table").count(), 1);
   await page.setViewportSize({ width: 375, height: 700 });

@@ -196,7 +196,7 @@ test("a leaver's secrets are listed at their current paths until their values ch
   await eve.getByRole("dialog", { name: "Your session has ended" }).waitFor();
 
   await link(page, "Issuers").click();
-  await link(page, "What it knows: eve@example.org").click();
+  await link(page, "What it knows (eve@example.org)").click();
   /** @param {string[]} paths */
   const expectLeftToRotate = async (...paths) => {
     await awaitTile(page, "Left to rotate", String(paths.length));

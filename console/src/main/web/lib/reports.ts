@@ -41,7 +41,10 @@ export function loadCounts(query: Schema["AuditQuery"]): Loader<Page<Group>> {
   );
 }
 
-export function loadEffects(request: Schema["SimulateRequest"], onMatches: (matches: Schema["PolicyMatches"][]) => void): Loader<Page<Effect>> {
+export function loadEffects(
+  request: Schema["SimulateRequest"],
+  onMatches: (matches: Schema["PolicyMatches"][]) => void,
+): Loader<Page<Effect>> {
   return mergePages(
     async (after, signal) => {
       const { effects, next, gaps, matches = [] } = await api.simulate({ ...request, after }, { signal });

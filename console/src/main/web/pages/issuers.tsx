@@ -173,7 +173,7 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
             <div class="row">
               {seesAudit && (
                 <a href={href("incident", { actor: `${qualifiedName(issuer)}:${subject}` })}>
-                  What it knows<span class="hidden-label">: {subject}</span>
+                  What it knows<span class="hidden-label"> ({subject})</span>
                 </a>
               )}
               {mayChange && <RowButton label="Unblock" of={subject} onClick={() => setDialog({ unblock: subject })} />}

@@ -1,16 +1,16 @@
+import type { ComponentChild } from "preact";
 import { Facts, Panel } from "../components/layout";
 import { RoleGrants } from "../components/role-grants";
 import { Notice } from "../components/states";
 import { Identity, SecretLink } from "../components/values";
-import type { ComponentChild } from "preact";
 import type { Schema } from "../lib/api";
 import { number } from "../lib/text";
 
-function Sample({ items, total }: { items: ComponentChild[]; total: number }) {
+function Sample({ items, total, show }: { items: string[]; total: number; show(item: string): ComponentChild }) {
   return (
     <>
-      {items.map((item, index) => (
-        <div key={index}>{item}</div>
+      {items.map((item) => (
+        <div key={item}>{show(item)}</div>
       ))}
       {total > items.length && <div class="muted">and {number(total - items.length)} more</div>}
     </>
@@ -35,11 +35,11 @@ export function PolicyMatches({ matches }: { matches: Schema["PolicyMatches"] })
       <Facts
         facts={{
           [`Secrets (${atLeast}${number(secretCount)})`]: secretCount > 0 && (
-            <Sample items={secrets.map((path) => <SecretLink key={path} path={path} />)} total={secretCount} />
+            <Sample items={secrets} show={(path) => <SecretLink path={path} />} total={secretCount} />
           ),
           Operations: operations.join(", "),
           [`Known identities (${atLeast}${number(identityCount)})`]: identityCount > 0 && (
-            <Sample items={identities.map((id) => <Identity key={id} id={id} />)} total={identityCount} />
+            <Sample items={identities} show={(id) => <Identity id={id} />} total={identityCount} />
           ),
         }}
       />

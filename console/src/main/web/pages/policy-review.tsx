@@ -40,40 +40,40 @@ export function Review({ change, cas }: { change: Change; cas: number }) {
   if (invalid) return <Failure error={invalid} />;
   return (
     <>
-    {matches && effects.data && <PolicyMatches matches={matches} />}
-    <Panel title="Effect on the requests of the last 30 days">
-      {findings.data?.map(({ rule, text }) => (
-        <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
-          {sentence(text)}
-        </Notice>
-      ))}
-      {!effects.error && <Failure error={findings.error} retry={findings.reload} />}
-      <Report
-        load={effects}
-        select={(all) => all}
-        empty="No recorded request would be decided differently. Lists and watches are not simulated."
-        columns={{
-          Effect: ({ gains }) => <Badge tone={gains ? "warning" : "bad"}>{gains ? "gains" : "loses"} access</Badge>,
-          Identity: (effect) => <Identity id={effect.actor} />,
-          Operation: (effect) => effect.operation,
-          Path: (effect) => <code>{wrappable(effect.path)}</code>,
-          Requests: (effect) => number(effect.count),
-          "Last (UTC)": (effect) => <Time value={effect.last} />,
-        }}
-      />
-      <Failure error={action.error} />
-      <div class="row">
-        <button
-          type="button"
-          class={change.put ? "primary" : "danger"}
-          disabled={effects.loading || findings.loading}
-          onClick={() => action.run(apply)}
-        >
-          {change.put ? "Save policy" : "Delete policy"}
-          {effects.error ? " without a simulation" : ""}
-        </button>
-      </div>
-    </Panel>
+      {matches && effects.data && <PolicyMatches matches={matches} />}
+      <Panel title="Effect on the requests of the last 30 days">
+        {findings.data?.map(({ rule, text }) => (
+          <Notice key={rule + text} tone="warning" title={`Likely mistake: ${rule}`}>
+            {sentence(text)}
+          </Notice>
+        ))}
+        {!effects.error && <Failure error={findings.error} retry={findings.reload} />}
+        <Report
+          load={effects}
+          select={(all) => all}
+          empty="No recorded request would be decided differently. Lists and watches are not simulated."
+          columns={{
+            Effect: ({ gains }) => <Badge tone={gains ? "warning" : "bad"}>{gains ? "gains" : "loses"} access</Badge>,
+            Identity: (effect) => <Identity id={effect.actor} />,
+            Operation: (effect) => effect.operation,
+            Path: (effect) => <code>{wrappable(effect.path)}</code>,
+            Requests: (effect) => number(effect.count),
+            "Last (UTC)": (effect) => <Time value={effect.last} />,
+          }}
+        />
+        <Failure error={action.error} />
+        <div class="row">
+          <button
+            type="button"
+            class={change.put ? "primary" : "danger"}
+            disabled={effects.loading || findings.loading}
+            onClick={() => action.run(apply)}
+          >
+            {change.put ? "Save policy" : "Delete policy"}
+            {effects.error ? " without a simulation" : ""}
+          </button>
+        </div>
+      </Panel>
     </>
   );
 }

@@ -70,7 +70,8 @@ function Editor({ details, capabilities, stored, onChanged, reload, onClose }: S
   const { path } = details;
   const { settings } = stored;
   const marked = settings.nonSecretKeys ?? [];
-  const keys = [...new Set([...(capabilities.isAdministrator ? keysOf(details) : []), ...marked])].sort();
+  // Fixed while the dialog is open, because saving new dates can hide the secret's keys.
+  const [keys] = useState([...new Set([...(capabilities.isAdministrator ? keysOf(details) : []), ...marked])].sort());
   // Follows the first of the two writes, so that Save can be repeated if the second fails.
   const [secret, setSecret] = useState(stored.secret);
   const run = async (values: Params) => {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     ignored, and {@code *} matches any text
  * @param copies whether to follow values into other secrets; by default, only if there is no {@code path}
  * @param allKeys whether to count keys that a secret stores as not secret
- * @param asCurrent with {@code path}, a live version to treat as the current one, to check it before a rollback
+ * @param asCurrent with {@code path}, a version to treat as the current one, to check it before a rollback or undelete
  */
 @Json
 @OmitEmpty

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.spike.api.AuditGap;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesAnswer;
+import io.spike.api.endpoint.SecretEndpoints;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,9 @@ class CopiedValueExposureIT {
     assertThat(tenant.pilot().uses(rollback + "1}").uses()).extracting(SecretUse::actor).contains(tenant.id("leaver"));
     assertThat(tenant.pilot().uses(rollback + "2}").uses()).allMatch(SecretUse::allowed);
     assertThat(tenant.pilot().post("/v1/audit/uses", rollback + "3}").status()).isEqualTo(404);
+
+    tenant.pilot().ok(SecretEndpoints.DELETE_VERSIONS.target(), "{'path':'" + tenant.path("new") + "','all':true}");
+    assertThat(toRotate(tenant.pilot().uses(rollback + "1}"))).containsExactly(tenant.path("new"));
   }
 
   @Test

@@ -77,11 +77,11 @@ final class RandomAccessSetup {
       setAttributes(tenant, "pay/bound", "{'type':'workload','spiffeId':'" + DOMAIN + "/tenant/" + a
           + pick(List.of("/people/ann", "/staff/cy", "/apps/web")) + "'}");
       admin.ok("/v1/audit/recording", "{'tenant':'" + tenant + "','mode':'strict'}");
-      rolesByIssuerTenant.put(tenant, new TreeMap<>(Map.of(
-          "staff", "'groupsClaim':'groups','spiffeId':'/tenant/" + tenant + "/staff/{sub}'",
-          "lead", "'boundClaims':{'sub':['lee']},'spiffeId':'/spike/pilot/scope/tenants/" + tenant
-              + "/role/pilot/{sub}'")));
+      rolesByIssuerTenant.put(tenant,
+          new TreeMap<>(Map.of("staff", "'groupsClaim':'groups','spiffeId':'/tenant/" + tenant + "/staff/{sub}'")));
     }
+    rolesOf(a).put("lead",
+        "'boundClaims':{'sub':['lee']},'spiffeId':'/spike/pilot/scope/tenants/" + a + "/role/pilot/{sub}'");
     rolesByIssuerTenant.put("", new TreeMap<>(Map.of(
         "people", "'groupsClaim':'groups','spiffeId':'/tenant/" + a + "/people/{sub}'",
         "pay", "'boundClaims':{'sub':['pay']},'spiffeId':'/tenant/" + a + "/apps/{sub}'",
@@ -223,7 +223,14 @@ final class RandomAccessSetup {
             () -> owner(tenant).tenant("open", tenant));
         case 4 -> admin.post(Routes.TENANT_GRANTS,
             "{'name':'" + tenant + "','reason':'test','seconds':" + pick(List.of(0, 3600)) + "}");
-        case 5, 6 -> toggleBlock(login);
+        case 5, 6 -> {
+          // Likewise, only a superuser can unblock a login of an issuer that has such a role.
+          if (rolesOf(login.tenant).containsKey("lead")) {
+            toggleRole(login);
+          } else {
+            toggleBlock(login);
+          }
+        }
         default -> toggleRole(login);
       }
     }

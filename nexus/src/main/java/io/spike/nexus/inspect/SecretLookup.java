@@ -34,7 +34,9 @@ final class SecretLookup {
 
   /** The version that the query treats as current. */
   Optional<Secret.Version> current(Secret secret) {
-    return secret.live(request.asCurrent());
+    return request.asCurrent() == 0
+        ? secret.live(0)
+        : secret.version(request.asCurrent()).filter(Secret.Version::hasValue);
   }
 
   VersionAt writtenAt(long sequence) {

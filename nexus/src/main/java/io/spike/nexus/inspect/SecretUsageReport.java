@@ -142,7 +142,7 @@ public final class SecretUsageReport {
 
     SecretUsesAnswer findUses() throws Failure {
       if (request.asCurrent() != 0 && secrets.find(request.path()).flatMap(secrets::current).isEmpty()) {
-        throw Failure.notFound("asCurrent must be a live version of the secret; undelete it first");
+        throw Failure.notFound("asCurrent must be a version of the secret that still has its values");
       }
       AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
           "",

@@ -47,7 +47,7 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
       throw context.notFoundFailure().get();
     }
     context.requireCasMatch(cas);
-    List<Long> numbers = all ? context.versionsAbove(0) : versions;
+    List<Long> numbers = all ? allVersions(context) : versions;
     return new WritePlan(switch (action) {
       case DELETE ->
         selection.versionsToDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
@@ -57,6 +57,13 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
       case UNDELETE -> selection.versionsToRenew(secret, numbers).map(renewed -> renew(context, renewed))
           .orElseGet(() -> List.of(context.command(new SecretCommand.UndeleteVersions(numbers))));
     }, cas.isPresent());
+  }
+
+  /** Deleting a version again would change its deletion time, and merge separate deletions into one. */
+  private List<Long> allVersions(WriteContext context) {
+    List<Long> live = context.secret().versions(context.selection()).stream().filter(version -> version.stored().live())
+        .map(Version::number).toList();
+    return action == Action.DELETE && !live.isEmpty() ? live : context.versionsAbove(0);
   }
 
   /** Makes the versions readable, with the lifetime of a new one. */
