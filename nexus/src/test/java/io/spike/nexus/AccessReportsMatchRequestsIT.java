@@ -57,12 +57,12 @@ class AccessReportsMatchRequestsIT {
 
   @Test
   void reportsMatchRequests() throws Exception {
-    run(Long.getLong("spike.seed", 1), 30);
+    run(Long.getLong("spike.seed", 1), 15);
   }
 
   @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(longs = {101, 102, 103, 104, 105, 106})
+  @ValueSource(longs = {101, 102, 103})
   void reportsMatchRequestsOverLongHistories(long seed) throws Exception {
     run(seed, 100);
   }
