@@ -79,10 +79,16 @@ class AccessReportsMatchRequestsIT {
         String tenant = TenantPath.parse(path).tenant();
         Observation before = observe(setup, path, "read");
         check(setup, before, where);
-        check(setup, observe(setup, setup.randomPath(), setup.pick(ACTIONS)), where);
+        check(setup, observe(setup, setup.randomPath(), setup.draw(ACTIONS)), where);
         if (setup.isServing(tenant)) {
           history.add(before);
-          checkSimulation(setup, setup.randomPolicy(setup.pick(List.of("", tenant))), before, where);
+          Policy change = setup.randomPolicy(setup.pick(List.of("", tenant)));
+          // A simulation has to wait for the records of denied requests.
+          if (history.size() % 3 == 0) {
+            checkSimulation(setup, change, before, where);
+          } else {
+            setup.write(change);
+          }
         }
         if (!history.isEmpty() && !setup.hasSealedTenant()) {
           Observation past = setup.pick(history);

@@ -4,8 +4,11 @@ import io.spike.api.Routes;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,12 @@ final class RandomAccessSetup {
   private final Map<String, Policy> policies = new TreeMap<>();
   /** Each entry undoes a change, and is keyed by it. */
   private final Map<String, Step> reversals = new LinkedHashMap<>();
+
+  private final Map<List<?>, Deque<Integer>> undrawn = new HashMap<>();
+
+  private enum Change {
+    SUSPEND, SEAL, CLOSE, BREAK_GLASS, BLOCK, ROLE
+  }
 
   interface Step {
     void run() throws Exception;
@@ -157,8 +166,11 @@ final class RandomAccessSetup {
     return (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + name;
   }
 
+  /** In a tenant that is not serving, if there is one. */
   String randomPath() {
-    return "tenants/" + pick(List.of(tenants.getFirst(), tenants.getFirst(), tenants.getLast())) + "/" + pick(SECRETS);
+    String tenant = tenants.stream().filter(each -> !isServing(each)).findFirst()
+        .orElseGet(() -> pick(List.of(tenants.getFirst(), tenants.getFirst(), tenants.getLast())));
+    return "tenants/" + tenant + "/" + draw(SECRETS);
   }
 
   boolean hasSealedTenant() {
@@ -216,14 +228,14 @@ final class RandomAccessSetup {
       Login login = pick(callers.stream().map(caller -> caller.login).filter(Objects::nonNull)
           // Only a superuser can change a role that yields pilots, and a closed tenant shuts it out.
           .filter(each -> !each.role.equals("lead")).toList());
-      switch (random.nextInt(9)) {
-        case 0 -> toggle("suspend " + tenant, () -> admin.tenant("suspend", tenant), () -> admin.tenant("resume", tenant));
-        case 1 -> toggle("seal " + tenant, () -> admin.tenant("seal", tenant), () -> admin.tenant("unseal", tenant));
-        case 2, 3 -> toggle("close " + tenant, () -> owner(tenant).tenant("close", tenant),
+      switch (draw(List.of(Change.values()))) {
+        case SUSPEND -> toggle("suspend " + tenant, () -> admin.tenant("suspend", tenant), () -> admin.tenant("resume", tenant));
+        case SEAL -> toggle("seal " + tenant, () -> admin.tenant("seal", tenant), () -> admin.tenant("unseal", tenant));
+        case CLOSE -> toggle("close " + tenant, () -> owner(tenant).tenant("close", tenant),
             () -> owner(tenant).tenant("open", tenant));
-        case 4 -> admin.post(Routes.TENANT_GRANTS,
+        case BREAK_GLASS -> admin.post(Routes.TENANT_GRANTS,
             "{'name':'" + tenant + "','reason':'test','seconds':" + pick(List.of(0, 3600)) + "}");
-        case 5, 6 -> {
+        case BLOCK -> {
           // Likewise, only a superuser can unblock a login of an issuer that has such a role.
           if (rolesOf(login.tenant).containsKey("lead")) {
             toggleRole(login);
@@ -231,7 +243,7 @@ final class RandomAccessSetup {
             toggleBlock(login);
           }
         }
-        default -> toggleRole(login);
+        case ROLE -> toggleRole(login);
       }
     }
     logInAgain();
@@ -278,6 +290,15 @@ final class RandomAccessSetup {
         write(new Policy("", policy.name, null));
       }
     }
+  }
+
+  /** Picks without replacement, so that a short history covers every choice. */
+  <T> T draw(List<T> choices) {
+    Deque<Integer> left = undrawn.computeIfAbsent(choices, _ -> new ArrayDeque<>());
+    if (left.isEmpty()) {
+      random.ints(0, choices.size()).distinct().limit(choices.size()).forEach(left::add);
+    }
+    return choices.get(left.remove());
   }
 
   <T> T pick(List<T> choices) {
