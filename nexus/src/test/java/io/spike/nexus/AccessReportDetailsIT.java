@@ -26,10 +26,11 @@ class AccessReportDetailsIT {
   void whoCanListsUnusedRolesAndHidesSystemRolesFromPilots(TestCluster cluster) throws Exception {
     PeopleFixture people = new PeopleFixture(cluster, "role-list");
     people.grant("pay");
-    people.admin.ok(Routes.ISSUERS, people.issuer.definition(people.name, "own", """
-        {'name':'lead','boundClaims':{'groups':['leads']},'spiffeId':'/spike/pilot/scope/tenants/role-list/role/pilot/{sub}'},
-        {'name':'shop','boundClaims':{'ns':['shop']},'spiffeId':'/tenant/role-list/ns/{ns}/{sub}'},
-        {'name':'web','boundClaims':{'ns':['web']},'spiffeId':'/tenant/role-list/ns/{ns}/{sub}'}"""));
+    people.admin.ok(Routes.ISSUERS, people.issuer.definition(people.name, "own",
+        """
+            {'name':'lead','boundClaims':{'groups':['leads']},'spiffeId':'/spike/pilot/scope/tenants/role-list/role/pilot/{sub}'},
+            {'name':'shop','boundClaims':{'ns':['shop']},'spiffeId':'/tenant/role-list/ns/{ns}/{sub}'},
+            {'name':'web','boundClaims':{'ns':['web']},'spiffeId':'/tenant/role-list/ns/{ns}/{sub}'}"""));
     people.pilot.ok(Routes.POLICIES, PeopleFixture.policy("folders",
         "^spiffe://spike[.]ist/tenant/role-list/ns/(?P<ns>[^/]+)/.*$", "^{{ns}}/.*$", "read"));
 
@@ -40,8 +41,10 @@ class AccessReportDetailsIT {
         .containsExactlyInAnyOrder(lead, new RoleGrant(people.name, "", "", Map.of(), "pay", "policy pay version 1"));
     assertThat(people.whoCan("web/db").roles()).filteredOn(role -> role.issuer().contains(people.name))
         .extracting(RoleGrant::role).containsExactlyInAnyOrder("lead", "web");
-    assertThat(PeopleFixture.call(people.admin, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + people.path("pay/db") + "'}")
-        .roles()).extracting(RoleGrant::issuer, RoleGrant::role).contains(tuple(people.name, "default"));
+    assertThat(
+        PeopleFixture.call(people.admin, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + people.path("pay/db") + "'}")
+            .roles())
+        .extracting(RoleGrant::issuer, RoleGrant::role).contains(tuple(people.name, "default"));
   }
 
   @Test

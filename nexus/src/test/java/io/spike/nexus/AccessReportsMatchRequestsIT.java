@@ -171,7 +171,8 @@ class AccessReportsMatchRequestsIT {
     Set<String> expected = new TreeSet<>();
     Set<String> comparable = new TreeSet<>();
     for (Caller caller : setup.callers) {
-      if (before.outcomes.get(caller.id) != Outcome.UNAVAILABLE && after.outcomes.get(caller.id) != Outcome.UNAVAILABLE) {
+      if (before.outcomes.get(caller.id) != Outcome.UNAVAILABLE
+          && after.outcomes.get(caller.id) != Outcome.UNAVAILABLE) {
         comparable.add(caller.id);
         if (before.succeeded.contains(caller) != after.succeeded.contains(caller)) {
           expected.add((before.succeeded.contains(caller) ? "+" : "-") + caller.id);

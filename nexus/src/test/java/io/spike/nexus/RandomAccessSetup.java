@@ -99,7 +99,8 @@ final class RandomAccessSetup {
     for (String tenant : rolesByIssuerTenant.keySet()) {
       writeIssuer(admin, tenant);
     }
-    for (String path : List.of("/tenant/" + a + "/apps/web", "/tenant/" + b + "/apps/pay", "/spike/pilot/role/superuser",
+    for (String path : List.of("/tenant/" + a + "/apps/web", "/tenant/" + b + "/apps/pay",
+        "/spike/pilot/role/superuser",
         "/spike/pilot/role/auditor", "/spike/pilot/scope/tenants/" + a, "/spike/pilot/scope/tenants/" + b + "/pay",
         "/spike/pilot/scope/tenants/" + a + "/role/auditor")) {
       callers.add(new Caller(DOMAIN + path, null, new AuditCaller(cluster, DOMAIN + path)));
@@ -229,7 +230,8 @@ final class RandomAccessSetup {
           // Only a superuser can change a role that yields pilots, and a closed tenant shuts it out.
           .filter(each -> !each.role.equals("lead")).toList());
       switch (draw(List.of(Change.values()))) {
-        case SUSPEND -> toggle("suspend " + tenant, () -> admin.tenant("suspend", tenant), () -> admin.tenant("resume", tenant));
+        case SUSPEND ->
+          toggle("suspend " + tenant, () -> admin.tenant("suspend", tenant), () -> admin.tenant("resume", tenant));
         case SEAL -> toggle("seal " + tenant, () -> admin.tenant("seal", tenant), () -> admin.tenant("unseal", tenant));
         case CLOSE -> toggle("close " + tenant, () -> owner(tenant).tenant("close", tenant),
             () -> owner(tenant).tenant("open", tenant));

@@ -197,7 +197,9 @@ public final class AuditExposureReport extends ClusterVerb {
         .with(Flag.value("KEY", "ignore a key whose value is not sensitive, such as user; repeatable", IGNORE_KEY)
             .repeatable())
         .with(Flag.toggle("also count keys that a secret stores as not secret", ALL_KEYS))
-        .with(Flag.toggle("follow values into other secrets (default); also makes who-read exit with 9 if some may be missing", COPIES))
+        .with(Flag.toggle(
+            "follow values into other secrets (default); also makes who-read exit with 9 if some may be missing",
+            COPIES))
         .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
@@ -222,7 +224,8 @@ public final class AuditExposureReport extends ClusterVerb {
   /** Prints the blast radius of a login as a table, and returns the exit code. */
   public static int printForLogin(SpikeClient client, Console console, String login) {
     AuditGapCollector gaps = new AuditGapCollector();
-    List<SecretUse> uses = client.audit().onGap(gaps).uses(new SecretUsesRequest("", "", null, null, "", List.of(), login));
+    List<SecretUse> uses = client.audit().onGap(gaps)
+        .uses(new SecretUsesRequest("", "", null, null, "", List.of(), login));
     return print(console, Format.HUMAN, uses, "no secrets are recorded as exposed to this login", gaps);
   }
 

@@ -78,7 +78,8 @@ public final class PolicyExplain extends ClusterVerb {
           + closeMatch.policy().version() + ", written at " + closeMatch.policy().position() + ", "
           + closeMatch.missing() + "\n"));
       response.credentials()
-          .forEach(each -> out.println("  with " + (each.issuer().isEmpty() ? "an SVID" : "a login through " + each.issuer())
+          .forEach(each -> out.println("  with "
+              + (each.issuer().isEmpty() ? "an SVID" : "a login through " + each.issuer())
               + (each.seen() ? "" : " (none seen)") + (each.granted() ? ": granted: " : ": denied: ") + each.reason()));
       response.roles().forEach(role -> out.println("  login role: " + RoleGrants.describe(role)));
     });

@@ -23,7 +23,8 @@ final class RollbackWarning {
       Set<String> gaps = new TreeSet<>();
       long identities = client.audit().onGap(gap -> gaps.add(gap.reason()))
           .uses(new SecretUsesRequest(path, "", null, null, "").withCopies(true)).stream()
-          .filter(use -> use.path().equals(path) && use.state() == SecretUse.State.CURRENT && !use.allowed()).map(SecretUse::actor).distinct()
+          .filter(use -> use.path().equals(path) && use.state() == SecretUse.State.CURRENT && !use.allowed())
+          .map(SecretUse::actor).distinct()
           .count();
       if (identities > 0)
         return Optional.of("warning: the restored values are exposed to " + identities

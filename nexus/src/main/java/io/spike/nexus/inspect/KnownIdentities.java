@@ -44,12 +44,14 @@ final class KnownIdentities {
   /** Sorted by ID. */
   List<Identity> all() {
     List<Identity> identities = new ArrayList<>();
-    newestRecords("").collect(Collectors.groupingBy(record -> record.access().actor(), TreeMap::new, Collectors.toList()))
+    newestRecords("")
+        .collect(Collectors.groupingBy(record -> record.access().actor(), TreeMap::new, Collectors.toList()))
         .forEach((actor, records) -> SecretUsageReport.parseId(actor)
             .filter(id -> !id.equals(Credential.ANONYMOUS.id()))
             .ifPresent(id -> identities.add(new Identity(actor, Clocks.instant(records.getFirst().position().time()),
                 CredentialFinder.decisive(optionsOf(id, records)).stream()
-                    .filter(option -> option.rejection().isEmpty()).map(CredentialFinder.Option::principal).toList()))));
+                    .filter(option -> option.rejection().isEmpty()).map(CredentialFinder.Option::principal)
+                    .toList()))));
     return identities;
   }
 

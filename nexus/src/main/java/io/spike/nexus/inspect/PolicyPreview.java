@@ -79,7 +79,8 @@ final class PolicyPreview {
     }
 
     private void addIfMatching(String path) {
-      if (policy.appliesTo(path) && evaluator.policySetsFor(path).stream().anyMatch(set -> set.tenant().equals(tenant))) {
+      if (policy.appliesTo(path)
+          && evaluator.policySetsFor(path).stream().anyMatch(set -> set.tenant().equals(tenant))) {
         exampleByTenant.putIfAbsent(TenantPath.tenantOfPrefix(path), path);
         if (secretCount++ < MAX_LISTED) {
           secrets.add(path);

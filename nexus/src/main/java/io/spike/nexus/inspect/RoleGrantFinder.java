@@ -73,7 +73,8 @@ final class RoleGrantFinder {
 
   /** A pilot's policy can match any role, so the details would let it list the system issuers' roles. */
   RoleGrant describe(LoginRole role, String group, String rule) {
-    boolean mayReadIssuer = caller.scope().map(scope -> !scope.isNested() && scope.tenant().equals(role.issuer().tenant()))
+    boolean mayReadIssuer = caller.scope()
+        .map(scope -> !scope.isNested() && scope.tenant().equals(role.issuer().tenant()))
         .orElseGet(() -> caller.has(Role.SUPERUSER) || caller.has(Role.AUDITOR));
     if (!mayReadIssuer) {
       return new RoleGrant(role.qualifiedIssuer(), "", "", Map.of(), group, rule);

@@ -122,7 +122,8 @@ public final class SecretUsageReport {
     private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
     private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
 
-    Query(Call call, ReadView view, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader, boolean isFirst) {
+    Query(Call call, ReadView view, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader,
+        boolean isFirst) {
       this.call = call;
       this.access = rules.evaluator(call, view);
       this.request = request;
@@ -136,7 +137,8 @@ public final class SecretUsageReport {
       this.exposure = new ValueExposureCheck(store, values, secrets);
       this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
           gaps -> new CopyFinder(store, valueIndexes.get(tenant, isFirst),
-              new ComparisonRules(store, rules.authorizer(), access, call.principal()), secrets, gaps, request.path().isEmpty()),
+              new ComparisonRules(store, rules.authorizer(), access, call.principal()), secrets, gaps,
+              request.path().isEmpty()),
           this::usesInRange);
     }
 

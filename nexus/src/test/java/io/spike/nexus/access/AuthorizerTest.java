@@ -239,7 +239,8 @@ class AuthorizerTest {
                 ? new AuthorizationDecision.Allowed("scope tenants/pepsi")
                 : new AuthorizationDecision.Denied("outside scope tenants/pepsi" + (auditor ? "/role/auditor" : ""),
                     true));
-        assertThat(authorizer.authorizeWith(Permission.SUPER, access) instanceof AuthorizationDecision.Allowed).isEqualTo(own);
+        assertThat(authorizer.authorizeWith(Permission.SUPER, access) instanceof AuthorizationDecision.Allowed)
+            .isEqualTo(own);
         Access listed = new Access(authorizer.principal(peer), Operation.SECRET_LIST, path);
         assertThat(authorizer.authorize(listed, LogState.EMPTY) instanceof AuthorizationDecision.Allowed)
             .as("the name %s", path)
@@ -302,13 +303,15 @@ class AuthorizerTest {
     Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
       assertThat(
-          new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeWith(Permission.SUPER, access))
+          new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty())
+              .authorizeWith(Permission.SUPER, access))
           .isInstanceOf(permission == Permission.SUPER
               ? AuthorizationDecision.Allowed.class
               : AuthorizationDecision.Denied.class);
     }
     Access pilot = new Access(principal("spiffe://spike.ist" + Role.SUPERUSER.path()), Operation.SECRET_GET, "db");
-    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty()).authorizeWith(Permission.SUPER, pilot))
+    assertThat(new Authorizer(roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty())
+        .authorizeWith(Permission.SUPER, pilot))
         .isInstanceOf(AuthorizationDecision.Allowed.class);
   }
 

@@ -21,9 +21,10 @@ public record IdShape(String prefix, List<Segment> segments) {
       return false;
     }
     String[] rest = id.substring(prefix.length()).split("/", -1);
-    return rest[0].isEmpty() && rest.length == segments.size() + 1 && IntStream.range(0, segments.size()).allMatch(i -> {
-      Set<String> values = segments.get(i).values;
-      return values == null || values.contains(rest[i + 1]);
-    });
+    return rest[0].isEmpty() && rest.length == segments.size() + 1
+        && IntStream.range(0, segments.size()).allMatch(i -> {
+          Set<String> values = segments.get(i).values;
+          return values == null || values.contains(rest[i + 1]);
+        });
   }
 }

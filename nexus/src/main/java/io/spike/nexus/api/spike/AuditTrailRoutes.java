@@ -56,7 +56,8 @@ public final class AuditTrailRoutes {
     this.retention = retention;
   }
 
-  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, WhoCanReport whoCan, UnusedItemReport unused,
+  public static List<SpikeRoute<?>> of(AuditTrail trail, SecretUsageReport uses, WhoCanReport whoCan,
+      UnusedItemReport unused,
       TenantLifecycle tenants,
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);

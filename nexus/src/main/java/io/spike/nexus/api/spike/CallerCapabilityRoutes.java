@@ -51,7 +51,8 @@ public final class CallerCapabilityRoutes {
     if (path.isEmpty()) {
       // The pilot of a sealed tenant should see the pages, and the reason why they fail.
       return OTHER_OPERATIONS.stream()
-          .filter(operation -> call.permissions().allowsIgnoringTenantState(operation, ReservedPaths.ACL, view.state()));
+          .filter(
+              operation -> call.permissions().allowsIgnoringTenantState(operation, ReservedPaths.ACL, view.state()));
     }
     return SECRET_OPERATIONS.stream().filter(operation -> call.permissions().allows(operation, path, view.state())
         && (operation != Operation.SECRET_GET || isAllowedByBinding(call, view, TenantPath.parse(path))));

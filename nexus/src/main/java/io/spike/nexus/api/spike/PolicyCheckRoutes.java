@@ -32,8 +32,9 @@ public final class PolicyCheckRoutes {
   public static List<SpikeRoute<?>> of(PolicyChecks checks, AccessExplainer explainer) {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
-        route(PolicyEndpoints.EXPLAIN, (call, request) -> explainer.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
-            Permission.ofWireName(request.action()).orElseThrow()))
+        route(PolicyEndpoints.EXPLAIN,
+            (call, request) -> explainer.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
+                Permission.ofWireName(request.action()).orElseThrow()))
             .authorizedOn(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
         route(PolicyEndpoints.LINT, routes::lint).authorizedOn(PolicyCheckRoutes::resource)
