@@ -48,7 +48,7 @@ public final class SecretRollback extends ClusterVerb {
         if (!written.warning().isEmpty())
           console.notice(written.warning());
       }
-      RollbackWarning.find(client, path).ifPresent(console::notice);
+      ExposureWarnings.ofRollback(client, path).ifPresent(console::notice);
       return ExitCode.OK;
     };
   }

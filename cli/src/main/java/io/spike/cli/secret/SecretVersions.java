@@ -10,6 +10,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 
 /**
  * The commands {@code spike secret delete}, {@code undelete} and {@code destroy}: soft-delete, restore or permanently
@@ -94,6 +95,7 @@ public final class SecretVersions extends ClusterVerb {
     return client -> {
       long current = send(client, request);
       console.out().println("OK");
+      warnOfExposure(client, path, current, console);
       console.notice(current == 0
           ? "the secret now has no current version"
           : "the current version is now " + current);
@@ -101,10 +103,28 @@ public final class SecretVersions extends ClusterVerb {
     };
   }
 
-  private long send(SpikeClient client, RemoveVersionsRequest request) {
+  private void warnOfExposure(SpikeClient client, String path, long current, Console console) {
+    if (change != Change.DESTROY && ExposureWarnings.mayCheck(client)) {
+      (current == 0 ? ExposureWarnings.ofDeletedValues(client, path) : ExposureWarnings.ofRestoredValues(client, path))
+          .ifPresent(console::notice);
+    }
+  }
+
+  private long undelete(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
+    try {
+      return client.undelete(request).currentVersion();
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.NOT_FOUND || request.all() || request.versions().stream().anyMatch(v -> v != 0))
+        throw e;
+      throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only a secret "
+          + "that has no live version; 'spike secret metadata get' lists the versions.");
+    }
+  }
+
+  private long send(SpikeClient client, RemoveVersionsRequest request) throws CommandException {
     return switch (change) {
       case DELETE -> client.delete(request).currentVersion();
-      case UNDELETE -> client.undelete(request).currentVersion();
+      case UNDELETE -> undelete(client, request);
       case DESTROY -> client.destroy(request).currentVersion();
     };
   }
