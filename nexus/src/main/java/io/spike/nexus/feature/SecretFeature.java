@@ -12,6 +12,7 @@ import io.spike.nexus.api.spike.TypedSecretRoutes;
 import io.spike.nexus.api.spike.WatchRoutes;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
+import io.spike.nexus.secret.CallerCapabilities;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
@@ -52,7 +53,7 @@ public final class SecretFeature {
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));
-      routes.addAll(CallerCapabilityRoutes.of(reader, metadata));
+      routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;
