@@ -199,8 +199,10 @@ class AuthCommandsTest {
   @Test
   void blockWarnsAboutLoginWithoutRecords() {
     nexus.respond(AuthEndpoints.BLOCK_LOGIN.target(), 200, "{}").respond(Routes.AUDIT_USES, 200,
-        "{'copies':true,'login':'tenants/a/sso:x:y'}");
-    assertThat(shell.run("auth block tenants/a/sso:x:y").err()).contains("check its spelling");
+        "{'copies':true,'login':'tenants/a/sso:x:y','gaps':[{'reason':'identity_unknown','message':'check its spelling'}]}");
+    Shell.Result blocked = shell.run("auth block tenants/a/sso:x:y");
+    assertThat(blocked.err()).contains("check its spelling");
+    assertThat(blocked.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
     assertThat(nexus.requests).anyMatch(request -> request.endsWith("{'tenant':'a','issuer':'sso','subject':'x:y'}"));
     assertThat(shell.run("auth block sso:*").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(shell.run("audit blast-radius sso:ignored-by-older-node").exitCode()).isEqualTo(ExitCode.INCOMPLETE);

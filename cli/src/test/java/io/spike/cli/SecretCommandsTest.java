@@ -159,7 +159,9 @@ class SecretCommandsTest {
     assertThat(result.out()).isEqualTo(out);
     assertThat(result.err())
         .isEqualTo(response.startsWith("{'currentVersion'") ? "spike: the secret now has no current version\n" : "");
-    assertThat(nexus.requests).containsExactly(target + " " + body);
+    // After a delete or undelete, the CLI asks whether it may check for exposed values.
+    assertThat(nexus.requests).filteredOn(request -> !request.equals("/v1/acl/whoami"))
+        .containsExactly(target + " " + body);
   }
 
   @Test
