@@ -38,6 +38,8 @@ if ! node check; then
 fi
 phase "building" ./spike version
 phase "installing the tools" node install
+# kubectl runs on the node, and looks for plugins on the node's PATH.
+ln -sf "$PWD/deploy/helm/spike/bin/kubectl-spike" "$dir/tools/bin"
 phase "starting the node" node up
 trap 'node down' EXIT
 phase "loading the image" load_image

@@ -3,7 +3,7 @@ image:
   repository: registry.example.org/spike
   tag: "1"
 
-# Not selfSigned: every build would generate another CA.
+# The default, selfSigned, is for evaluation only.
 identity:
   mode: files
   files:

@@ -3,7 +3,7 @@ identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}
 priorityClass: {create: true}
-pilot: {enabled: false}
+pilot: {enabled: false, onDemand: true}
 
 # Equal requests and limits give Guaranteed QoS.
 nexus:

@@ -3,7 +3,7 @@ identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}
 priorityClass: {create: true}
-pilot: {enabled: false}
+pilot: {enabled: false, onDemand: true}
 
 # Keep SPIKE off the nodes that run tenants' pods. Give its nodes this label and this taint.
 nodeSelector: {spike.ist/pool: spike}

@@ -4,7 +4,7 @@ identity: {mode: spire}
 log: {format: json}
 spread: {zones: required, nodes: required}
 priorityClass: {create: true}
-pilot: {enabled: false}
+pilot: {enabled: false, onDemand: true}
 
 tenancy:
   mode: dedicated

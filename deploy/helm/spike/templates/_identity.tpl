@@ -40,7 +40,7 @@ volumes:
     secret: {secretName: {{ include "spike.svidSecret" . | quote }}, defaultMode: 0440}
   {{- else }}
     emptyDir: {medium: Memory, sizeLimit: 1Mi}
-  {{- /* No mountPath: only the init container sees the CA's key. */}}
+  {{- /* No mountPath: only the init containers see the CA's key. */}}
   - name: ca
     secret: {secretName: {{ include "spike.caSecret" $ | quote }}, defaultMode: 0440}
 issue:
@@ -57,5 +57,41 @@ issue:
   - --ttl={{ $identity.selfSigned.ttl }}
   - --out=/run/spike/svid
   {{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "spike.issuerMounts" -}}
+volumeMounts:
+  - {name: ca, mountPath: /run/spike/ca, readOnly: true}
+  - {name: svid, mountPath: /run/spike/svid}
+  - {name: tmp, mountPath: /tmp}
+{{- end }}
+
+{{/*
+A sidecar that runs "spike" with its arguments at half of the SVID's lifetime. Between renewals it is only a shell.
+It compares times instead of sleeping that long, because a suspended machine stops its timers.
+*/}}
+{{- define "spike.renewal" -}}
+{{- $ := first . -}}
+{{- $selfSigned := $.Values.identity.selfSigned -}}
+{{- $start := toDate "2006" "2000" -}}
+{{- $ttl := sub (mustDateModify $selfSigned.ttl $start | unixEpoch) (unixEpoch $start) -}}
+{{- $resources := $selfSigned.resources | default (fromYaml "{requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 256Mi}}") -}}
+{{- $age := "EPOCHSECONDS - $(stat -c %Y /run/spike/svid/tls.crt)" -}}
+{{ include "spike.container" (list $ (dict "resources" $resources)) }}
+restartPolicy: Always
+command:
+  - bash
+  - -ec
+  - |
+    trap exit TERM
+    while true; do
+      if (( {{ $age }} >= {{ div $ttl 2 }} )); then spike "$@"; fi
+      sleep {{ div $ttl 20 | min 30 | max 1 }} & wait
+    done
+  - renew-svid
+{{- /* The servers report an expired SVID themselves. */}}
+{{- if eq (last .) "pilot" }}
+readinessProbe: {exec: {command: [bash, -c, "(( {{ $age }} < {{ $ttl }} ))"]}, timeoutSeconds: 5}
 {{- end }}
 {{- end }}

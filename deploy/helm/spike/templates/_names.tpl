@@ -47,7 +47,7 @@ test: {path: pilot/role/auditor, values: pilot}
 {{- if .Values.bootstrap.enabled }}
 bootstrap: {path: bootstrap, values: bootstrap}
 {{- end }}
-{{- if .Values.pilot.enabled }}
+{{- if or .Values.pilot.enabled .Values.pilot.onDemand }}
 pilot: {path: pilot/role/superuser, values: pilot}
 {{- end }}
 {{- if .Values.recovery.enabled }}
@@ -112,6 +112,13 @@ keeper.threshold: {{ quote .Values.keeper.threshold }}
 {{- range $i, $host := include "spike.hosts" . | splitList " " -}}
 {{ if $i }},{{ end }}https://{{ $host }}:{{ $port }}
 {{- end }}
+{{- end }}
+
+{{/* A pod's entry in SPIKE_NEXUS_MEMBERS. Takes (list $ POD). */}}
+{{- define "spike.member" -}}
+{{- $ := first . -}}
+{{- $host := printf "%s.%s-headless.%s.svc.%s" (last .) (include "spike.name" (list $ "nexus")) $.Release.Namespace $.Values.clusterDomain -}}
+{{ last . }}@{{ $host }}:8555=https://{{ $host }}:8553
 {{- end }}
 
 {{/* The DNS names of the Nexus certificate, as a JSON array. Only Vault clients verify them. */}}

@@ -5,7 +5,7 @@ The pod template of every role. Takes a dict:
                 container, spec              more fields of the main container and of the pod
                 env                          a map from each variable to its value, or to its valueFrom
                 volumes                      a list of volumes, each with a mountPath
-                wait                         the command of an init container
+                wait                         the command of an init container, which also gets SPIKE_ADDR
 */}}
 {{- define "spike.pod" -}}
 {{- $ := .root -}}
@@ -14,10 +14,7 @@ The pod template of every role. Takes a dict:
 {{- $own := fromYaml .own -}}
 {{- with $own.Error }}{{ fail . }}{{ end -}}
 {{- $key := (get (include "spike.roles" $ | fromYaml) $role).values -}}
-{{- $values := deepCopy (get $.Values $key) -}}
-{{- range list "priorityClassName" "runtimeClassName" "nodeSelector" "tolerations" "affinity" "podLabels" "podAnnotations" -}}
-  {{- if not (hasKey $values .) }}{{ $_ := set $values . (get $.Values . | deepCopy) }}{{ end -}}
-{{- end -}}
+{{- $values := include "spike.componentValues" (list $ $key) | fromJson -}}
 {{- $identity := include "spike.identity" $id | fromYaml -}}
 {{- $env := merge $own.env $identity.env (include "spike.trustRoots" $ | fromYaml) -}}
 {{- $volumes := concat ($own.volumes | default list) $identity.volumes (list (dict "name" "tmp" "mountPath" "/tmp" "emptyDir" dict)) -}}
@@ -30,15 +27,7 @@ metadata:
 spec:
   serviceAccountName: {{ include "spike.name" $id }}
   automountServiceAccountToken: {{ eq $role "sync" }}
-  enableServiceLinks: false
-  securityContext:
-    {{- toYaml $.Values.podSecurityContext | nindent 4 }}
-  {{- with $.Values.image.pullSecrets }}
-  imagePullSecrets:
-    {{- range . }}
-    - name: {{ quote . }}
-    {{- end }}
-  {{- end }}
+  {{- include "spike.podDefaults" $ | nindent 2 }}
   {{- with $own.spec }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
@@ -49,16 +38,21 @@ spec:
     - name: issue-svid
       {{- $common | nindent 6 }}
       args: {{ toJson . }}
-      volumeMounts:
-        - {name: ca, mountPath: /run/spike/ca, readOnly: true}
-        - {name: svid, mountPath: /run/spike/svid}
-        - {name: tmp, mountPath: /tmp}
+      {{- include "spike.issuerMounts" $ | nindent 6 }}
+    {{- if not (has $role (list "bootstrap" "test" "recover" "restore")) }}
+    - name: renew-svid
+      {{- include "spike.renewal" $id | nindent 6 }}
+      args: {{ toJson . }}
+      {{- include "spike.issuerMounts" $ | nindent 6 }}
+    {{- end }}
     {{- end }}
     {{- with $own.wait }}
     - name: wait
       {{- $common | nindent 6 }}
       command:
         {{- toYaml . | nindent 8 }}
+      env:
+        - {name: SPIKE_ADDR, valueFrom: {{ toJson $env.SPIKE_ADDR }}}
     {{- end }}
     {{- with $values.extraInitContainers }}
     {{- toYaml . | nindent 4 }}
@@ -95,6 +89,28 @@ spec:
     - {{ omit . "mountPath" "readOnly" | toJson }}
     {{- end }}
     {{- end }}
+{{- end }}
+
+{{/* A component's values with the settings for all pods, as JSON. Takes (list $ KEY). */}}
+{{- define "spike.componentValues" -}}
+{{- $ := first . -}}
+{{- $values := deepCopy (get $.Values (last .)) -}}
+{{- range list "priorityClassName" "runtimeClassName" "nodeSelector" "tolerations" "affinity" "podLabels" "podAnnotations" -}}
+  {{- if not (hasKey $values .) }}{{ $_ := set $values . (get $.Values .) }}{{ end -}}
+{{- end -}}
+{{ toJson $values }}
+{{- end }}
+
+{{- define "spike.podDefaults" -}}
+enableServiceLinks: false
+securityContext:
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Init containers get the main container's resources, which keeps the pod's QoS class and adds nothing to its total. */}}
@@ -140,8 +156,8 @@ topologySpreadConstraints:
     maxSkew: 1
     whenUnsatisfiable: {{ eq $mode "required" | ternary "DoNotSchedule" "ScheduleAnyway" }}
     {{- if eq $mode "required" }}
-    {{- /* Without minDomains, a cluster with one zone or node would satisfy the constraint. */}}
-    minDomains: {{ eq $level "zones" | ternary (min 3 $values.replicas) (int $values.replicas) }}
+    {{- /* With fewer domains than this, each gets at most one pod. It is a constant, so that scaling restarts no pod. */}}
+    minDomains: {{ eq $level "zones" | ternary 3 100000 }}
     {{- end }}
     nodeTaintsPolicy: Honor
     labelSelector:
@@ -154,8 +170,8 @@ topologySpreadConstraints:
 
 {{/* Liveness is a TCP check: a sealed node or an empty Keeper is not ready, but restarting it would not help. */}}
 {{- define "spike.probes" -}}
-startupProbe: {tcpSocket: {port: health}, periodSeconds: 2, failureThreshold: 300}
-livenessProbe: {tcpSocket: {port: health}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+startupProbe: {tcpSocket: {port: health}, periodSeconds: 2, failureThreshold: 300, terminationGracePeriodSeconds: 60}
+livenessProbe: {tcpSocket: {port: health}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6, terminationGracePeriodSeconds: 60}
 readinessProbe: {httpGet: {path: /ready, port: health}, periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 3}
 {{- end }}
 
@@ -174,7 +190,7 @@ SPIKE_SPIFFE_SOURCE_TIMEOUT: 5m
 
 {{/* The pods' own addresses, because the Service omits sealed and uninitialized nodes. */}}
 {{- define "spike.clientEnv" -}}
-SPIKE_ADDR: {{ include "spike.urls" (list . "nexus") }}
+SPIKE_ADDR: {configMapKeyRef: {name: {{ include "spike.name" (list . "members") }}, key: addresses}}
 HOME: /tmp
 {{- end }}
 

@@ -7,18 +7,16 @@ wait:
   - bash
   - -c
   - |
-    for server; do
-      until timeout 3 bash -c ': < "/dev/tcp/$0"' "$server" 2> /dev/null; do
-        echo "waiting for ${server/\//:}"
+    nodes=${SPIKE_ADDR//https:\/\//}
+    for server in ${nodes//,/ } "$@"; do
+      until timeout 3 bash -c ': < "/dev/tcp/$0"' "${server/://}" 2> /dev/null; do
+        echo "waiting for $server"
         sleep 1
       done
     done
   - wait
-  {{- range include "spike.hosts" (list . "nexus") | splitList " " }}
-  - {{ . }}/8553
-  {{- end }}
   {{- range include "spike.hosts" (list . "keeper") | splitList " " }}
-  - {{ . }}/8443
+  - {{ . }}:8443
   {{- end }}
 container:
   args: [bootstrap]

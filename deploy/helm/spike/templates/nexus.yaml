@@ -2,7 +2,8 @@
 {{- $backup := .Values.backup -}}
 {{- $archive := (.Values.audit).archive | default dict -}}
 spec:
-  terminationGracePeriodSeconds: 60
+  # A pod that is scaled away keeps voting until the leader has removed it. Any other pod stops within a minute.
+  terminationGracePeriodSeconds: {{ .Values.nexus.removalTimeoutSeconds | default 3600 | int }}
 container:
   args: [nexus]
   ports:
@@ -18,11 +19,13 @@ container:
 env:
   {{- include "spike.serverEnv" . | nindent 2 }}
   {{- include "spike.shardEnv" . | nindent 2 }}
-  {{- $members := list }}
-  {{- range include "spike.hosts" (list . "nexus") | splitList " " }}
-    {{- $members = append $members (printf "%s@%s:8555=https://%s:8553" (splitList "." . | first) . .) }}
-  {{- end }}
-  SPIKE_NEXUS_MEMBERS: {{ join "," $members }}
+  # Variables are sorted, so these two are defined before they are expanded.
+  NEXUS_MEMBERS: {configMapKeyRef: {name: {{ include "spike.name" (list . "members") }}, key: members}}
+  POD_NAME: {fieldRef: {fieldPath: metadata.name}}
+  # With its own entry, a member can still restart after a failed upgrade has shortened the list.
+  SPIKE_NEXUS_MEMBERS: $(NEXUS_MEMBERS),{{ include "spike.member" (list . "$(POD_NAME)") }}
+  SPIKE_NEXUS_STATEFULSET: {{ include "spike.apiServer" . }}/apis/apps/v1/namespaces/{{ .Release.Namespace }}/statefulsets/{{ include "spike.name" (list . "nexus") }}
+  SPIKE_NEXUS_KUBERNETES_CREDENTIALS: /run/spike/kubernetes
   SPIKE_NEXUS_NODE: {fieldRef: {fieldPath: metadata.name}}
   SPIKE_NEXUS_CLUSTER: {{ include "spike.clusterId" . }}
   # A subdirectory, because the volume's root belongs to another user and may contain lost+found.
@@ -61,6 +64,9 @@ env:
   {{- end }}
 volumes:
   - {name: data, mountPath: /data{{ if not .Values.nexus.persistence.enabled }}, emptyDir: {}{{ end }}}
+  - mountPath: /run/spike/kubernetes
+    readOnly: true
+    {{- include "spike.apiVolume" . | nindent 4 }}
   {{- with $backup.existingClaim }}
   - {name: backups, mountPath: /backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
@@ -81,8 +87,9 @@ kind: StatefulSet
 metadata:
   {{- include "spike.metadata" $id | nindent 2 }}
   annotations:
-    # The next upgrade is validated against these.
+    # Raft membership follows this, and not spec.replicas, so "kubectl scale" only stops and starts pods.
     spike.ist/nexus-replicas: "{{ .Values.nexus.replicas }}"
+    # The next upgrade is validated against these.
     {{- range $key, $value := include "spike.immutableValues" . | fromYaml }}
     spike.ist/{{ $key }}: {{ quote $value }}
     {{- end }}

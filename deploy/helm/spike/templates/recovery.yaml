@@ -12,10 +12,13 @@ volumes:
   - {name: shards, mountPath: /shards, emptyDir: {medium: Memory, sizeLimit: 4Mi}}
 {{- end }}
 
-{{- if .Values.recovery.enabled }}
-{{- range $role := list "recover" "restore" }}
+{{- $roles := .Values.recovery.enabled | ternary (list "recover" "restore") list }}
+{{- if and .Values.pilot.onDemand (not .Values.pilot.enabled) }}
+  {{- $roles = append $roles "pilot" }}
+{{- end }}
+{{- range $role := $roles }}
 ---
-# Never scheduled. It is a template for "kubectl create job --from", so that a recovery does not need Helm.
+# Never scheduled. It is a template for kubectl-spike and "kubectl create job --from", so that a recovery does not need Helm.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -34,5 +37,4 @@ spec:
       ttlSecondsAfterFinished: 0
       template:
         {{- include "spike.pod" (dict "root" $ "role" $role "own" (include "spike.recovery" $)) | nindent 8 }}
-{{- end }}
 {{- end }}

@@ -61,8 +61,8 @@
   {{- end }}
 {{- end }}
 
-{{- with (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "spike.name" (list . "nexus"))).metadata }}
-  {{- $installed := .annotations | default dict }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "spike.name" (list . "nexus")) }}
+  {{- $installed := .metadata.annotations | default dict }}
   {{- $changes := list }}
   {{- range $key, $new := include "spike.immutableValues" $ | fromYaml }}
     {{- $old := dig (print "spike.ist/" $key) $new $installed }}
@@ -71,11 +71,17 @@
     {{- end }}
   {{- end }}
   {{- with $changes }}
-    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/helm.md#restore-a-backup." (join ", " .)) }}
+    {{- fail (printf "An upgrade cannot change %s: new pods could not join the running ones, and the root key could be lost. Keep the installed values, or restore a backup into a new release; see docs/runbooks.md#restore-a-backup." (join ", " .)) }}
   {{- end }}
   {{- $old := get $installed "spike.ist/nexus-replicas" | int }}
   {{- $new := int $v.nexus.replicas }}
-  {{- if and $old (ne $old $new) (ne $new (int $v.nexus.confirmReplicas)) }}
-    {{- fail (printf "nexus.replicas changes from %d to %d, but Raft membership does not follow the number of pods. Follow docs/helm.md#scale-nexus, and set nexus.confirmReplicas to %d." $old $new $new) }}
+  {{- if and (lt $new $old) (ne $new (int $v.nexus.confirmReplicas)) }}
+    {{- range until $old }}
+      {{- with lookup "v1" "Pod" $.Release.Namespace (printf "%s-nexus-%d" $prefix .) }}
+        {{- if not (toJson .spec.containers | contains "SPIKE_NEXUS_STATEFULSET") }}
+          {{- fail (printf "Pod %s is from an earlier chart, so lowering nexus.replicas from %d to %d could lose quorum. Upgrade with nexus.replicas=%d first, and scale when all pods are ready. If you have removed the members yourself, set nexus.confirmReplicas to %d." .metadata.name $old $new $old $new) }}
+        {{- end }}
+      {{- end }}
+    {{- end }}
   {{- end }}
 {{- end }}

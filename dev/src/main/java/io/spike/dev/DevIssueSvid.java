@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.spike.api.GoDuration;
 import io.spike.api.Printable;
+import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
-import io.spike.cli.line.Command;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.identity.SpiffeId;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,7 @@ final class DevIssueSvid implements DevSubcommand {
   public Command command() {
     return Command.named("issue-svid", "", "Issue an X.509-SVID from a CA in PEM files.",
         "Writes tls.crt, tls.key and ca.crt, replacing existing files. Needs no cluster.",
-        "For evaluation only: nothing renews the SVID, and whoever can read the CA's key can issue any identity.",
+        "For evaluation only: you must run it again to renew the SVID, and whoever can read the CA's key can issue any identity.",
         "\nExample:\n  spike dev issue-svid --ca-cert ca.crt --ca-key ca.key --spiffe-id spiffe://spike.ist/spike/nexus --out svid")
         .with(Flag.value("FILE", "certificate of the CA (required)", "--ca-cert"))
         .with(Flag.value("FILE", "unencrypted RSA or EC private key of the CA (required)", "--ca-key"))
@@ -114,10 +115,12 @@ final class DevIssueSvid implements DevSubcommand {
     }
   }
 
-  /** Creates the file again, because an existing one may have wider permissions. */
+  /** Replaces the file in one step, because a running process may read it, and an existing one may have wider permissions. */
   private static void write(Path file, String content, String permissions) throws IOException {
-    Files.deleteIfExists(file);
-    Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-    Files.writeString(file, content, US_ASCII);
+    Path staged = file.resolveSibling("." + file.getFileName() + ".new");
+    Files.deleteIfExists(staged);
+    Files.createFile(staged, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+    Files.writeString(staged, content, US_ASCII);
+    Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -1,10 +1,10 @@
 package io.spike.dev;
 
 import io.spike.api.Printable;
-import io.spike.cli.line.CommandException;
-import io.spike.cli.line.ExitCode;
 import io.spike.cli.Spike;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.line.Parser;
@@ -23,7 +23,7 @@ public final class DevMain {
       new DevProcessCommand("stop", "Stop a process (SIGTERM)."),
       new DevProcessCommand("start", "Start a stopped or killed process and wait until it is listening."),
       new DevProcessCommand("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(),
-      new DevIssueSvid());
+      new DevIssueSvid(), new DevCreateCa());
 
   private DevMain() {}
 

@@ -2,8 +2,10 @@ package io.spike.identity;
 
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One consistent state of an {@link SvidSource}: our SVID with its key, and the bundles for verifying peers. Immutable.
@@ -35,6 +37,15 @@ public record Identity(long generation, SpiffeId id, List<X509Certificate> chain
    */
   public boolean isWithdrawn() {
     return bundles.isEmpty();
+  }
+
+  /** Why no peer accepts this identity now, as a clause; empty if it is usable. */
+  public Optional<String> problem() {
+    if (isWithdrawn()) {
+      return Optional.of("the Workload API has withdrawn the SVID");
+    }
+    Instant expiry = chain.getFirst().getNotAfter().toInstant();
+    return Instant.now().isAfter(expiry) ? Optional.of("the SVID expired at " + expiry) : Optional.empty();
   }
 
   /** Shows only names and dates, never the key. */

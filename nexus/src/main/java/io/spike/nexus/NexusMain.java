@@ -6,18 +6,25 @@ import io.spike.api.wire.AuditStream;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.raft.model.Halt;
 import io.spike.server.ServerProcess;
 import io.spike.server.ServerSettings;
 import io.spike.store.memory.MemoryBudget;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** The entry point of {@code spike nexus}, which runs one secret store server (a Nexus node) as its own process. */
 public final class NexusMain extends ServerProcess<NexusConfig> {
+
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
   private NexusMain() {
     super(Role.NEXUS);
@@ -73,9 +80,19 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
     RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, auditStream));
     HeapUsageMonitor.start(log::warn);
     return new RunningService(() -> {
+      if (config.statefulSet() != null) {
+        node.awaitRemoval();
+        haltIfStillRunningAfter(STOP_TIMEOUT);
+      }
       node.close();
       auditStream.close();
     }, config.node() + " as " + identity.current().id() + " at "
         + config.self().address() + ", data in " + config.dataDirectory());
+  }
+
+  /** The pod's grace period is long enough for a removal, which is too long to wait for a shutdown that hangs. */
+  private static void haltIfStillRunningAfter(Duration timeout) {
+    CompletableFuture.delayedExecutor(timeout.toSeconds(), TimeUnit.SECONDS).execute(
+        () -> Halt.PROCESS.exit("the shutdown did not finish in " + timeout.toSeconds() + " s", new TimeoutException()));
   }
 }

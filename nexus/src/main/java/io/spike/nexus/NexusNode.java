@@ -32,6 +32,7 @@ import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
+import io.spike.nexus.cluster.ScalingTask;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ReplicaComparisonTask;
 import io.spike.nexus.comparison.ReplicaComparisons;
@@ -122,6 +123,7 @@ public final class NexusNode implements AutoCloseable {
   private final RaftNode raft;
   private final NodeState state;
   private final Journal journal;
+  private final Optional<ScalingTask> scaling;
   private final SpikeApi spikeApi;
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
@@ -167,7 +169,7 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(components.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
     BackupSpool.clear(directory(config, "backup"));
-    store = components.add(new Recovery(settings, identity, config.roles()::isNexus)
+    store = components.add(new Recovery(settings, identity, config.roles()::isNexus, config.statefulSet() != null)
         .open(new StoreFiles(directory(config, "store"))));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(settings, damage));
     requireFreePorts(config);
@@ -188,6 +190,7 @@ public final class NexusNode implements AutoCloseable {
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
     state.useHistory(raft);
+    state.useIdentity(identity);
     PeerStatusCache peers = components.add(new PeerStatusCache(raft));
     state.usePeerAddresses(peers);
     DiskReserve reserve = new DiskReserve(config.dataDirectory());
@@ -235,6 +238,9 @@ public final class NexusNode implements AutoCloseable {
     components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
+    Membership membership = new Membership(store, raft, candidates, reader, writer, state, drain);
+    scaling = Optional.ofNullable(config.statefulSet())
+        .map(statefulSet -> components.add(new ScalingTask(statefulSet, raft, membership, id)));
     InitialStorageTask initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
     ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
     components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
@@ -252,7 +258,7 @@ public final class NexusNode implements AutoCloseable {
         restorer::progress, erasure::mustNotServeReason,
         () -> Stream
             .of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(),
-                storage.warning())
+                storage.warning(), scaling.flatMap(ScalingTask::warning))
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
@@ -283,7 +289,7 @@ public final class NexusNode implements AutoCloseable {
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log()),
-            new Membership(store, raft, candidates, reader, writer, state, drain)),
+            membership),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerZones(zones::warning);
@@ -395,6 +401,17 @@ public final class NexusNode implements AutoCloseable {
   /** Completes, with the reason, if this node has no data and must be restarted to join the nodes that have. */
   CompletableFuture<String> restartRequired() {
     return raft.rejoinRequired();
+  }
+
+  /** Blocks while this node's pod is scaled away but the cluster still needs its vote; see {@link ScalingTask#awaitRemoval}. */
+  void awaitRemoval() {
+    try {
+      if (scaling.isPresent()) {
+        scaling.get().awaitRemoval();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** For tests of this module. */

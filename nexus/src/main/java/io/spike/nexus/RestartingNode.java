@@ -54,6 +54,10 @@ final class RestartingNode implements AutoCloseable {
     }
   }
 
+  void awaitRemoval() {
+    node.awaitRemoval();
+  }
+
   @Override
   public void close() {
     synchronized (closeLock) {

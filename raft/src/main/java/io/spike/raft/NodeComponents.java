@@ -7,16 +7,16 @@ import io.spike.raft.clock.ClockPoller;
 import io.spike.raft.clock.ClockSkewTransfer;
 import io.spike.raft.history.HistoryFile;
 import io.spike.raft.history.LocalHistory;
-import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.marker.MarkerFile;
-import io.spike.raft.membership.MembershipChanges;
+import io.spike.raft.marker.ReceivedFilesTracker;
+import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.EmptyStartCheck;
 import io.spike.raft.membership.HistoryExchange;
 import io.spike.raft.membership.JoinAnnouncer;
-import io.spike.raft.membership.DeadLeaderDetector;
 import io.spike.raft.membership.LeadershipTransfer;
 import io.spike.raft.membership.MemberReports;
 import io.spike.raft.membership.Members;
+import io.spike.raft.membership.MembershipChanges;
 import io.spike.raft.membership.MembershipRequests;
 import io.spike.raft.membership.NodeAnnouncements;
 import io.spike.raft.membership.NodeReplacements;
@@ -27,10 +27,10 @@ import io.spike.raft.model.Role;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.raft.model.UnavailableException.Reason;
 import io.spike.raft.node.GroupAdapter;
-import io.spike.raft.node.StateMachineEvents;
 import io.spike.raft.node.PeerRpcHandler;
 import io.spike.raft.node.SelfCheck;
 import io.spike.raft.node.SnapshotInstaller;
+import io.spike.raft.node.StateMachineEvents;
 import io.spike.raft.peer.AddressBook;
 import io.spike.raft.peer.ApplicationRpc;
 import io.spike.raft.peer.Grpc;
@@ -106,6 +106,7 @@ final class NodeComponents {
   final HistoryExchange historyExchange;
   final MemberReports reports;
   final MembershipRequests membershipRequests;
+  final JoinAnnouncer joinAnnouncer;
   final LeadershipTransfer transfer;
   final DeadLeaderDetector deadLeaderDetector;
 
@@ -214,7 +215,7 @@ final class NodeComponents {
         executor);
     membershipRequests = new MembershipRequests(settings.self(), changes, members, announcements, clientFactory,
         candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT), executor);
-    JoinAnnouncer joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
+    joinAnnouncer = new JoinAnnouncer(settings, self, members, knownMembers, directory.log(), group);
     deadLeaderDetector = new DeadLeaderDetector(self, members, group,
         () -> candidates.canLead(reports.ownReport(settings.self())),
         executor, timer);

@@ -188,6 +188,11 @@ public final class RaftNode implements AutoCloseable {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Whether the group no longer counts on this node, nor is about to add it. Asks the peers, which blocks for seconds. */
+  public boolean confirmRemoval() throws IOException {
+    return components.joinAnnouncer.confirmRemoval();
+  }
+
   /** The {@code host:port} at which peers reach the named member; empty if there is no such member. */
   public Optional<String> addressOf(String name) {
     return Optional.ofNullable(components.members.address(name));

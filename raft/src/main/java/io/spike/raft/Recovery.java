@@ -4,8 +4,8 @@ import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.raft.history.History;
 import io.spike.raft.history.HistoryFile;
-import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.marker.MarkerFile;
+import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.ReplicaFiles;
 import io.spike.raft.peer.AdmissionRequest;
@@ -51,6 +51,7 @@ public final class Recovery {
   private final RaftSettings settings;
   private final SvidSource identity;
   private final Predicate<SpiffeId> isPeer;
+  private final boolean rejoinsAfterRemoval;
 
   /**
    * Touches no file until {@link #open} is called.
@@ -59,9 +60,15 @@ public final class Recovery {
    * @param isPeer which SPIFFE IDs are nodes of this cluster
    */
   public Recovery(RaftSettings settings, SvidSource identity, Predicate<SpiffeId> isPeer) {
+    this(settings, identity, isPeer, false);
+  }
+
+  /** @param rejoinsAfterRemoval whether a removed node discards its data and asks to join again, instead of refusing to start */
+  public Recovery(RaftSettings settings, SvidSource identity, Predicate<SpiffeId> isPeer, boolean rejoinsAfterRemoval) {
     this.settings = settings;
     this.identity = identity;
     this.isPeer = isPeer;
+    this.rejoinsAfterRemoval = rejoinsAfterRemoval;
   }
 
   /**
@@ -76,7 +83,10 @@ public final class Recovery {
       try (NodeDirectory directory = NodeDirectory.open(settings)) {
         Optional<String> removalReason = MarkerFile.removed(settings).reason();
         if (removalReason.isPresent()) {
-          throw new IOException(removalReason.get());
+          if (!rejoinsAfterRemoval) {
+            throw new IOException(removalReason.get());
+          }
+          rejoin(directory, files);
         }
         if (isBlank(directory, files)) {
           joinExistingGroup(directory);
@@ -191,6 +201,13 @@ public final class Recovery {
     MarkerFile.discard(settings).clear();
   }
 
+  /** Keeps the data until a leader of the same history has responded, because it may be the last copy. */
+  private void rejoin(NodeDirectory directory, ReplicaFiles<?> files) throws IOException {
+    MarkerFile.admitted(settings).clear();
+    replaceNode(directory, files, "it was removed from the cluster", StoredHistory.ofDamaged(directory));
+    MarkerFile.removed(settings).clear();
+  }
+
   /** Corruption that shows only in comparison with the store: entries that it holds but the Raft log lost. */
   private static Optional<String> findLogMismatch(NodeDirectory directory, Replica replica) throws IOException {
     try {
@@ -230,8 +247,9 @@ public final class Recovery {
       throws IOException {
     PeerName currentName = directory.self();
     LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", currentName, damage);
-    // A node that started alone does not know which generation the others expect.
-    PeerRpc.Kind kind = MarkerFile.startedAlone(settings).reason().isPresent()
+    boolean wasRemoved = MarkerFile.removed(settings).reason().isPresent();
+    // A node that started alone or was removed does not know which generation the others expect.
+    PeerRpc.Kind kind = wasRemoved || MarkerFile.startedAlone(settings).reason().isPresent()
         ? PeerRpc.Kind.BEGIN
         : PeerRpc.Kind.GIVE_UP;
     Approval approval;
@@ -241,11 +259,12 @@ public final class Recovery {
     PeerName nextName = new PeerName(currentName.name(), Math.max(1, approval.generation()));
     // If this process dies from here on, the fence makes the next one ask again, under whichever identity it finds.
     MarkerFile.fence(settings).set(damage);
-    boolean hadReceivedFiles = hasReceivedFiles();
+    // A removed node has missed erasures, and its files are of no use for a diagnosis.
+    boolean discardsFiles = wasRemoved || hasReceivedFiles();
     Quarantine quarantine = new Quarantine(settings);
     Path raft = quarantine.moveReplaced(directory.group(), "raft");
     Path store = quarantine.moveReplaced(files.directory(), "store");
-    if (hadReceivedFiles) {
+    if (discardsFiles) {
       quarantine.delete();
     }
     // All its data will come from other nodes.
@@ -258,8 +277,8 @@ public final class Recovery {
     LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", currentName.name(),
         nextName.generation(),
         damage,
-        hadReceivedFiles
-            ? "its previous data came from another node and was discarded"
+        discardsFiles
+            ? "its previous data " + (wasRemoved ? "" : "came from another node and ") + "was discarded"
             : "its previous data is kept in " + raft + " and " + store);
   }
 

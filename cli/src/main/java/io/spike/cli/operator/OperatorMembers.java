@@ -30,37 +30,43 @@ public final class OperatorMembers extends ClusterVerb {
   private final Command command;
   private final int minArguments;
   private final int maxArguments;
-  private final Action action;
+  private final Preparation preparation;
+
+  /** Validates the flags of an action. */
+  @FunctionalInterface
+  private interface Preparation {
+    Action prepare(ParsedArguments parsed, Console console) throws CommandException;
+  }
 
   /** The operation to run before printing the members. */
   @FunctionalInterface
-  private interface Action {
-    MembersAnswer apply(SpikeClient client, String node);
+  interface Action {
+    MembersAnswer apply(SpikeClient client, String node) throws CommandException;
   }
 
-  private OperatorMembers(boolean write, Command command, int minArguments, int maxArguments, Action action) {
+  private OperatorMembers(boolean write, Command command, int minArguments, int maxArguments, Preparation preparation) {
     super(write);
     this.command = command;
     this.minArguments = minArguments;
     this.maxArguments = maxArguments;
-    this.action = action;
+    this.preparation = preparation;
   }
 
   /** Lists the voters and the nodes waiting to join. */
   public static OperatorMembers list() {
     return new OperatorMembers(false,
         Command.named("list", "", "List the voting members and the nodes waiting to join."),
-        0, 0, (client, _) -> client.call(OperatorEndpoints.MEMBERS));
+        0, 0, (_, _) -> (client, _) -> client.call(OperatorEndpoints.MEMBERS));
   }
 
   public static OperatorMembers add() {
     return new OperatorMembers(true, Command.named("add", "<node>",
-        "Add a running node to the cluster.",
-        "Start the node first, with the same settings as the others, its own node ID and its own entry in\n"
-            + "SPIKE_NEXUS_MEMBERS. It becomes a voter once it has caught up." + "\n\nExample:"
-            + "\n  spike operator members add nexus-4"),
-        1, 1,
-        change(OperatorEndpoints.ADD_MEMBER));
+        "Add a node to the cluster, and wait until it is a voter.",
+        "Start the node with the same settings as the others, its own node ID and its own entry in\n"
+            + "SPIKE_NEXUS_MEMBERS. If it is still copying data when the wait ends, the command succeeds,\n"
+            + "and the node becomes a voter once it has caught up." + "\n\nExample:"
+            + "\n  spike operator members add nexus-4")
+        .with(MemberAddition.WAIT), 1, 1, MemberAddition::prepare);
   }
 
   public static OperatorMembers remove() {
@@ -80,8 +86,8 @@ public final class OperatorMembers extends ClusterVerb {
         0, 1, change(OperatorEndpoints.OPERATOR_TRANSFER));
   }
 
-  private static Action change(Endpoint<MemberRequest, MembersAnswer> endpoint) {
-    return (client, node) -> client.call(endpoint, new MemberRequest(node));
+  private static Preparation change(Endpoint<MemberRequest, MembersAnswer> endpoint) {
+    return (_, _) -> (client, node) -> client.call(endpoint, new MemberRequest(node));
   }
 
   @Override
@@ -90,9 +96,15 @@ public final class OperatorMembers extends ClusterVerb {
   }
 
   @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return command.name().equals("add");
+  }
+
+  @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> names = parsed.arguments(minArguments, maxArguments);
     Format format = Format.of(parsed);
+    Action action = preparation.prepare(parsed, console);
     return client -> {
       MembersAnswer response = action.apply(client, names.isEmpty() ? "" : names.getFirst());
       print(console.out(), format, response.members());

@@ -5,6 +5,7 @@ import io.spike.identity.SpiffeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,12 @@ public final class FileAuthority {
     this.file = file;
     this.bundle = bundle;
     this.authority = authority;
+  }
+
+  /** A new self-signed EC P-256 CA, for the caller to store. */
+  public static KeyStore.PrivateKeyEntry generate(String trustDomain, Duration lifetime) {
+    X509Authority authority = X509Authority.create(trustDomain, lifetime);
+    return new KeyStore.PrivateKeyEntry(authority.privateKey(), new X509Certificate[]{authority.certificate()});
   }
 
   /** Reads the CA that signs from the start of {@code certificates}; any others in that file join the bundle. */

@@ -56,9 +56,13 @@ final class X509Authority {
 
   /** A new self-signed EC P-256 authority. */
   static X509Authority create(String trustDomain) {
+    return create(trustDomain, CA_LIFETIME);
+  }
+
+  static X509Authority create(String trustDomain, Duration lifetime) {
     X500Principal name = new X500Principal("O=SPIKE development, CN=" + trustDomain);
     KeyPair keys = newKeys();
-    X509Certificate certificate = new Builder(name, name, keys.getPublic(), CA_LIFETIME)
+    X509Certificate certificate = new Builder(name, name, keys.getPublic(), lifetime)
         .extension(Extension.basicConstraints, true, new BasicConstraints(true))
         .extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
         .extension(Extension.subjectAlternativeName, false, uri("spiffe://" + trustDomain))
@@ -68,6 +72,10 @@ final class X509Authority {
 
   X509Certificate certificate() {
     return certificate;
+  }
+
+  PrivateKey privateKey() {
+    return privateKey;
   }
 
   /** Nexus also gets the name localhost: clients unaware of SPIFFE check the host name. */

@@ -24,6 +24,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /**
  * Lists, adds and removes Raft members, and transfers leadership. Each change is logged before it is made, so none goes
@@ -98,11 +100,11 @@ public final class Membership {
     return peer.reachable() ? status.problems() : peer.waitReason().isEmpty() ? "no response" : peer.waitReason();
   }
 
-  private List<PeerReport> queryPeers() throws Exception {
+  List<PeerReport> queryPeers() throws Exception {
     return Await.on(raft.collectPeerReports(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
-  private List<Newcomer> queryJoiningNodes() throws Exception {
+  List<Newcomer> queryJoiningNodes() throws Exception {
     return Await.on(raft.newcomers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
@@ -110,6 +112,10 @@ public final class Membership {
    * Adds a node that is waiting to join. It becomes a voter once it has caught up; until then the call may be repeated.
    */
   public Result<MembersAnswer> add(Call call, String name) throws Exception {
+    return change(call, new MembershipRequest(MembershipRequest.Kind.ADD, name, false));
+  }
+
+  private void requireFeatureLevel(String name) throws Exception {
     Optional<Newcomer> newcomer = queryJoiningNodes().stream().filter(one -> one.member().id().equals(name))
         .findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
@@ -122,7 +128,6 @@ public final class Membership {
                 + level);
       }
     }
-    return change(call, new MembershipRequest(MembershipRequest.Kind.ADD, name, false));
   }
 
   /** Removes a voter, running or not; the removed node shuts down. */
@@ -131,35 +136,53 @@ public final class Membership {
   }
 
   private Result<MembersAnswer> change(Call call, MembershipRequest request) throws Exception {
-    reader.catchUp(call.deadline());
+    String warning = record(request, () -> call.permissions().authorize(store.state()), call.deadline());
+    call.audit().setRecordedByEntry();
+    submit(request, call.deadline());
+    return new Result<>(new MembersAnswer(list(), warning, null), store.state().position());
+  }
+
+  /** Makes a change on this node's own behalf, under the same rules as an operator's. */
+  void changeAsNode(MembershipRequest request, Caller self, Instant deadline) throws Exception {
+    // Before bootstrap there is no log to record it in.
+    if (raft.historyStatus().hasData()) {
+      record(request, () -> self, deadline);
+    }
+    submit(request, deadline);
+  }
+
+  /** Checks the change and logs it; returns a warning, or an empty string. */
+  private String record(MembershipRequest request, Callable<Caller> authorize, Instant deadline) throws Exception {
+    reader.catchUp(deadline);
     Failure notReady = node.notReadyFailure().orElse(null);
     if (notReady != null) {
       throw notReady;
     }
-    submit(call, request.withDryRun(true));
+    if (request.kind() == MembershipRequest.Kind.ADD) {
+      requireFeatureLevel(request.node());
+    }
+    submit(request.withDryRun(true), deadline);
     String warning = request.kind() == MembershipRequest.Kind.REMOVE
-        && !journalDrain.drain(request.node(), call.deadline())
+        && !journalDrain.drain(request.node(), deadline)
             ? "node " + request.node()
                 + " could not commit its pending access records; audit results that reach back to "
                 + "this time are marked as incomplete"
             : "";
-    Caller caller = call.permissions().authorize(store.state());
+    Caller caller = authorize.call();
     Outcome outcome = writer.submitControlEntry(
         () -> store.controlProposals().recordMemberChange(caller, request.kind() == MembershipRequest.Kind.ADD,
             request.node()),
-        call.deadline());
+        deadline);
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
           "cannot record the membership change until every node runs a version that supports it; "
               + "upgrade all nodes");
     }
-    call.audit().setRecordedByEntry();
-    submit(call, request);
-    return new Result<>(new MembersAnswer(list(), warning, null), store.state().position());
+    return warning;
   }
 
-  private void submit(Call call, MembershipRequest request) throws Exception {
-    Optional<String> refusal = Await.on(raft.changeMembership(request, call.deadline()), call.deadline());
+  private void submit(MembershipRequest request, Instant deadline) throws Exception {
+    Optional<String> refusal = Await.on(raft.changeMembership(request, deadline), deadline);
     if (refusal.isPresent()) {
       throw conflict(refusal.get());
     }
@@ -171,17 +194,17 @@ public final class Membership {
 
   /** Transfers leadership to the named node, or to the best serving node if the name is empty. */
   public Result<MembersAnswer> transferLeadership(Call call, String name) throws Exception {
-    String candidate = name.isEmpty() ? bestLeaderCandidate() : name;
+    String candidate = name.isEmpty() ? bestLeaderCandidate(_ -> true) : name;
     if (!node.leaderName().filter(candidate::equals).isPresent()) {
-      submit(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
+      submit(new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false), call.deadline());
     }
     return new Result<>(new MembersAnswer(list(), null), store.state().position());
   }
 
-  private String bestLeaderCandidate() throws Exception {
+  String bestLeaderCandidate(Predicate<String> isEligible) throws Exception {
     String leader = node.leaderName().orElse("");
     return candidates.chooseBest(queryPeers().stream().filter(peer -> peer.reachable() && !peer.id().equals(leader))
-        .filter(candidates::canLead).toList()).map(PeerReport::id)
+        .filter(peer -> isEligible.test(peer.id())).filter(candidates::canLead).toList()).map(PeerReport::id)
         .orElseThrow(() -> conflict("no other node is eligible to become leader"));
   }
 }

@@ -4,6 +4,7 @@ import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.Reason;
 import io.spike.api.SealState;
+import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperReport;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.config.ClusterMember;
@@ -47,6 +48,7 @@ public final class NodeState {
   private volatile Optional<DiskReserveTask> diskReserve = Optional.empty();
   private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
   private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
+  private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
   private volatile Supplier<String> members = () -> "";
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
       Optional::empty, Optional::empty, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
@@ -96,6 +98,11 @@ public final class NodeState {
   /** From now on, asks Raft whether the cluster already has data and whether this node's log conflicts with it. */
   public void useHistory(RaftNode raft) {
     history = () -> Optional.of(raft.historyStatus());
+  }
+
+  /** From now on, this node is not serving while its SVID is unusable. */
+  public void useIdentity(SvidSource identity) {
+    identityProblem = () -> identity.current().problem();
   }
 
   /** Reports this disk's forecast to peers from now on. */
@@ -206,9 +213,9 @@ public final class NodeState {
 
   /** Why the node is not serving, as a clause; empty if it is. */
   public String notServingReason() {
-    Optional<String> conflict = raftHistoryConflict();
-    if (conflict.isPresent()) {
-      return conflict.get();
+    Optional<String> problem = identityProblem.get().or(this::raftHistoryConflict);
+    if (problem.isPresent()) {
+      return problem.get();
     }
     return switch (sealState()) {
       case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.pendingErasureReason.get().orElse("");
@@ -270,6 +277,7 @@ public final class NodeState {
   }
 
   public boolean isServing() {
-    return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty();
+    return sealState() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty()
+        && identityProblem.get().isEmpty();
   }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param erasureInterval the minimum time between erasures of destroyed values
  * @param pruningDelay how long a leader waits to prune old values after it starts or log time jumps
  * @param auditResources whether audit stream lines include the resource
+ * @param statefulSet the StatefulSet that membership follows; null if operators manage it
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Path dataDirectory, List<URI> keepers, Duration keeperUpdateInterval, int threshold, int maxShardIndex,
@@ -58,7 +60,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Duration pruningDelay,
     Comparison comparison,
     Backups backups,
-    Zones zones, boolean auditResources, AuditStorageConfig auditStorage) {
+    Zones zones, boolean auditResources, AuditStorageConfig auditStorage,
+    @Nullable StatefulSetConfig statefulSet) {
 
   private static final int MAX_SHARES = 255;
   private static final int MAX_SHARD_INDEX = 65_535;
@@ -245,7 +248,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     members = List.copyOf(members);
   }
 
-  /** Without an audit archive or an initial size limit. */
+  /** Without an audit archive, an initial size limit or a StatefulSet. */
   public NexusConfig(ServerSettings common, InetSocketAddress bind, Path dataDirectory, List<URI> keepers,
       Duration keeperUpdateInterval, int threshold, int maxShardIndex, String backendStore, int maxSecretVersions,
       int maxCipherBytes, String node, List<ClusterMember> members, UUID cluster,
@@ -255,7 +258,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     this(common, bind, dataDirectory, keepers, keeperUpdateInterval, threshold, maxShardIndex, backendStore,
         maxSecretVersions, maxCipherBytes, node, members, cluster, healthBind, logins, autoCreateTenants, raftLog,
         rootRotationInterval, tenantRotationInterval, erasureInterval, pruningDelay, comparison, backups, zones,
-        auditResources, new AuditStorageConfig("", ""));
+        auditResources, new AuditStorageConfig("", ""), null);
   }
 
   /**
@@ -265,7 +268,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    */
   public static NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(Setting.KNOWN, arguments, environment);
-    List<ClusterMember> members = members(sources.required(Setting.MEMBERS));
+    List<ClusterMember> members = members(sources);
     int shares = number(sources, Setting.SHARES, 1, MAX_SHARES);
     return new NexusConfig(
         ServerSettings.read(sources),
@@ -297,7 +300,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         backups(sources),
         zones(sources, shares),
         sources.isTrue(Setting.AUDIT_RESOURCES),
-        AuditStorageConfig.read(sources, backups(sources)));
+        AuditStorageConfig.read(sources, backups(sources)),
+        StatefulSetConfig.read(sources));
   }
 
   public Roles roles() {
@@ -350,9 +354,11 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return keepers;
   }
 
-  private static List<ClusterMember> members(String text) throws ConfigException {
+  private static List<ClusterMember> members(Sources sources) throws ConfigException {
+    List<String> elements = splitOnCommas(Setting.MEMBERS, sources.required(Setting.MEMBERS));
     List<ClusterMember> members = new ArrayList<>();
-    for (String element : splitOnCommas(Setting.MEMBERS, text)) {
+    // A pod appends its own entry to a shared list, which usually has it already.
+    for (String element : sources.get(Setting.STATEFULSET) == null ? elements : new LinkedHashSet<>(elements)) {
       try {
         members.add(ClusterMember.parse(element));
       } catch (IllegalArgumentException e) {

@@ -35,6 +35,13 @@ final class Setting {
   static final ServerSetting NODE = new ServerSetting("SPIKE_NEXUS_NODE", "--node", null);
   /** {@code name@raft-host:port=https://host:port}, comma-separated. */
   static final ServerSetting MEMBERS = new ServerSetting("SPIKE_NEXUS_MEMBERS", "--members", null);
+  /** The URL of the StatefulSet that membership follows; off when unset. */
+  static final ServerSetting STATEFULSET = new ServerSetting("SPIKE_NEXUS_STATEFULSET", "--statefulset", null);
+
+  /** The directory with the token and the CA certificate for reading that StatefulSet. */
+  static final ServerSetting KUBERNETES_CREDENTIALS = new ServerSetting("SPIKE_NEXUS_KUBERNETES_CREDENTIALS",
+      "--kubernetes-credentials", "/var/run/secrets/kubernetes.io/serviceaccount");
+
   /** UUID of the Raft group. */
   static final ServerSetting CLUSTER = new ServerSetting("SPIKE_NEXUS_CLUSTER", "--cluster", null);
   /** The plain HTTP port; off when unset. */
@@ -125,7 +132,7 @@ final class Setting {
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
-      ZONE, LEADER_ZONE, KEEPER_ZONES,
+      ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
       AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 

@@ -109,6 +109,23 @@ public final class JoinAnnouncer {
     MarkerFile.admitted(settings).set("an operator approved this node's join request");
   }
 
+  /**
+   * Whether the group neither counts on this node nor is about to add it, which is then recorded for the next start. Blocks for
+   * seconds.
+   */
+  public boolean confirmRemoval() throws IOException {
+    Voters voters = group.voters();
+    if (voters.current().contains(self.toString()) || voters.previous().contains(self.toString())
+        || MarkerFile.admitted(settings).reason().isPresent()) {
+      return false;
+    }
+    Optional<String> reason = removalReason();
+    if (reason.isPresent()) {
+      MarkerFile.removed(settings).set(reason.get());
+    }
+    return reason.isPresent();
+  }
+
   /** Why this node must exit, if its peers report that it was removed; blocks for seconds. */
   public Optional<String> removalReason() {
     List<CompletableFuture<byte[]>> responses = members.clients().values().stream()
