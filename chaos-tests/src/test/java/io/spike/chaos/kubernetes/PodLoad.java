@@ -1,23 +1,15 @@
 package io.spike.chaos.kubernetes;
 
-import io.spike.api.config.DnsCache;
 import io.spike.chaos.load.PutLoad;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
-import io.spike.identity.Roles;
-import io.spike.identity.SvidConfig;
 import io.spike.identity.SvidSource;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
-import org.assertj.core.api.Assertions;
 
 /**
  * A program for the pilot pod. It writes continuously, both to the nodes and through their Service, and watches the Keepers. After
@@ -37,36 +29,15 @@ final class PodLoad {
   private PodLoad() {}
 
   /** Copies this program into the pod and starts it. */
-  static Shell.Script start(Shell shell, Path directory) throws Exception {
-    Path classes = sourceOf(PodLoad.class);
-    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(directory.resolve("load.jar")));
-        Stream<Path> files = Files.walk(classes)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        jar.putNextEntry(new JarEntry(classes.relativize(file).toString()));
-        Files.copy(file, jar);
-      }
-    }
-    Files.copy(sourceOf(Assertions.class), directory.resolve("assertj.jar"));
-    return shell.start("""
-        pilot() { kubectl -n spike exec -i deploy/spike-pilot -- bash -c "$1"; }
-        pilot 'cat > /tmp/load.jar' < load.jar
-        pilot 'cat > /tmp/assertj.jar' < assertj.jar
-        pilot 'cd /opt/spike && exec runtime/bin/java @lean.flags -XX:AOTCache=spike.aot \
-          -cp "$(< lean.classpath):/tmp/load.jar:/tmp/assertj.jar" %s \
-          https://spike-nexus:8553 http://spike-keeper-{0,1,2}.spike-keeper-headless:8601/ready'
-        """.formatted(PodLoad.class.getName()));
-  }
-
-  private static Path sourceOf(Class<?> type) throws Exception {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+  static Shell.Script start(Pods pods) throws Exception {
+    return PodProgram.start(pods, "-n spike deploy/spike-pilot", PodLoad.class,
+        "https://spike-nexus:8553 http://spike-keeper-{0,1,2}.spike-keeper-headless:8601/ready");
   }
 
   /** Takes the Service's address, then the readiness URL of each Keeper. */
   static void main(String[] arguments) throws Exception {
-    DnsCache.limit();
-    try (SvidSource identity = SvidConfig.from(System.getenv()).open(Duration.ofSeconds(10), _ -> true)) {
-      ClientSettings settings = ClientSettings.of(List.of(System.getenv("SPIKE_ADDR").split(",")), identity,
-          Roles.from(System.getenv())::isNexus);
+    try (SvidSource identity = PodProgram.openIdentity()) {
+      ClientSettings settings = PodProgram.settings(identity);
       try (SpikeClient nodes = SpikeClient.open(settings);
           SpikeClient service = SpikeClient.open(settings.withOnly(List.of(URI.create(arguments[0]))))) {
         run(nodes, service, Stream.of(arguments).skip(1).map(URI::create).toList());

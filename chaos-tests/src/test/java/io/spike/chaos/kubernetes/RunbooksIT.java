@@ -1,0 +1,317 @@
+package io.spike.chaos.kubernetes;
+
+import static io.spike.chaos.kubernetes.Pods.DB;
+import static io.spike.chaos.kubernetes.Pods.NEXUS;
+import static io.spike.chaos.kubernetes.Pods.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the procedures of docs/runbooks.md on real pods. Each test installs its own release, and takes minutes. */
+@Tag("kubernetes")
+@EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "part of scripts/nightly.sh")
+@SuppressWarnings("NullAway.Init")
+class RunbooksIT {
+
+  private static final String RELEASE = "app.kubernetes.io/name=spike";
+
+  private Pods pods;
+  private long start;
+
+  @RegisterExtension
+  final AfterTestExecutionCallback report = context -> {
+    System.out.printf("kubernetes: %s took %d s%n", context.getRequiredTestMethod().getName(),
+        Duration.ofNanos(System.nanoTime() - start).toSeconds());
+    if (context.getExecutionException().isPresent()) {
+      pods.printLogs();
+    }
+  };
+
+  @BeforeEach
+  void connect(@TempDir Path directory) throws Exception {
+    pods = new Pods(directory);
+    start = System.nanoTime();
+  }
+
+  @AfterEach
+  void cleanUp() {
+    if (pods != null) {
+      pods.close();
+    }
+  }
+
+  @Test
+  void scalingFromThreeToFiveAndBackRestartsNoOtherPod() throws Exception {
+    pods.run("kubectl create namespace web");
+    install(sync("web: acme"));
+    SteadyWriter writer = SteadyWriter.start(pods);
+    List<String> others = runningContainers();
+
+    runbook("Scale Nexus");
+    awaitVoters(5);
+    pods.run("spike operator transfer spike-nexus-4");
+    pods.run(runbookCommands("Scale Nexus").replace("replicas=5", "replicas=3"));
+
+    awaitVoters(3);
+    assertThat(runningContainers()).containsExactlyInAnyOrderElementsOf(others);
+    writer.stopAndVerify();
+    assertThat(writer.failures()).isEmpty();
+    assertThat(pods.run("spike operator log --kind MemberChanged")).contains("spike-nexus-3 joins", "spike-nexus-4 joins",
+        "spike-nexus-3 leaves", "spike-nexus-4 leaves");
+    // The command fails if a removed node took access records with it.
+    pods.run("spike audit who-read steady/0");
+  }
+
+  /** As under Argo CD, the chart cannot see the cluster, so it can refuse nothing. */
+  @Test
+  void offlineRenderingScalesDownSafelyWhileNodeIsDown() throws Exception {
+    writeValues("");
+    pods.run("kubectl create namespace spike");
+    apply(3);
+    pods.awaitNodes(3, "unsealed");
+    assertThat(apply(3)).doesNotContain("created");
+    assertThat(pods.run("kubectl -n spike get pods -o name")).doesNotContain("spike-test");
+    SteadyWriter writer = SteadyWriter.start(pods);
+
+    // The only node that is meant to stay is down, so the other two must keep the quorum.
+    pods.run("kubectl -n spike create quota no-pods --hard=pods=0; kubectl -n spike delete pod spike-nexus-0");
+    apply(1);
+    awaitStatus("scaling from 3 to 1 nodes is waiting");
+    writer.awaitProgress();
+    pods.run("kubectl -n spike delete quota no-pods; kubectl -n spike annotate statefulset/spike-nexus retry=now");
+    awaitVoters(1);
+    writer.awaitProgress();
+
+    // Two of the new pods have old volumes. The change is reverted as soon as it has begun.
+    apply(5);
+    eventually().until(() -> voters().size() > 1);
+    apply(1);
+    awaitVoters(1);
+    apply(3);
+    awaitVoters(3);
+
+    pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=0");
+    awaitNoNexusPods();
+    pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=3");
+    awaitVoters(3);
+    writer.stopAndVerify();
+  }
+
+  @Test
+  void quorumRunbookRecoversEverythingAfterTwoVolumesAreLost() throws Exception {
+    install("");
+    runbook("Save the recovery shards");
+    SteadyWriter writer = SteadyWriter.start(pods);
+    // Only the leader is sure to have every acknowledged write at the moment when the others stop.
+    pods.run("""
+        spike operator transfer spike-nexus-2
+        kubectl -n spike patch statefulset/spike-nexus -p '{"spec": {"replicas": 1, "ordinals": {"start": 2}}}'
+        kubectl -n spike wait pod/spike-nexus-{0,1} --for=delete --timeout=5m
+        kubectl -n spike patch statefulset/spike-nexus -p '{"spec": {"replicas": 0, "ordinals": null}}'
+        """);
+    awaitNoNexusPods();
+
+    // The worst order: the empty pods elect a leader before the survivor starts.
+    pods.run("kubectl -n spike delete pvc data-spike-nexus-{0,1}; kubectl -n spike scale statefulset/spike-nexus --replicas=2");
+    eventually().untilAsserted(() -> assertThat(pods.run("kubectl -n spike logs spike-nexus-0")).contains("leader is"));
+    pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=3");
+    awaitStatus("no quorum can form");
+
+    assertThat(runbook("Recover from quorum loss")).contains("data-spike-nexus-2: the Raft log ends", "has recovered");
+
+    awaitVoters(3);
+    writer.stopAndVerify();
+    assertThat(pods.run("kubectl -n spike exec spike-nexus-2 -- ls /data")).isEqualTo("nexus\n");
+    // The plugin has scaled the StatefulSet, which must not make this a conflict.
+    pods.run("helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --set nexus.replicas=4");
+  }
+
+  @Test
+  void restoreIntoAnotherNamespaceKeepsSyncing() throws Exception {
+    pods.run("kubectl create namespace web; kubectl create namespace later");
+    install(sync("web: acme, later: acme"));
+    runbook("Save the recovery shards");
+    pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
+    String secretId = secretId();
+    pods.run("kubectl delete namespace later; helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait");
+    SteadyWriter writer = SteadyWriter.start(pods);
+    List<String> beforeBackup = writer.acknowledged();
+    runbook("Save a backup");
+    writer.stop();
+
+    assertThat(runbook("Restore a backup")).contains("kubectl spike -n spike2 --release spike restore").doesNotContain("SAVE");
+
+    writer.verify("spike2", beforeBackup);
+    pods.run("kubectl spike -n spike2 secret put " + DB + " password=after-restore");
+    pods.awaitPassword("after-restore");
+    assertThat(secretId()).isEqualTo(secretId);
+  }
+
+  @Test
+  void releaseWithoutPilotIsReinstalledOverKeptVolumes() throws Exception {
+    install("pilot: {enabled: false, onDemand: true}");
+    runbook("Save the recovery shards");
+    assertThat(runbook("Run a superuser command")).contains("unsealed");
+    pods.run("spike secret put kept value=before");
+    runbook("Save a backup");
+    pods.run("helm uninstall spike -n spike --wait");
+    eventually().until(() -> pods.run("kubectl -n spike get pods -o name").isEmpty());
+
+    assertThat(runbook("Reinstall over kept volumes")).contains("volumes of an earlier one", "is now restored");
+
+    pods.awaitNodes(3, "unsealed");
+    assertThat(pods.run("spike secret get kept")).contains("before");
+    assertThat(pods.run("kubectl -n spike get jobs -o name")).doesNotContain("pilot", "restore");
+  }
+
+  @Test
+  void recoveryShardsUnsealAfterTotalOutage() throws Exception {
+    install("");
+    runbook("Save the recovery shards");
+    deleteAllPods();
+    pods.awaitNodes(3, "sealed");
+
+    runbook("Unseal the cluster");
+
+    pods.awaitNodes(3, "unsealed");
+  }
+
+  @Test
+  void selfSignedIdentitiesRenewAndExpiredPodsAreNotReady() throws Exception {
+    pods.run("kubectl create namespace web");
+    install("identity: {selfSigned: {ttl: 80s}}\n" + sync("web: acme"));
+    SteadyWriter writer = SteadyWriter.start(pods);
+    List<String> containers = runningContainers();
+
+    // A certificate that looks new is not renewed. By its expiry, all others must have been renewed.
+    setCertificateTimes("tomorrow");
+    eventually().untilAsserted(() -> assertThat(unreadyPods()).hasSize(3).contains("spike-nexus-1", "spike-keeper-1"));
+    writer.awaitProgress();
+
+    setCertificateTimes("yesterday");
+    eventually().untilAsserted(() -> assertThat(unreadyPods()).isEmpty());
+    assertThat(runningContainers()).containsExactlyInAnyOrderElementsOf(containers);
+    writer.stopAndVerify();
+  }
+
+  private void setCertificateTimes(String day) {
+    pods.run("""
+        for pod in spike-nexus-1 spike-keeper-1 deploy/spike-sync; do
+          kubectl -n spike exec $pod -c renew-svid -- touch -d %s /run/spike/svid/tls.crt
+        done
+        """.formatted(day));
+  }
+
+  /** Set {@code SPIKE_TEST_RELEASED_TAG} to start from the image of that release, instead of the current one. */
+  @Test
+  void releasedChartUpgradesAndThenScales() throws Exception {
+    writeValues("");
+    pods.run("""
+        mkdir released
+        git -C deploy/.. archive 7814bfe deploy/helm deploy/monitoring | tar -C released -x
+        helm install spike released/deploy/helm/spike -n spike --create-namespace -f values.yaml --wait \
+          --set-string image.tag="${SPIKE_TEST_RELEASED_TAG:-$TAG}"
+        spike secret put kept value=before
+        """);
+    String ca = "kubectl -n spike get secret/spike-ca configmap/spike-bundle -o jsonpath='{..metadata.uid}'";
+    String caIds = pods.run(ca);
+    String upgrade = "helm upgrade spike deploy/helm/spike -n spike --reuse-values --set-string image.tag=$TAG --wait --timeout 10m";
+    assertThat(pods.run("! " + upgrade + " --set nexus.replicas=1")).contains("could lose quorum");
+
+    pods.run(upgrade);
+    pods.run(upgrade + " --set nexus.replicas=2,nexus.confirmReplicas=2");
+
+    awaitVoters(2);
+    assertThat(pods.run(ca)).isEqualTo(caIds);
+    assertThat(pods.run("spike secret get kept")).contains("before");
+  }
+
+  private static String sync(String bindings) {
+    return "sync: {enabled: true, replicas: 1, cluster: prod, rollout: true, bindings: {" + bindings + "}}";
+  }
+
+  private void writeValues(String more) {
+    pods.run("""
+        cat > values.yaml <<END
+        image: {repository: "$REPOSITORY", tag: "$TAG"}
+        nexus: {minReadySeconds: 0}
+        %s
+        END
+        """.formatted(more));
+  }
+
+  private void install(String values) {
+    writeValues(values);
+    pods.run("helm install spike deploy/helm/spike -n spike --create-namespace -f values.yaml --wait --timeout 10m");
+  }
+
+  private String apply(int replicas) {
+    return pods.run("helm template spike deploy/helm/spike -n spike -f values.yaml --set nexus.replicas=" + replicas
+        + " | kubectl apply -f -");
+  }
+
+  private String runbook(String heading) throws IOException {
+    return pods.run(runbookCommands(heading));
+  }
+
+  private static String runbookCommands(String heading) throws IOException {
+    String commands = Pods.commands("runbooks.md", heading);
+    assertThat(Pods.countCommands(commands)).as(commands).isBetween(1L, 3L);
+    return commands;
+  }
+
+  /** No new pod starts before the last old one has gone, or it could get its keys from that one. */
+  private void deleteAllPods() {
+    pods.run("""
+        kubectl -n spike create quota no-pods --hard=pods=0
+        kubectl -n spike delete pod --now -l %s
+        kubectl -n spike delete quota no-pods
+        kubectl -n spike annotate statefulsets,replicasets --all retry=now
+        """.formatted(RELEASE));
+  }
+
+  private List<String> voters() {
+    return pods.run("spike operator members list || true").lines().filter(line -> line.matches("\\S+ +voter .*"))
+        .map(line -> line.substring(0, line.indexOf(' '))).toList();
+  }
+
+  private void awaitVoters(int count) {
+    pods.awaitNodes(count, "unsealed");
+    eventually().untilAsserted(() -> assertThat(voters())
+        .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count).mapToObj(i -> "spike-nexus-" + i).toList()));
+  }
+
+  private void awaitStatus(String text) {
+    eventually().untilAsserted(() -> assertThat(pods.run("spike status || true").replaceAll("\\s+", " ")).contains(text));
+  }
+
+  private void awaitNoNexusPods() {
+    eventually().until(() -> pods.run("kubectl -n spike get pods -o name -l " + NEXUS).isEmpty());
+  }
+
+  private List<String> runningContainers() {
+    return List.of(pods.run("kubectl -n spike get pods -l '" + RELEASE + ",!job-name' -o jsonpath='{..containerStatuses[0].containerID}'")
+        .split(" "));
+  }
+
+  private List<String> unreadyPods() {
+    return pods.run("kubectl -n spike get pods -l '" + RELEASE + ",!job-name' --no-headers").lines()
+        .filter(line -> !line.matches("\\S+ +(\\d)/\\1 .*")).map(line -> line.substring(0, line.indexOf(' '))).toList();
+  }
+
+  private String secretId() {
+    return pods.run("kubectl -n web get secret/db -o jsonpath='{.metadata.uid}'");
+  }
+}
