@@ -33,7 +33,8 @@ architecture=$(uname -m)
 [ "$architecture" != x86_64 ] || architecture=x64
 
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
-modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver,jdk.management,jdk.unsupported
+# It does not report jdk.crypto.cryptoki, the provider of the PKCS#11 sealer.
+modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.crypto.cryptoki,jdk.httpserver,jdk.management,jdk.unsupported
 
 caches=
 [ "${SPIKE_PACKAGE_CACHES-}" != no ] || caches=--no-caches

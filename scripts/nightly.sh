@@ -70,6 +70,16 @@ with_keycloak() {
   KEYCLOAK_HOME=$directory/keycloak-$version "$@"
 }
 
+# Only the nightly tests need moto, a stand-in for AWS KMS that takes over 30 seconds to install.
+with_moto() {
+  local directory=$root/target/tools/moto
+  if [ ! -x "$directory/bin/moto_server" ]; then
+    python3 -m venv --without-pip "$directory" &&
+      PYTHONPATH='' python3 -m pip --python "$directory/bin/python" install -q 'moto[server]==5.2.7'
+  fi
+  PATH=$PATH:$directory/bin "$@"
+}
+
 # Uses the image of the previous step, if that ran.
 kubernetes() {
   if ! scripts/kube-node.sh check target/kube; then
@@ -88,7 +98,7 @@ spire() {
 step build ./spike version
 step faults with_keycloak tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT,!SmallDiskIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
-step long-tests mvn -B -pl store,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
+step long-tests with_moto mvn -B -pl store,keeper,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step audit-storage scripts/chaos.sh --scenario audit-storage --runs 3 --output "$work/soak"

@@ -24,6 +24,24 @@ tests:
             exp_annotations:
               summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
               description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
+  - name: a broken sealer alerts, and a short failure or a Keeper without a sealer does not
+    interval: 30s
+    input_series:
+      - {series: 'spike_raft_role{instance="a", spike_raft_role="leader"}', values: '1x30'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="1", address="https://k1", spike_keeper_storage="failed"}', values: '1x10 0x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="1", address="https://k1", spike_keeper_storage="saved"}', values: '0x10 1x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="2", address="https://k2", spike_keeper_storage="unreadable"}', values: '1x10 0x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="2", address="https://k2", spike_keeper_storage="failed"}', values: '0x10 1x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="3", address="https://k3", spike_keeper_storage="memory-only"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: SpikeKeeperShardNotSaved}
+      - eval_time: 12m
+        alertname: SpikeKeeperShardNotSaved
+        exp_alerts:
+          - exp_labels: {severity: warning, keeper: "2", address: "https://k2"}
+            exp_annotations:
+              summary: "Keeper 2 at https://k2 cannot save its shard"
+              description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
   - name: a lost Keeper alerts even if a follower still reports that it holds its shard
     interval: 30s
     input_series:

@@ -45,6 +45,13 @@ groups:
         annotations:
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} holds no shard"
           description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
+      - alert: SpikeKeeperShardNotSaved
+        expr: max by (cluster, namespace, keeper, address) (spike_keeper_storage{spike_keeper_storage=~"failed|unreadable|pending"} and on (cluster, namespace, instance) spike_raft_role{spike_raft_role="leader"} == 1) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} cannot save its shard"
+          description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
       - alert: SpikeWrongShard
         expr: increase(spike_keeper_wrong_shards_total[1h]) > 0
         labels: {severity: critical}

@@ -6,7 +6,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   {{- include "spike.metadata" $id | nindent 2 }}
-  {{- with (get $.Values $about.values).serviceAccountAnnotations }}
+  {{- with merge dict ((get $.Values $about.values).serviceAccountAnnotations | default dict) (include "spike.sealerAnnotations" $id | fromYaml) }}
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: false

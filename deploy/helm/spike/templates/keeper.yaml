@@ -8,11 +8,9 @@ container:
 env:
   {{- include "spike.serverEnv" . | nindent 2 }}
   SPIKE_KEEPER_HEALTH_PORT: "0.0.0.0:8601"
-{{- with .Values.keeper.sealer.program }}
-  SPIKE_KEEPER_SEALER: {{ quote . }}
-  SPIKE_KEEPER_SEALED_FILE: /data/shards.sealed
-volumes:
-  - {name: data, mountPath: /data}
+{{- with include "spike.sealerPod" . | fromYaml }}
+  {{- toYaml .env | nindent 2 }}
+volumes: {{ toJson .volumes }}
 {{- end }}
 {{- end }}
 
@@ -37,7 +35,7 @@ spec:
       {{- include "spike.selector" $id | nindent 6 }}
   template:
     {{- include "spike.pod" (dict "root" . "role" "keeper" "own" (include "spike.keeper" .)) | nindent 4 }}
-  {{- if $keeper.sealer.program }}
+  {{- if include "spike.sealerKind" $keeper.sealer }}
   {{- include "spike.claimTemplates" $keeper.sealer | nindent 2 }}
   {{- end }}
 ---
@@ -66,3 +64,16 @@ spec:
   selector:
     matchLabels:
       {{- include "spike.selector" $id | nindent 6 }}
+{{- with and .Values.networkPolicy.enabled (include "spike.sealerPod" . | fromYaml).egress }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "spike.metadata" (list $ "sealer") | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "spike.selector" $id | nindent 6 }}
+  policyTypes: [Egress]
+  egress: {{ toJson . }}
+{{- end }}

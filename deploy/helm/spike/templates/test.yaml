@@ -3,7 +3,8 @@ spec:
   restartPolicy: Never
 container:
   # SPIRE needs a few seconds to register a new pod.
-  command: [bash, -c, "for _ in 1 2 3 4 5; do spike status && exit; sleep 5; done; exit 1"]
+  {{- $flags := empty (include "spike.sealerKind" .Values.keeper.sealer) | ternary "" " --require-saved-shards" }}
+  command: [bash, -c, "for _ in 1 2 3 4 5; do spike status{{ $flags }} && exit; sleep 5; done; exit 1"]
 env:
   {{- include "spike.clientEnv" . | nindent 2 }}
 {{- end }}

@@ -30,7 +30,8 @@ export function warnings(cluster: Schema["ClusterAnswer"], members: Schema["Memb
   for (const { name, state, reason } of members) {
     if (state !== "voter") add(`${name} is not a voter yet`, sentence(reason));
   }
-  for (const { name, state } of cluster.keepers) {
+  for (const { name, state, storage, reason } of cluster.keepers) {
+    if (reason) add(`${name} cannot ${storage === "unreadable" ? "read" : "save"} its shard`, sentence(reason));
     const problem = KEEPER_REMEDIES[state];
     if (problem) add(`${name} ${problem[0]}`, problem[1]);
   }

@@ -1,11 +1,22 @@
 package io.spike.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One Keeper in a {@link ClusterAnswer}.
  *
  * @param name such as {@code keeper-1}
  * @param address its HTTPS URL
  * @param state the state of its shard
+ * @param storage whether the shard would survive the Keeper's restart; absent if that is not known
+ * @param reason why the Keeper cannot save or read its shard
  */
 @Json
-public record ClusterKeeper(String name, String address, KeeperState state) {}
+public record ClusterKeeper(String name, String address, KeeperState state, @OmitEmpty @Nullable ShardStorage storage,
+    @OmitEmpty @Nullable String reason) {
+
+  /** Without storage status. */
+  public ClusterKeeper(String name, String address, KeeperState state) {
+    this(name, address, state, null, null);
+  }
+}

@@ -3,9 +3,11 @@ package io.spike.cli;
 import io.spike.api.ClusterAnswer;
 import io.spike.api.ClusterKeeper;
 import io.spike.api.ClusterNode;
+import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
+import io.spike.api.ShardStorage;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
@@ -13,6 +15,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Status extends ClusterVerb {
 
+  private static final String REQUIRE_SAVED = "--require-saved-shards";
+
   Status() {
     super(/* write= */ false);
   }
@@ -34,7 +39,8 @@ final class Status extends ClusterVerb {
   protected Command declareCommand() {
     return Format.addTo(Command.named("status", "", "Show the cluster's nodes, leader, seal state and Keepers.",
         "Exits with 6 if the cluster is not initialized, has no leader or has no unsealed node." + "\n\nExample:"
-            + "\n  spike status -f json"));
+            + "\n  spike status -f json")
+        .with(Flag.toggle("exit with 10 unless every Keeper has saved its shard with a sealer", REQUIRE_SAVED)));
   }
 
   @Override
@@ -44,8 +50,21 @@ final class Status extends ClusterVerb {
       ClusterAnswer cluster = client.cluster();
       new Renderer(console.out(), format, Renderer.Style.GO)
           .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster)), () -> printTable(console.out(), cluster));
-      return isReady(cluster) ? ExitCode.OK : ExitCode.NOT_READY;
+      if (!isReady(cluster))
+        return ExitCode.NOT_READY;
+      return parsed.has(REQUIRE_SAVED) ? checkSavedShards(cluster, console.err()) : ExitCode.OK;
     };
+  }
+
+  private static int checkSavedShards(ClusterAnswer cluster, PrintStream err) {
+    int exitCode = ExitCode.OK;
+    for (ClusterKeeper keeper : cluster.keepers()) {
+      if (keeper.state() != KeeperState.HOLDS_SHARD || keeper.storage() != ShardStorage.SAVED) {
+        err.println(keeper.name() + " has not confirmed that its shard is saved");
+        exitCode = ExitCode.CHANGES;
+      }
+    }
+    return exitCode;
   }
 
   private static boolean isReady(ClusterAnswer cluster) {
@@ -82,9 +101,23 @@ final class Status extends ClusterVerb {
     if (cluster.keepers().isEmpty())
       return;
     out.print("\n");
-    Table keepers = new Table("KEEPER", "STATE", "ADDRESS");
+    printKeepers(out, cluster);
+  }
+
+  private static void printKeepers(PrintStream out, ClusterAnswer cluster) {
+    boolean anySealer = false;
+    for (ClusterKeeper keeper : cluster.keepers())
+      anySealer |= keeper.storage() != null && keeper.storage() != ShardStorage.MEMORY_ONLY;
+    Table keepers = anySealer
+        ? new Table("KEEPER", "STATE", "STORAGE", "ADDRESS", "")
+        : new Table("KEEPER", "STATE", "ADDRESS");
     for (ClusterKeeper keeper : cluster.keepers()) {
-      keepers.row(keeper.name(), keeper.state().wire(), keeper.address());
+      ShardStorage storage = keeper.storage();
+      if (anySealer)
+        keepers.row(keeper.name(), keeper.state().wire(), storage == null ? "-" : storage.wire(), keeper.address(),
+            keeper.reason() == null ? "" : keeper.reason());
+      else
+        keepers.row(keeper.name(), keeper.state().wire(), keeper.address());
     }
     keepers.print(out);
   }

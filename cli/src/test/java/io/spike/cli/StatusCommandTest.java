@@ -47,6 +47,21 @@ class StatusCommandTest {
   }
 
   @Test
+  void unsavedShardIsShownAndFailsCheck() {
+    String failed = HEALTHY.replace("'holds-shard'", "'holds-shard','storage':'failed','reason':'no credentials found'");
+    assertThat(status("", failed).exitCode()).isEqualTo(ExitCode.OK);
+    Result result = status(" --require-saved-shards", failed);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(result.out()).endsWith("""
+        KEEPER    STATE        STORAGE  ADDRESS
+        keeper-1  holds-shard  failed   https://127.0.0.1:8443  no credentials found
+        """);
+    assertThat(status(" --require-saved-shards", HEALTHY).exitCode()).as("an older node").isEqualTo(ExitCode.CHANGES);
+    assertThat(status(" --require-saved-shards", HEALTHY.replace("'holds-shard'", "'holds-shard','storage':'saved'"))
+        .exitCode()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void jsonOutputIsPrettyPrintedServerResponse() {
     Result result = status(" -f json", HEALTHY);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);

@@ -1,140 +1,195 @@
 package io.spike.keeper;
 
-import io.spike.store.crypto.SecretBytes;
-import io.spike.store.files.FileTrees;
+import io.spike.api.Backoff;
+import io.spike.api.KeeperState;
+import io.spike.api.ShardStorage;
+import io.spike.keeper.sealer.SealerSettings;
+import io.spike.store.crypto.Crypto;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists the root key shards that a Keeper holds across a power loss, encrypted by a program that the operator
- * chooses. {@code PROGRAM seal FILE} receives them on standard input and {@code PROGRAM open FILE} returns them on
- * standard output. The plaintext exists only in memory and in that pipe. Thread-safe; runs the program once at a time.
+ * Keeps a Keeper's root key shards on disk, so that they survive a power loss. Thread-safe.
+ *
+ * <p>One thread repeats a round: an empty Keeper loads the file, and a Keeper with shards saves them. Saving unchanged
+ * shards again proves the sealer, repairs a lost or damaged file and moves it to the sealer's current key. A file that
+ * does not open may be the only copy, so it stays until Nexus has sent the shard.
  */
 final class EncryptedShards implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedShards.class);
-  private static final int MAX_OUTPUT_BYTES = 4096;
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-
-  private final Path program;
-  private final Path file;
-  private final HeldShards shards;
-  private final Duration timeout;
-  private final ExecutorService worker = Executors
-      .newSingleThreadExecutor(Thread.ofPlatform().daemon().name("keeper-encrypt").factory());
-  private final AtomicBoolean saveQueued = new AtomicBoolean();
-  /** The file's plaintext; null if unknown. Used only by the worker after construction. */
-  private @Nullable SecretBytes savedPlaintext;
 
   /**
-   * Restores saved shards, if there are any. If decryption fails, the Keeper starts empty, as it would without
-   * persistence.
+   * How long things may take.
+   *
+   * @param timeout for one call of the sealer
+   * @param startWait how long the Keeper's start waits for the first round, which then continues in the background
+   * @param period between successful rounds
    */
-  EncryptedShards(Path program, Path file, HeldShards shards) {
-    this(program, file, shards, DEFAULT_TIMEOUT);
+  record Timing(Duration timeout, Duration startWait, Duration period, Backoff retry) {
+    static final Timing DEFAULT = new Timing(Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofMinutes(5),
+        Backoff.of(Duration.ofSeconds(1), Duration.ofSeconds(30)));
   }
 
-  /** @param timeout time limit for one run of the program, after which it is killed */
-  EncryptedShards(Path program, Path file, HeldShards shards, Duration timeout) {
-    this.program = program;
-    this.file = file;
+  private final ShardFile file;
+  private final HeldShards shards;
+  private final Timing timing;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final CountDownLatch firstRound = new CountDownLatch(1);
+  private final Thread worker;
+  private volatile boolean closed;
+  private volatile StorageReport lastRound;
+  /** The hash of the file's plaintext; empty until this process has saved it. */
+  private volatile byte[] savedHash = new byte[0];
+
+  private EncryptedShards(SealerSettings settings, HeldShards shards, Timing timing) {
+    this.file = new ShardFile(settings, timing.timeout);
     this.shards = shards;
-    this.timeout = timeout;
-    if (!Files.exists(file)) {
-      return;
-    }
-    byte[] decrypted = new byte[0];
+    this.timing = timing;
+    this.lastRound = file.mayExist()
+        ? new StorageReport(ShardStorage.UNREADABLE, "the sealer has not responded yet")
+        : StorageReport.PENDING;
+    this.worker = Thread.ofPlatform().daemon().name("keeper-save").unstarted(this::run);
+  }
+
+  /** Loads saved shards into {@code shards}, now or as soon as the sealer can. */
+  static EncryptedShards start(SealerSettings settings, HeldShards shards, Timing timing) {
+    var encrypted = new EncryptedShards(settings, shards, timing);
+    encrypted.worker.start();
     try {
-      decrypted = runProgram("open", file, new byte[0]);
-      shards.restore(decrypted);
-      savedPlaintext = SecretBytes.copyOf(decrypted);
-      LOG.info("loaded the encrypted shards from {}", file);
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("cannot decrypt the shards in {}: {}; waiting for Nexus to send them", file, e.getMessage());
-    } finally {
-      Arrays.fill(decrypted, (byte) 0);
+      if (!encrypted.firstRound.await(timing.startWait.toNanos(), TimeUnit.NANOSECONDS)) {
+        LOG.warn("the sealer has not responded yet; starting without waiting for it");
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
+    return encrypted;
   }
 
-  /** Saves the current shards asynchronously, unless the file already holds them. */
+  /** Saves the current shards in the background, unless the file already holds them. */
   void save() {
-    if (!saveQueued.getAndSet(true)) {
-      worker.execute(this::saveNow);
+    if (!isSaved()) {
+      wakeUps.release();
     }
   }
 
-  private void saveNow() {
-    saveQueued.set(false);
+  StorageReport report() {
+    StorageReport last = lastRound;
+    return last.state() == ShardStorage.SAVED && !isSaved() ? StorageReport.PENDING : last;
+  }
+
+  /** Whether shards have been saved since the start, even if the sealer has failed since. */
+  boolean hasSaved() {
+    return savedHash.length > 0;
+  }
+
+  private boolean isSaved() {
+    byte[] plaintext = shards.encodeAll();
+    byte[] hash = Crypto.sha256(plaintext);
+    Crypto.wipe(plaintext);
+    return MessageDigest.isEqual(hash, savedHash);
+  }
+
+  private void run() {
+    int failures = 0;
+    try {
+      while (true) {
+        StorageReport report = runRound();
+        if (Thread.interrupted()) {
+          return;
+        }
+        publish(report);
+        firstRound.countDown();
+        failures = lastRound.state().isFailure() ? failures + 1 : 0;
+        Duration pause = failures == 0 ? timing.period : timing.retry.delay(failures - 1L);
+        boolean woken = wakeUps.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+        if (woken) {
+          wakeUps.drainPermits();
+        }
+        if (closed) {
+          break;
+        }
+      }
+      if (shards.state() != KeeperState.EMPTY && !isSaved()) {
+        publish(runRound());
+      }
+    } catch (InterruptedException _) {
+      LOG.debug("stopped saving the shards");
+    }
+  }
+
+  private StorageReport runRound() {
+    if (shards.state() == KeeperState.EMPTY && file.mayExist()) {
+      try {
+        load();
+      } catch (IOException | RuntimeException e) {
+        return new StorageReport(ShardStorage.UNREADABLE, String.valueOf(e.getMessage()));
+      }
+    }
     byte[] plaintext = shards.encodeAll();
     try {
-      if (savedPlaintext != null && savedPlaintext.matches(plaintext)) {
-        return;
+      if (plaintext.length == 0) {
+        file.probe();
+        return StorageReport.PENDING;
       }
-      Path temporaryFile = file.resolveSibling(file.getFileName() + ".new");
-      Files.deleteIfExists(temporaryFile);
-      runProgram("seal", temporaryFile, plaintext);
-      FileTrees.force(temporaryFile);
-      wipeSavedPlaintext();
-      Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE);
-      FileTrees.force(Objects.requireNonNull(file.getParent(), "the shard file has no parent directory"));
-      savedPlaintext = SecretBytes.copyOf(plaintext);
-    } catch (IOException e) {
-      LOG.error(
-          "cannot save the encrypted shards to {}: {}; they would not survive a power loss. Will retry "
-              + "the next time Nexus sends them",
-          file, e.getMessage());
+      file.write(plaintext);
+      savedHash = Crypto.sha256(plaintext);
+      return StorageReport.SAVED;
+    } catch (IOException | RuntimeException e) {
+      return new StorageReport(ShardStorage.FAILED, String.valueOf(e.getMessage()));
     } finally {
-      Arrays.fill(plaintext, (byte) 0);
+      Crypto.wipe(plaintext);
     }
   }
 
-  private void wipeSavedPlaintext() {
-    if (savedPlaintext != null) {
-      savedPlaintext.close();
-      savedPlaintext = null;
+  private void load() throws IOException {
+    byte[] plaintext = file.read();
+    try {
+      if (shards.restoreIfEmpty(plaintext)) {
+        LOG.info("loaded the encrypted shards from {}", file.path());
+      }
+    } finally {
+      Crypto.wipe(plaintext);
     }
+    lastRound = StorageReport.PENDING;
   }
 
-  private byte[] runProgram(String action, Path shardFile, byte[] input) throws IOException {
-    Process process = new ProcessBuilder(program.toString(), action, shardFile.toString())
-        .redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try (OutputStream stdin = process.getOutputStream(); InputStream stdout = process.getInputStream()) {
-      stdin.write(input);
-      stdin.close();
-      if (!process.waitFor(timeout)) {
-        throw new IOException(program + " " + action + " timed out after " + timeout.toSeconds() + " s");
-      }
-      if (process.exitValue() != 0) {
-        throw new IOException(program + " " + action + " failed with exit status " + process.exitValue());
-      }
-      // All its output is already in the pipe, which a leftover child process may hold open.
-      return stdout.readNBytes(Math.min(stdout.available(), MAX_OUTPUT_BYTES));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+  private void publish(StorageReport report) {
+    StorageReport before = lastRound;
+    lastRound = report;
+    // Messages can differ in a request ID alone, so a lasting failure is logged once.
+    if (report.state() == before.state() && firstRound.getCount() == 0) {
+      return;
+    }
+    switch (report.state()) {
+      case SAVED -> LOG.info("saved the encrypted shards to {} and read them back", file.path());
+      case FAILED -> LOG.error("cannot save shards to {}: {}; they may not survive a restart. Retrying", file.path(),
+          report.problem());
+      case UNREADABLE -> LOG.error("cannot decrypt the shards in {}: {}; retrying, and keeping the file until Nexus "
+          + "sends the shard", file.path(), report.problem());
+      default -> LOG.info("the sealer works; there is no shard to save yet");
     }
   }
 
   /** Waits until the current shards are saved or saving has failed. */
   @Override
   public void close() {
-    worker.close();
-    wipeSavedPlaintext();
+    closed = true;
+    wakeUps.release();
+    if (shards.state() == KeeperState.EMPTY || isSaved()) {
+      worker.interrupt();
+    }
+    try {
+      worker.join();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    file.close();
   }
 }

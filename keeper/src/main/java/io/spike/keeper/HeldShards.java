@@ -27,6 +27,8 @@ final class HeldShards implements AutoCloseable {
   /** Placeholder epoch for shards whose contributor named none. */
   static final int NO_EPOCH = 0;
   private static final int SHARD_BYTES = 32;
+  /** The size of one shard in {@link #encodeAll}. */
+  static final int ENCODED_SHARD_BYTES = Integer.BYTES + SHARD_BYTES;
 
   /** Who contributes. */
   enum Contributor {
@@ -121,7 +123,7 @@ final class HeldShards implements AutoCloseable {
 
   /** All shards for the caller to wipe: u32 root epoch and 32 bytes each. */
   synchronized byte[] encodeAll() {
-    ByteBuffer encoded = ByteBuffer.allocate(byEpoch.size() * (Integer.BYTES + SHARD_BYTES));
+    ByteBuffer encoded = ByteBuffer.allocate(byEpoch.size() * ENCODED_SHARD_BYTES);
     byEpoch.forEach((epoch, shard) -> {
       byte[] copy = shard.copy();
       encoded.putInt(epoch).put(copy);
@@ -130,14 +132,20 @@ final class HeldShards implements AutoCloseable {
     return encoded.array();
   }
 
+  /** Whether {@link #encodeAll} can have returned this for one or more shards. */
+  static boolean isEncoding(byte[] encoded) {
+    return encoded.length > 0 && encoded.length <= SLOTS * ENCODED_SHARD_BYTES
+        && encoded.length % ENCODED_SHARD_BYTES == 0;
+  }
+
   /**
-   * Restores the result of {@link #encodeAll} into an empty Keeper; throws for malformed input. Shards with a named root
-   * epoch count as contributed by Nexus. Others may be left from a failed bootstrap, so a forced one can replace them.
+   * Restores the result of {@link #encodeAll}; false if the Keeper has received a shard in the meantime. Shards with a
+   * named root epoch count as contributed by Nexus. Others may be left from a failed bootstrap, so a forced one can
+   * replace them.
    */
-  synchronized void restore(byte[] encoded) {
-    if (encoded.length == 0 || encoded.length > SLOTS * (Integer.BYTES + SHARD_BYTES)
-        || encoded.length % (Integer.BYTES + SHARD_BYTES) != 0) {
-      throw new IllegalArgumentException("malformed shard data");
+  synchronized boolean restoreIfEmpty(byte[] encoded) {
+    if (!byEpoch.isEmpty()) {
+      return false;
     }
     for (ByteBuffer in = ByteBuffer.wrap(encoded); in.hasRemaining();) {
       int epoch = in.getInt();
@@ -147,6 +155,7 @@ final class HeldShards implements AutoCloseable {
       nexusContributed |= epoch != NO_EPOCH;
     }
     unconfirmed = true;
+    return true;
   }
 
   synchronized KeeperState state() {

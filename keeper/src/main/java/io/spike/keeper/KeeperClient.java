@@ -3,6 +3,7 @@ package io.spike.keeper;
 import io.spike.api.ContributeRequest;
 import io.spike.api.KeeperState;
 import io.spike.api.Routes;
+import io.spike.api.ShardStorage;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.api.wire.KeeperCodecs;
@@ -40,6 +41,10 @@ public final class KeeperClient implements AutoCloseable {
   static final String KEPT_EPOCH_HEADER = "X-Spike-Kept-Root-Epoch";
   /** How many shards the responding Keeper can hold; Go SPIKE's does not send it and holds one. */
   static final String SLOTS_HEADER = "X-Spike-Shard-Slots";
+  /** The responding Keeper's {@link ShardStorage}; older Keepers do not send it. */
+  static final String STORAGE_HEADER = "X-Spike-Shard-Storage";
+  /** Why the responding Keeper cannot save or read its shard. */
+  static final String STORAGE_PROBLEM_HEADER = "X-Spike-Shard-Storage-Problem";
   /** How long one call may take. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -47,6 +52,7 @@ public final class KeeperClient implements AutoCloseable {
   private final PeerHttp http;
   /** Whether each Keeper's last shard response reported two slots; index from 1. */
   private final Map<Integer, Boolean> twoSlots = new ConcurrentHashMap<>();
+  private final Map<Integer, StorageReport> lastStorage = new ConcurrentHashMap<>();
 
   /**
    * Connects on first use.
@@ -108,8 +114,10 @@ public final class KeeperClient implements AutoCloseable {
       switch (status) {
         case 200 -> {
         }
-        case 409 ->
-          throw new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
+        case 409 -> throw storage(index).state() == ShardStorage.UNREADABLE
+            ? new KeeperException(Kind.REFUSED, describeKeeper(index) + " has a saved shard that it cannot decrypt ("
+                + storage(index).problem() + "); repair its sealer, or delete its shard file if no cluster or backup needs it")
+            : new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
         default -> throw refusalError(index, status, "to store its shard");
       }
     } finally {
@@ -147,6 +155,11 @@ public final class KeeperClient implements AutoCloseable {
     }
   }
 
+  /** What Keeper {@code index} reported in its last response. */
+  public StorageReport storage(int index) {
+    return lastStorage.getOrDefault(index, StorageReport.UNKNOWN);
+  }
+
   /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */
   public List<KeeperState> fetchStates() throws InterruptedException {
     return ShardReads.runConcurrently(this, index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
@@ -154,7 +167,7 @@ public final class KeeperClient implements AutoCloseable {
         shard.close();
         yield KeeperState.HOLDS_SHARD;
       }
-      case ReadResult.Empty _ -> KeeperState.EMPTY;
+      case ReadResult.Empty _ -> storage(index).state() == ShardStorage.UNREADABLE ? KeeperState.UNKNOWN : KeeperState.EMPTY;
       case ReadResult.Failed _ -> KeeperState.UNREACHABLE;
     });
   }
@@ -194,8 +207,12 @@ public final class KeeperClient implements AutoCloseable {
   private HttpResponse<byte[]> send(int index, HttpRequest.Builder request)
       throws KeeperException, InterruptedException {
     try {
-      return http.send(request.build());
+      var response = http.send(request.build());
+      lastStorage.put(index, new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
+          response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse("")));
+      return response;
     } catch (IOException e) {
+      lastStorage.remove(index);
       String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
       throw new KeeperException(Kind.UNREACHABLE, describeKeeper(index) + " is unreachable: " + reason, e);
     }

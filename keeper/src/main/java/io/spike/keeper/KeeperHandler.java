@@ -6,6 +6,7 @@ import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.ShardAnswer;
+import io.spike.api.ShardStorage;
 import io.spike.api.Validation;
 import io.spike.api.wire.AuditStream;
 import io.spike.api.wire.BadMessageException;
@@ -43,12 +44,12 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
 
   private final Roles roles;
   private final HeldShards shards;
-  private final Runnable saveShards;
+  private final @Nullable EncryptedShards encrypted;
   private final AuditStream auditStream;
 
-  /** @param saveShards runs after each accepted contribution, even of an unchanged shard; must not block */
-  KeeperHandler(Roles roles, HeldShards shards, Runnable saveShards, AuditStream auditStream) {
-    this.saveShards = saveShards;
+  /** @param encrypted null if shards are held only in memory */
+  KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, AuditStream auditStream) {
+    this.encrypted = encrypted;
     this.roles = roles;
     this.shards = shards;
     this.auditStream = auditStream;
@@ -125,6 +126,11 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       return refuse(Route.CONTRIBUTE, ErrorCode.API_BAD_REQUEST, "shard must not be missing, null or zero");
     }
     var contributor = roles.isNexus(peer) ? Contributor.NEXUS : Contributor.BOOTSTRAP;
+    // Only Nexus can tell that the saved shard is not the last copy of a root key that is in use.
+    if (contributor == Contributor.BOOTSTRAP && storage().state() == ShardStorage.UNREADABLE) {
+      LOG.warn("refused to replace an undecryptable saved shard with one from {}", peer);
+      return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper has a saved shard that it cannot decrypt");
+    }
     boolean forced = "true".equals(request.getHeaders().get(KeeperClient.FORCE_HEADER));
     var outcome = shards.contribute(offeredShard, contributor, forced,
         parseEpochHeader(request, KeeperClient.EPOCH_HEADER),
@@ -138,7 +144,9 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     if (outcome == HeldShards.Outcome.REFUSED) {
       return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper already holds a different shard");
     }
-    saveShards.run();
+    if (encrypted != null) {
+      encrypted.save();
+    }
     return new Reply(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
   }
 
@@ -194,12 +202,21 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     return new Reply(code.status(), body, code.wire(), message);
   }
 
-  private static void send(Reply reply, Response response, Callback callback) {
+  private StorageReport storage() {
+    return encrypted == null ? StorageReport.MEMORY_ONLY : encrypted.report();
+  }
+
+  private void send(Reply reply, Response response, Callback callback) {
     response.setStatus(reply.status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json")
         .put(HttpHeader.CACHE_CONTROL, "no-store, no-cache, must-revalidate, private")
         .put(HttpHeader.PRAGMA, "no-cache").put(HttpHeader.EXPIRES, "0")
         .put(KeeperClient.SLOTS_HEADER, Integer.toString(HeldShards.SLOTS));
+    StorageReport storage = storage();
+    response.getHeaders().put(KeeperClient.STORAGE_HEADER, storage.state().wire());
+    if (!storage.problem().isEmpty()) {
+      response.getHeaders().put(KeeperClient.STORAGE_PROBLEM_HEADER, Headers.printable(storage.problem()));
+    }
     if (!reply.message.isEmpty()) {
       response.getHeaders().put(Headers.MESSAGE, Headers.printable(reply.message));
     }

@@ -1,6 +1,7 @@
 package io.spike.keeper;
 
 import io.spike.api.Routes;
+import io.spike.api.ShardStorage;
 import io.spike.api.wire.AuditStream;
 import io.spike.identity.SvidSource;
 import java.nio.ByteBuffer;
@@ -13,11 +14,13 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The probe routes of a Keeper, the server that holds one shard of the root key. {@code GET /health} always returns 200
- * and reports whether it holds a shard. {@code GET /ready} returns 503 unless it holds the current shard; the mTLS port
- * serves regardless, so that it can receive one. {@code GET /metrics} reports its identity's expiry and dropped audit
+ * and reports whether it holds a shard. {@code GET /ready} returns 503 unless it holds the current shard and, with a sealer, has saved
+ * a shard since it started, which stops a rolling update to a broken sealer at the first Keeper. The mTLS port
+ * serves regardless, so that it can receive one. {@code GET /metrics} reports whether the shard is saved, its identity's expiry and dropped audit
  * stream lines in Prometheus format.
  */
 final class KeeperHealth extends Handler.Abstract.NonBlocking {
@@ -26,10 +29,12 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
   private static final String READY = "/ready";
 
   private final HeldShards shards;
+  private final @Nullable EncryptedShards encrypted;
   private final SvidSource identity;
   private final AuditStream auditStream;
 
-  KeeperHealth(HeldShards shards, SvidSource identity, AuditStream auditStream) {
+  KeeperHealth(HeldShards shards, @Nullable EncryptedShards encrypted, SvidSource identity, AuditStream auditStream) {
+    this.encrypted = encrypted;
     this.shards = shards;
     this.identity = identity;
     this.auditStream = auditStream;
@@ -47,14 +52,27 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
       Response.writeError(request, response, callback, HttpStatus.METHOD_NOT_ALLOWED_405);
       return true;
     }
-    if (READY.equals(path) && !shards.isCurrent()) {
+    if (READY.equals(path) && (!shards.isCurrent() || (encrypted != null && !encrypted.hasSaved()))) {
       response.setStatus(HttpStatus.SERVICE_UNAVAILABLE_503);
     }
-    String body = metrics ? metrics() : "{\"state\":\"" + shards.state().wire() + "\"}";
+    String body = metrics ? metrics() + storageMetrics() : health();
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, metrics ? "text/plain; version=0.0.4" : "application/json")
         .put(HttpHeader.CACHE_CONTROL, "no-store");
     response.write(true, ByteBuffer.wrap(body.getBytes(StandardCharsets.US_ASCII)), callback);
     return true;
+  }
+
+  private String health() {
+    return "{\"state\":\"" + shards.state().wire()
+        + (encrypted == null ? "" : "\",\"storage\":\"" + encrypted.report().state().wire()) + "\"}";
+  }
+
+  private String storageMetrics() {
+    return encrypted == null ? "" : """
+        # HELP spike_keeper_shard_saved 1 if this Keeper's current shards are on disk and its sealer has decrypted them.
+        # TYPE spike_keeper_shard_saved gauge
+        spike_keeper_shard_saved %d
+        """.formatted(encrypted.report().state() == ShardStorage.SAVED ? 1 : 0);
   }
 
   private String metrics() {

@@ -51,7 +51,7 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
   protected RunningService start(KeeperSettings settings, SvidSource identity, Logger log) throws IOException {
     AuditStream auditStream = AuditStream.toStandardOutput(true);
     KeeperServer server = KeeperServer.start(settings.listen(), settings.health(), identity,
-        settings.common().roles(), auditStream, settings.encrypter());
+        settings.common().roles(), auditStream, settings.sealer());
     return new RunningService(() -> {
       server.close();
       auditStream.close();

@@ -12,15 +12,22 @@ import java.net.URI;
  * @param detail one sentence if something is wrong, otherwise empty
  * @param wrongShardCount how often it returned a wrong shard since this node began reconciling Keepers; a wrong shard
  *     is replaced at once, so {@code state} seldom shows it
+ * @param storage whether its shard would survive its restart
  */
-public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShardCount) {
+public record KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShardCount,
+    StorageReport storage) {
+
+  /** With unknown storage. */
+  public KeeperReport(int index, URI address, KeeperState state, String detail, int wrongShardCount) {
+    this(index, address, state, detail, wrongShardCount, StorageReport.UNKNOWN);
+  }
 
   static KeeperReport unknown(KeeperClient keepers, int index) {
     return new KeeperReport(index, keepers.address(index), KeeperState.UNKNOWN, "", 0);
   }
 
   static KeeperReport of(KeeperClient keepers, int index, KeeperState state) {
-    return new KeeperReport(index, keepers.address(index), state, "", 0);
+    return new KeeperReport(index, keepers.address(index), state, "", 0, keepers.storage(index));
   }
 
   static KeeperReport failed(KeeperClient keepers, int index, KeeperException failure) {
@@ -30,10 +37,10 @@ public record KeeperReport(int index, URI address, KeeperState state, String det
   }
 
   static KeeperReport wrongShard(KeeperClient keepers, int index, String reason) {
-    return new KeeperReport(index, keepers.address(index), KeeperState.WRONG_SHARD, reason, 0);
+    return new KeeperReport(index, keepers.address(index), KeeperState.WRONG_SHARD, reason, 0, keepers.storage(index));
   }
 
   KeeperReport withWrongShardCount(int count) {
-    return new KeeperReport(index, address, state, detail, count);
+    return new KeeperReport(index, address, state, detail, count, storage);
   }
 }

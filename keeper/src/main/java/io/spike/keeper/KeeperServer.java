@@ -6,6 +6,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.MtlsServer;
 import io.spike.identity.http.PlainServer;
+import io.spike.keeper.sealer.SealerSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -47,22 +48,33 @@ public final class KeeperServer implements AutoCloseable {
     return start(bind, health, source, roles, auditStream, null);
   }
 
-  /** Like the other {@code start}; {@code encrypter} persists shards across a power loss, null for memory only. */
+  /** Like the other {@code start}; {@code sealer} saves shards across a power loss, null for memory only. */
+  public static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source,
+      Roles roles, AuditStream auditStream, @Nullable SealerSettings sealer) throws IOException {
+    return start(bind, health, source, roles, auditStream, sealer, EncryptedShards.Timing.DEFAULT);
+  }
+
   static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source, Roles roles,
-      AuditStream auditStream, KeeperSettings.@Nullable Encrypter encrypter) throws IOException {
+      AuditStream auditStream, @Nullable SealerSettings sealer, EncryptedShards.Timing timing) throws IOException {
     var shards = new HeldShards();
-    var encrypted = encrypter == null ? null : new EncryptedShards(encrypter.program(), encrypter.file(), shards);
+    var encrypted = sealer == null ? null : EncryptedShards.start(sealer, shards, timing);
     var settings = MtlsServer.Settings.of("keeper", bind, source, id -> roles.isNexus(id) || roles.isBootstrap(id),
         MAX_BODY_BYTES);
-    var server = MtlsServer.start(settings,
-        new KeeperHandler(roles, shards, encrypted == null ? () -> {} : encrypted::save, auditStream));
+    MtlsServer server = null;
     try {
+      server = MtlsServer.start(settings, new KeeperHandler(roles, shards, encrypted, auditStream));
       var plain = health == null
           ? null
-          : PlainServer.start("keeper-health", health, new KeeperHealth(shards, source, auditStream));
+          : PlainServer.start("keeper-health", health, new KeeperHealth(shards, encrypted, source, auditStream));
       return new KeeperServer(shards, encrypted, server, plain);
     } catch (IOException e) {
-      server.close();
+      if (server != null) {
+        server.close();
+      }
+      if (encrypted != null) {
+        encrypted.close();
+      }
+      shards.close();
       throw e;
     }
   }

@@ -2,6 +2,8 @@ package io.spike.keeper;
 
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
+import io.spike.keeper.sealer.SealerAddress;
+import io.spike.keeper.sealer.SealerSettings;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;
 import java.net.InetSocketAddress;
@@ -15,16 +17,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listen where the two routes are served
  * @param health where {@code GET /health} is served over plain HTTP; null to disable
- * @param encrypter persists shards across a power loss; null for memory only
+ * @param encrypter {@code sealer}, if that is an external program
+ * @param sealer saves shards across a power loss; null for memory only
  */
 public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @Nullable InetSocketAddress health,
-    @Nullable Encrypter encrypter) {
+    @Nullable Encrypter encrypter, @Nullable SealerSettings sealer) {
 
   private static final ServerSetting LISTEN = new ServerSetting("SPIKE_KEEPER_TLS_PORT", "--listen", ":8443");
   private static final ServerSetting HEALTH = new ServerSetting("SPIKE_KEEPER_HEALTH_PORT", "--health", null);
 
-  private static final ServerSetting SEALER = new ServerSetting("SPIKE_KEEPER_SEALER", "--sealer", null);
-  private static final ServerSetting SEALED_FILE = new ServerSetting("SPIKE_KEEPER_SEALED_FILE", "--sealed-file", null);
+  /** With an external program as the sealer, or with none. */
+  public KeeperSettings(ServerSettings common, InetSocketAddress listen, @Nullable InetSocketAddress health,
+      @Nullable Encrypter encrypter) {
+    this(common, listen, health, encrypter, encrypter == null
+        ? null
+        : new SealerSettings(new SealerAddress.Program(encrypter.program()), null, "", encrypter.file()));
+  }
 
   /**
    * An external program that encrypts shards with a machine-bound key or a key service.
@@ -34,22 +42,8 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
    */
   public record Encrypter(Path program, Path file) {}
 
-  private static @Nullable Encrypter encrypter(Sources sources) throws ConfigException {
-    String program = sources.get(SEALER);
-    String file = sources.get(SEALED_FILE);
-    if (program == null && file == null) {
-      return null;
-    }
-    if (program == null || file == null || !program.startsWith("/") || !file.startsWith("/")) {
-      throw new ConfigException(
-          SEALER.variable() + " and " + SEALED_FILE.variable()
-              + " must be set together, and both must be absolute paths");
-    }
-    return new Encrypter(Path.of(program), Path.of(file));
-  }
-
   public static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(LISTEN, HEALTH, SEALER, SEALED_FILE),
+      ServerSetting.withCommonSettings(LISTEN, HEALTH, SealerSettings.SEALER, SealerSettings.PREVIOUS, SealerSettings.FILE, SealerSettings.NAME),
       "SPIKE_KEEPER_", List.of());
 
   /**
@@ -58,7 +52,11 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
    */
   public static KeeperSettings parse(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(KNOWN, arguments, environment);
+    SealerSettings sealer = SealerSettings.read(sources);
+    Encrypter encrypter = sealer != null && sealer.current() instanceof SealerAddress.Program(Path program)
+        ? new Encrypter(program, sealer.file())
+        : null;
     return new KeeperSettings(ServerSettings.read(sources), ServerSettings.address(sources, LISTEN),
-        ServerSettings.plainAddress(sources, HEALTH), encrypter(sources));
+        ServerSettings.plainAddress(sources, HEALTH), encrypter, sealer);
   }
 }

@@ -1,9 +1,10 @@
 package io.spike.keeper;
 
 import io.spike.api.KeeperState;
+import io.spike.api.ShardStorage;
 import io.spike.keeper.ShardReads.ReadResult;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class ShardReconciler implements AutoCloseable {
 
   /** How often Keepers are read back. */
   public static final Duration PERIOD = Duration.ofSeconds(10);
-  /** How often while one is unreachable: it is probably restarting, and will come back without its shard. */
+  /** How often while one is saving its shard, or is unreachable: it is probably restarting, and will come back without its shard. */
   private static final Duration RETRY_PERIOD = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(ShardReconciler.class);
@@ -122,6 +123,12 @@ public final class ShardReconciler implements AutoCloseable {
     return reports.describeWrongShards();
   }
 
+  /** Whether a Keeper with a sealer had not saved its shards at the last check; never blocks. */
+  public boolean hasUnsavedShards() {
+    return reports.all().stream().map(report -> report.storage().state())
+        .anyMatch(storage -> storage == ShardStorage.PENDING || storage.isFailure());
+  }
+
   /** Unconditionally sends every Keeper its shard and reads it back; true if all hold theirs. */
   public synchronized boolean distribute() throws InterruptedException {
     return sendShards(this::sendShard);
@@ -175,8 +182,9 @@ public final class ShardReconciler implements AutoCloseable {
           lastDistributionNanos = System.nanoTime();
         }
         reconcileOnce(due);
-        boolean unreachable = reports.all().stream().anyMatch(report -> report.state() == KeeperState.UNREACHABLE);
-        Thread.sleep(unreachable ? retryPeriod : period);
+        boolean changing = reports.all().stream().anyMatch(
+            report -> report.state() == KeeperState.UNREACHABLE || report.storage().state() == ShardStorage.PENDING);
+        Thread.sleep(changing ? retryPeriod : period);
       }
     } catch (InterruptedException _) {
       LOG.debug("this node stopped monitoring the Keepers");

@@ -216,7 +216,7 @@ class KeeperServerTest {
     shard[0] = 1;
     try (var before = new HeldShards(); var restarted = new HeldShards()) {
       before.contribute(shard, HeldShards.Contributor.NEXUS, false, 1, HeldShards.NO_EPOCH);
-      restarted.restore(before.encodeAll());
+      restarted.restoreIfEmpty(before.encodeAll());
       assertThat(restarted.isCurrent()).isFalse();
       restarted.recordRequest(1);
       assertThat(restarted.isCurrent()).isTrue();

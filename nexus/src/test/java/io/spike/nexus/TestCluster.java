@@ -8,6 +8,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.http.ListenAddress;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
+import io.spike.keeper.sealer.SealerSettings;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
@@ -34,10 +35,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +66,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final UUID group = UUID.randomUUID();
   private final List<KeeperServer> keepers = new ArrayList<>();
   private final List<Integer> keeperPorts;
+  private IntFunction<@Nullable SealerSettings> sealers = _ -> null;
   /** Ports on which no Keeper listens. */
   private final List<Integer> deadKeeperPorts;
   private final List<Integer> httpPorts;
@@ -299,7 +303,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     awaitFree(keeperPorts.get(index));
     return KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperPorts.get(index)), null,
         identity("spiffe://spike.ist/spike/keeper/" + (index + 1)), roles,
-        audit);
+        audit, sealers.apply(index));
+  }
+
+  /** For Keepers that start from now on, by index. */
+  void useSealers(IntFunction<@Nullable SealerSettings> settings) {
+    sealers = settings;
   }
 
   void stopKeeper(int index) {

@@ -13,6 +13,8 @@ import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidConfig;
 import io.spike.keeper.KeeperSettings;
+import io.spike.keeper.sealer.SealerAddress;
+import io.spike.keeper.sealer.SealerSettings;
 import io.spike.nexus.config.AuditStorageConfig;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.process.KubeApiServer;
@@ -94,6 +96,25 @@ class HelmChartIT {
           fields.getOrDefault(variable.text("valueFrom.fieldRef.fieldPath"), variable.text("value")));
     }
     return environment;
+  }
+
+  @Test
+  void sealerValuesConfigureKeeperRoleAndEgress() throws Exception {
+    String kms = "arn:aws:kms:eu-west-1:1:key/k";
+    List<Manifest> manifests = render("--set keeper.sealer.awsKms.key=" + kms
+        + ",keeper.sealer.awsKms.roleArn=arn:role,keeper.sealer.previous.keySecret.name=old");
+    assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).sealer())
+        .isEqualTo(new SealerSettings(new SealerAddress.AwsKms(kms, "eu-west-1", null),
+            new SealerAddress.KeyFile(Path.of("/run/spike/previous-sealer-secret/key")), "spike-keeper-0",
+            Path.of("/data/shards.sealed")));
+    assertThat(named(manifests, "ServiceAccount", "spike-keeper").text("metadata.annotations")).contains("arn:role");
+    assertThat(named(manifests, "NetworkPolicy", "spike-sealer").text("spec")).contains("443", "169.254.170.23/32");
+
+    manifests = render("--set keeper.sealer.pkcs11.keyLabel=a;b,keeper.sealer.pkcs11.module=/m.so"
+        + ",keeper.sealer.pkcs11.pinSecret=pin,keeper.sealer.pkcs11.slot=1234567890");
+    assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).sealer())
+        .extracting(SealerSettings::current).isEqualTo(new SealerAddress.Pkcs11(Path.of("/m.so"), 1234567890, false,
+            "a;b", Path.of("/run/spike/sealer-secret/pin")));
   }
 
   @Test

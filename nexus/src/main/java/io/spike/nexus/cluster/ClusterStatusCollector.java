@@ -6,7 +6,9 @@ import io.spike.api.ClusterNode;
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
+import io.spike.api.ShardStorage;
 import io.spike.keeper.KeeperClient;
+import io.spike.keeper.StorageReport;
 import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.HistoryStatus;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,11 +75,15 @@ public final class ClusterStatusCollector {
     HistoryStatus history = raft.historyStatus();
     boolean initialized = cluster != null || history.initialized();
     // Before initialization no node watches the Keepers.
-    List<KeeperState> keeperStates = initialized ? reportedKeepers(peers, leaderReport) : keepers.fetchStates();
+    NodeStatus watcher = findKeeperWatcher(peers, leaderReport);
+    List<KeeperState> keeperStates = initialized ? watcher.keeperStates() : keepers.fetchStates();
+    List<StorageReport> keeperStorage = initialized
+        ? watcher.keeperStorage()
+        : IntStream.rangeClosed(1, keepers.size()).mapToObj(keepers::storage).toList();
     String advice = BootstrapAdvice.of(initialized, history, keeperStates);
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
     return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
-        nodes, keepers(keeperStates), Health.position(node.logState()),
+        nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
         backupStatus.get().orElse(null), describeGrowth(peers).orElse(null));
   }
@@ -131,22 +138,20 @@ public final class ClusterStatusCollector {
   }
 
   /** Prefers the leader's view of the Keepers, and falls back to a sealed node that is querying them. */
-  private static List<KeeperState> reportedKeepers(List<PeerReport> peers, Optional<PeerReport> leaderReport) {
-    List<KeeperState> states = leaderReport.map(peer -> NodeStatus.decode(peer.status()).keeperStates())
-        .orElse(List.of());
-    for (PeerReport peer : peers) {
-      if (states.isEmpty() && peer.reachable()) {
-        states = NodeStatus.decode(peer.status()).keeperStates();
-      }
-    }
-    return states;
+  private static NodeStatus findKeeperWatcher(List<PeerReport> peers, Optional<PeerReport> leaderReport) {
+    return Stream.concat(leaderReport.stream(), peers.stream().filter(PeerReport::reachable))
+        .map(peer -> NodeStatus.decode(peer.status())).filter(status -> !status.keeperStates().isEmpty()).findFirst()
+        .orElse(NodeStatus.UNKNOWN);
   }
 
-  private List<ClusterKeeper> keepers(List<KeeperState> states) {
+  private List<ClusterKeeper> keepers(List<KeeperState> states, List<StorageReport> storages) {
     List<ClusterKeeper> all = new ArrayList<>();
     for (int i = 0; i < keepers.size(); i++) {
       KeeperState state = i < states.size() ? states.get(i) : KeeperState.UNKNOWN;
-      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.address(i + 1).toString(), state));
+      StorageReport storage = i < storages.size() ? storages.get(i) : StorageReport.UNKNOWN;
+      all.add(new ClusterKeeper("keeper-" + (i + 1), keepers.address(i + 1).toString(), state,
+          storage.state() == ShardStorage.UNKNOWN ? null : storage.state(),
+          storage.problem().isEmpty() ? null : storage.problem()));
     }
     return all;
   }

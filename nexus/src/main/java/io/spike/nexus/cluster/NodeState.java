@@ -262,11 +262,12 @@ public final class NodeState {
   }
 
   public NodeStatus status() {
-    List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
+    List<KeeperReport> reports = keepers();
+    List<KeeperState> keepers = reports.stream().map(KeeperReport::state).toList();
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.sealManager().isUnsealed(),
         FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
-        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent());
+        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent(), reports.stream().map(KeeperReport::storage).toList());
   }
 
   public boolean isServing() {

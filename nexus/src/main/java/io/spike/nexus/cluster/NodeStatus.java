@@ -2,6 +2,8 @@ package io.spike.nexus.cluster;
 
 import io.spike.api.KeeperState;
 import io.spike.api.SealState;
+import io.spike.api.ShardStorage;
+import io.spike.keeper.StorageReport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,17 +27,19 @@ import java.util.List;
  * @param freeDiskBytes usable disk space in bytes; -1 if not reported
  * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
  * @param inDiskReserve whether that disk has only its {@link DiskReserve} left
+ * @param keeperStorage whether each Keeper has saved its shard, like {@code keeperStates}; empty if not reported
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
-    boolean inDiskReserve) {
+    boolean inDiskReserve, List<StorageReport> keeperStorage) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
 
   public NodeStatus {
     keeperStates = List.copyOf(keeperStates);
+    keeperStorage = List.copyOf(keeperStorage);
   }
 
   /** With disk space to spare. */
@@ -43,7 +47,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
       long secondsUntilDiskFull) {
     this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, false);
+        secondsUntilDiskFull, false, List.of());
   }
 
   /** Without a disk forecast. */
@@ -87,6 +91,11 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       out.writeLong(freeDiskBytes);
       out.writeLong(secondsUntilDiskFull);
       out.writeBoolean(inDiskReserve);
+      out.writeByte(keeperStorage.size());
+      for (StorageReport storage : keeperStorage) {
+        out.writeUTF(storage.state().wire());
+        out.writeUTF(storage.problem());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,9 +117,17 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
           in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
           in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1,
-          in.available() > 0 && in.readBoolean());
+          in.available() > 0 && in.readBoolean(), readKeeperStorage(in));
     } catch (IOException _) {
       return UNKNOWN;
     }
+  }
+
+  private static List<StorageReport> readKeeperStorage(DataInputStream in) throws IOException {
+    List<StorageReport> storage = new ArrayList<>();
+    for (int n = in.available() > 0 ? in.readUnsignedByte() : 0; n > 0; n--) {
+      storage.add(new StorageReport(ShardStorage.fromWire(in.readUTF()), in.readUTF()));
+    }
+    return storage;
   }
 }

@@ -19,6 +19,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSna
 import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
+import io.spike.api.ShardStorage;
 import io.spike.keeper.KeeperReport;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.journal.Journal;
@@ -124,12 +125,16 @@ final class StateMetrics implements MultiCollector {
         .help("State of each Keeper's shard at the last check. The leader checks the Keepers.");
     CounterSnapshot.Builder wrongShards = CounterSnapshot.builder().name("spike_keeper_wrong_shards")
         .help("Invalid shards returned by each Keeper since this node started monitoring the Keepers.");
+    StateSetSnapshot.Builder storage = StateSetSnapshot.builder().name("spike_keeper_storage")
+        .help("Whether each Keeper's shard would survive its restart, at the last check.");
     for (KeeperReport keeper : keepers) {
       Labels labels = Labels.of("keeper", Integer.toString(keeper.index()), "address", keeper.address().toString());
       states.dataPoint(stateSet(KeeperState.values(), KeeperState::wire, keeper.state(), labels));
+      storage.dataPoint(stateSet(ShardStorage.values(), ShardStorage::wire, keeper.storage().state(), labels));
       wrongShards.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(keeper.wrongShardCount()).build());
     }
     all.add(states.build());
+    all.add(storage.build());
     all.add(wrongShards.build());
   }
 

@@ -129,6 +129,10 @@ public final class LeaderKeyTask implements AutoCloseable {
     if (!activeReconciler.distribute()) {
       return DISTRIBUTION_RETRY;
     }
+    // Otherwise the rotation would leave saved shards that cannot unseal the cluster.
+    if (cluster.rotation() != null && activeReconciler.hasUnsavedShards()) {
+      return DISTRIBUTION_RETRY;
+    }
     recordDistributed(cluster.rootEpoch());
     return TICK;
   }

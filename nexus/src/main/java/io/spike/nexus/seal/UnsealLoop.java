@@ -2,11 +2,12 @@ package io.spike.nexus.seal;
 
 import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
+import io.spike.api.ShardStorage;
 import io.spike.keeper.KeeperReport;
 import io.spike.keeper.ShardCollector;
+import io.spike.nexus.log.LogReader;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
@@ -129,6 +130,13 @@ public final class UnsealLoop implements AutoCloseable {
     String remedy = keepers.size() - keepersWithoutShard >= needed
         ? "start the unreachable Keepers, or run 'spike operator restore' with the recovery shards"
         : "unless another node is still unsealed, run 'spike operator restore' with the recovery shards";
+    List<KeeperReport> unreadable = keepers.stream()
+        .filter(report -> report.storage().state() == ShardStorage.UNREADABLE).toList();
+    if (!unreadable.isEmpty() && keepers.size() - keepersWithoutShard + unreadable.size() >= needed) {
+      remedy = "repair the sealer of the Keepers that cannot decrypt their saved shard ("
+          + unreadable.stream().map(report -> "keeper-" + report.index()).collect(Collectors.joining(", "))
+          + "), or run 'spike operator restore' with the recovery shards";
+    }
     return keepersWithShard + " of " + keepers.size() + " Keepers hold a shard and " + needed + " are needed"
         + wrongShardDetails + "; "
         + remedy;
