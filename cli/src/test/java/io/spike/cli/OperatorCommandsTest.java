@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery files match upstream SPIKE's byte for byte. */
 class OperatorCommandsTest {
+
+  private static final String NOT_REQUESTED = "{'err':'entity_exists','message':'node nexus-4 has not requested to join'}";
 
   private static final String RECOVER = "/v1/operator/recover";
   private static final String RESTORE = "/v1/operator/restore";
@@ -207,6 +210,37 @@ class OperatorCommandsTest {
     Result unknown = shell.run("operator members promote nexus-9");
     assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
+  }
+
+  @Test
+  void memberAdditionWaitsForRequestAndPromotion() {
+    String add = "/v1/cluster/members?action=add";
+    nexus.respond(add, 409, NOT_REQUESTED);
+    nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-4", "voter", "") + "]}");
+    AtomicInteger requests = new AtomicInteger();
+    nexus.onRequest(_ -> {
+      if (requests.incrementAndGet() == 2)
+        nexus.respond(add, 200, "{'members':[" + member("nexus-4", "asking", "waiting for approval") + "]}");
+    });
+
+    Result result = shell.run("operator members add nexus-4");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(result.err()).contains("waiting for node nexus-4").hasLineCount(1);
+    assertThat(result.out()).contains("voter");
+  }
+
+  @Test
+  void memberAdditionWithoutWaitReportsCurrentState() {
+    String add = "/v1/cluster/members?action=add";
+    nexus.respond(add, 409, NOT_REQUESTED);
+    assertThat(shell.run("operator members add nexus-4 --wait 0").exitCode()).isEqualTo(ExitCode.CONFLICT);
+
+    nexus.respond(add, 200, "{'members':[" + member("nexus-4", "asking", "waiting for approval") + "]}");
+    Result result = shell.run("operator members add nexus-4 --wait 0");
+
+    assertThat(result.out()).contains("joining").doesNotContain("approval");
+    assertThat(result.err()).contains("was admitted");
   }
 
   @Test

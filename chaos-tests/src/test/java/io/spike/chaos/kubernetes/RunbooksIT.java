@@ -53,6 +53,32 @@ class RunbooksIT {
   }
 
   @Test
+  void sealerUnsealsAfterAllPodsAreDeleted() throws Exception {
+    pods.run("""
+        kubectl create namespace spike
+        openssl rand -base64 32 > key
+        kubectl -n spike create secret generic spike-sealer --from-file=key
+        """);
+    install("keeper: {sealer: {keySecret: {name: spike-sealer}}}");
+    pods.run("helm test spike -n spike");
+    SteadyWriter writer = SteadyWriter.start(pods);
+
+    deleteAllPods();
+
+    pods.awaitNodes(3, "unsealed");
+    writer.stopAndVerify();
+
+    // A Keeper that restarts with a key that it cannot use gets its shard from Nexus, but cannot save it.
+    pods.run("""
+        kubectl -n spike patch secret/spike-sealer -p '{"stringData": {"key": "not a key"}}'
+        kubectl -n spike delete pod spike-keeper-0
+        """);
+    eventually().until(() -> pods.run("spike status || true").lines()
+        .anyMatch(line -> line.matches("keeper-1 +holds-shard +(?!saved ).*")));
+    assertThat(pods.run("! helm test spike -n spike --logs")).contains("Failed", "saved");
+  }
+
+  @Test
   void scalingFromThreeToFiveAndBackRestartsNoOtherPod() throws Exception {
     pods.run("kubectl create namespace web");
     install(sync("web: acme"));

@@ -80,21 +80,29 @@ class HelmChartIT {
   private String template(String options) throws Exception {
     String yaml = RENDERED.get(options);
     if (yaml == null) {
-      yaml = Helm.offline(directory).release("template", "spike", options).succeeded();
+      yaml = Helm.offline(directory).release("template", "spike", "--api-versions v1/Pod " + options).succeeded();
       RENDERED.put(options, yaml);
     }
     return yaml;
   }
 
   /** As the kubelet would set it in the first pod, on a cluster that gives pods no zone label. */
-  private static Map<String, String> environment(Manifest pod) {
+  private static Map<String, String> environment(List<Manifest> manifests, String role) {
+    Manifest pod = pod(manifests, role);
     Map<String, String> fields = Map.of("metadata.name", "spike-" + pod.text("containers.name") + "-0",
         "metadata.namespace", "spike");
     Map<String, String> environment = new HashMap<>();
     for (Manifest variable : pod.all("containers.env")) {
-      environment.put(variable.text("name"),
-          fields.getOrDefault(variable.text("valueFrom.fieldRef.fieldPath"), variable.text("value")));
+      String key = variable.text("valueFrom.configMapKeyRef.key");
+      String value = key.isEmpty()
+          ? fields.getOrDefault(variable.text("valueFrom.fieldRef.fieldPath"), variable.text("value"))
+          : named(manifests, "ConfigMap", variable.text("valueFrom.configMapKeyRef.name")).text("data." + key);
+      for (Map.Entry<String, String> earlier : environment.entrySet()) {
+        value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
+      }
+      environment.put(variable.text("name"), value);
     }
+    environment.keySet().removeAll(List.of("NEXUS_MEMBERS", "POD_NAME"));
     return environment;
   }
 
@@ -103,7 +111,7 @@ class HelmChartIT {
     String kms = "arn:aws:kms:eu-west-1:1:key/k";
     List<Manifest> manifests = render("--set keeper.sealer.awsKms.key=" + kms
         + ",keeper.sealer.awsKms.roleArn=arn:role,keeper.sealer.previous.keySecret.name=old");
-    assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).sealer())
+    assertThat(KeeperSettings.parse(List.of(), environment(manifests, "keeper")).sealer())
         .isEqualTo(new SealerSettings(new SealerAddress.AwsKms(kms, "eu-west-1", null),
             new SealerAddress.KeyFile(Path.of("/run/spike/previous-sealer-secret/key")), "spike-keeper-0",
             Path.of("/data/shards.sealed")));
@@ -112,7 +120,7 @@ class HelmChartIT {
 
     manifests = render("--set keeper.sealer.pkcs11.keyLabel=a;b,keeper.sealer.pkcs11.module=/m.so"
         + ",keeper.sealer.pkcs11.pinSecret=pin,keeper.sealer.pkcs11.slot=1234567890");
-    assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).sealer())
+    assertThat(KeeperSettings.parse(List.of(), environment(manifests, "keeper")).sealer())
         .extracting(SealerSettings::current).isEqualTo(new SealerAddress.Pkcs11(Path.of("/m.so"), 1234567890, false,
             "a;b", Path.of("/run/spike/sealer-secret/pin")));
   }
@@ -127,20 +135,20 @@ class HelmChartIT {
   @FieldSource("VARIANTS")
   void serversAcceptEnvironmentVariablesRenderedByChart(String options) throws Exception {
     List<Manifest> manifests = render(options);
-    Map<String, String> nexus = environment(pod(manifests, "nexus"));
+    Map<String, String> nexus = environment(manifests, "nexus");
     NexusConfig config = NexusConfig.read(List.of(), nexus);
     assertThat(named(manifests, "StatefulSet", "spike-keeper").text("spec.replicas"))
         .isEqualTo(String.valueOf(config.shares()));
     assertThat(NexusConfig.options().stream().map(Option::variable)).containsAll(nexus.keySet());
-    assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).health()).isNotNull();
-    assertThat(environment(pod(manifests, "bootstrap")))
+    assertThat(KeeperSettings.parse(List.of(), environment(manifests, "keeper")).health()).isNotNull();
+    assertThat(environment(manifests, "bootstrap"))
         .containsEntry("SPIKE_NEXUS_KEEPER_PEERS", nexus.get("SPIKE_NEXUS_KEEPER_PEERS"))
         .containsEntry("SPIKE_NEXUS_SHAMIR_THRESHOLD", String.valueOf(config.threshold()));
 
     // Commands ignore a variable that they do not know, so a misspelled one shows only against the reference.
     String reference = Files.readString(Path.of("../docs/configure.md"));
     for (String role : List.of("bootstrap", "recover", "restore", "test")) {
-      Map<String, String> environment = environment(pod(manifests, role));
+      Map<String, String> environment = environment(manifests, role);
       assertThat(environment.keySet()).filteredOn(name -> !name.equals("HOME"))
           .allMatch(name -> reference.contains("`" + name + "`"));
       assertThat(SvidConfig.from(environment).usesFiles()).isEqualTo(config.common().svid().usesFiles());
@@ -189,7 +197,7 @@ class HelmChartIT {
 
   /** The only SPIFFE ID that Nexus accepts for the role. */
   private static SpiffeId id(List<Manifest> manifests, Role role) {
-    List<SpiffeId> ids = Roles.from(environment(pod(manifests, "nexus"))).ids(role);
+    List<SpiffeId> ids = Roles.from(environment(manifests, "nexus")).ids(role);
     assertThat(ids).hasSize(1);
     return ids.getFirst();
   }
@@ -252,14 +260,14 @@ class HelmChartIT {
         .filteredOn(rule -> rule.text("from.ipBlock.cidr").equals("10.0.0.0/8"))
         .extracting(rule -> rule.text("from.namespaceSelector.matchExpressions.key"))
         .containsExactly("spike.ist/tenant");
-    assertThat(NexusConfig.read(List.of(), environment(pod(render(KAAS), "nexus"))).autoCreateTenants()).isFalse();
-    assertThat(NexusConfig.read(List.of(), environment(pod(render(DEFAULTS), "nexus"))).autoCreateTenants()).isTrue();
+    assertThat(NexusConfig.read(List.of(), environment(render(KAAS), "nexus")).autoCreateTenants()).isFalse();
+    assertThat(NexusConfig.read(List.of(), environment(render(DEFAULTS), "nexus")).autoCreateTenants()).isTrue();
   }
 
   @Test
   void emptyNetworkPolicyPeerListDoesNotAllowAllTraffic() throws Exception {
     List<Manifest> manifests = render(MINIMAL);
-    assertThat(ofKind(manifests, "NetworkPolicy"))
+    assertThat(ofKind(manifests, "NetworkPolicy")).filteredOn(policy -> !policy.text("metadata.name").endsWith("-api-server"))
         .flatMap(
             policy -> Stream.concat(policy.all("spec.ingress").stream(), policy.all("spec.egress").stream()).toList())
         .isNotEmpty().allMatch(rule -> rule.all("from.podSelector").size() + rule.all("to.podSelector").size() == 1);
@@ -278,6 +286,9 @@ class HelmChartIT {
   private static List<String> rules(List<Manifest> manifests) {
     List<String> rules = new ArrayList<>();
     for (Manifest role : ofKind(manifests, "Role")) {
+      if (List.of("spike-nexus", "spike-ca").contains(role.text("metadata.name"))) {
+        continue;
+      }
       for (Manifest rule : role.all("rules")) {
         String names = rule.text("resourceNames");
         rules.add(role.text("metadata.namespace") + " " + rule.text("resources") + (names.isEmpty() ? "" : "/" + names)
@@ -300,11 +311,38 @@ class HelmChartIT {
   }
 
   @Test
+  void scalingChangesNoPodTemplate() throws Exception {
+    for (String options : List.of(SYNC, KAAS)) {
+      assertThat(pods(render(options + "--set nexus.replicas=1"))).isEqualTo(pods(render(options)));
+    }
+    assertThat(named(render(DEFAULTS), "Role", "spike-nexus").text("rules"))
+        .isEqualTo("{apiGroups=[apps], resourceNames=[spike-nexus], resources=[statefulsets], verbs=[get]}");
+  }
+
+  @Test
+  void offlineRenderingIsRepeatableAndHasNoTestPod() throws Exception {
+    String first = Helm.offline(directory).release("template", "spike", DEFAULTS).succeeded();
+
+    assertThat(Helm.offline(directory).release("template", "spike", DEFAULTS).succeeded()).isEqualTo(first);
+    assertThat(Manifest.parse(first)).extracting(manifest -> manifest.text("kind")).doesNotContain("Pod", "Secret");
+  }
+
+  @Test
+  void productionProfilesHaveOnDemandSuperuser() throws Exception {
+    for (String profile : List.of(ENTERPRISE, KAAS, SAAS)) {
+      List<Manifest> manifests = render(profile);
+      assertThat(named(manifests, "CronJob", "spike-pilot").text("spec.suspend")).isEqualTo("true");
+      assertThat(named(manifests, "ClusterSPIFFEID", "spike.spike-pilot").text("spec.spiffeIDTemplate"))
+          .isEqualTo(id(manifests, Role.SUPERUSER).toString());
+    }
+  }
+
+  @Test
   void bootstrapJobNameChangesOnlyWhenPodSpecChanges() throws Exception {
     List<Manifest> first = render(DEFAULTS);
     List<Manifest> upgrade = render("--is-upgrade");
     assertThat(pods(upgrade)).isEqualTo(pods(first));
-    assertThat(ofKind(upgrade, "Job")).hasSize(1).isEqualTo(ofKind(first, "Job"));
+    assertThat(ofKind(upgrade, "Job")).hasSize(2).isEqualTo(ofKind(first, "Job"));
     assertThat(ofKind(render("--set image.tag=2"), "Job").getFirst().text("metadata.name"))
         .isNotEqualTo(ofKind(first, "Job").getFirst().text("metadata.name"));
   }
@@ -378,20 +416,29 @@ class HelmChartIT {
   private static void upgradesKeepTheCaAndTheMembership(KubeApiServer server, Helm helm) throws Exception {
     String dedicated = "--set tenancy.mode=dedicated,tenancy.tenant=acme,tenancy.soleTenantNodes=true";
     assertThat(helm.release("install", "live", dedicated).succeeded()).contains("for evaluation only",
-        "--from=cronjob/spike-recover", "label namespace live spike.ist/system=true");
+        "save-shards", "label namespace live spike.ist/system=true");
+    // What the CA's Job would create, and a pod of an earlier chart.
+    server.create("/api/v1/namespaces/live/secrets", """
+        {"metadata": {"name": "spike-ca"}, "stringData": {"tls.crt": "certificate", "tls.key": "key"}}""");
+    server.create("/api/v1/namespaces/live/configmaps", "{\"metadata\": {\"name\": \"spike-bundle\"}}");
+    server.create("/api/v1/namespaces/live/pods", """
+        {"metadata": {"name": "spike-nexus-2"}, "spec": {"serviceAccountName": "spike-nexus",
+          "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
+          "containers": [{"name": "nexus", "image": "spike",
+            "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}]}}""");
     String ca = get(server, "/api/v1/namespaces/live/secrets/spike-ca").text("data");
     assertThat(
         helm.release("upgrade", "live", "--set keeper.threshold=3,identity.mode=files,trustDomain=a.org").failed())
         .contains("keeper.threshold from \"2\" to \"3\"", "identity.mode from", "trustDomain from", "tenancy.mode from",
             "tenancy.tenant from \"acme\" to \"\"", "restore a backup");
-    assertThat(helm.release("upgrade", "live", dedicated + ",nexus.replicas=4").failed())
-        .contains("confirmReplicas to 4");
+    assertThat(helm.release("upgrade", "live", dedicated + ",nexus.replicas=1").failed())
+        .contains("spike-nexus-2 is from an earlier chart", "confirmReplicas to 1");
 
     String jobs = "/apis/batch/v1/namespaces/live/jobs";
-    assertThat(get(server, jobs).all("items")).hasSize(1);
+    assertThat(get(server, jobs).all("items")).hasSize(2);
     assertThat(server.send("PATCH", "/apis/apps/v1/namespaces/live/statefulsets/spike-nexus/status",
         "{\"status\": {\"replicas\": 3, \"readyReplicas\": 3}}").statusCode()).isEqualTo(200);
-    helm.release("upgrade", "live", dedicated + ",image.tag=2,nexus.replicas=4,nexus.confirmReplicas=4").succeeded();
+    helm.release("upgrade", "live", dedicated + ",image.tag=2,nexus.replicas=2,nexus.confirmReplicas=2").succeeded();
     assertThat(get(server, jobs).all("items")).isEmpty();
     assertThat(get(server, "/api/v1/namespaces/live/secrets/spike-ca").text("data")).contains("tls.key").isEqualTo(ca);
   }
@@ -410,6 +457,6 @@ class HelmChartIT {
   }
 
   private AuditStorageConfig auditStorage(String options) throws Exception {
-    return NexusConfig.read(List.of(), environment(pod(render(options), "nexus"))).auditStorage();
+    return NexusConfig.read(List.of(), environment(render(options), "nexus")).auditStorage();
   }
 }
