@@ -4,6 +4,7 @@
 vault {
   # SPIKE_NEXUS_VAULT_PORT. Set no client certificate here: the agent would keep presenting it after it expires.
   address = "https://spike.example.org:8200"
+  # If the listener has an ordinary server certificate, remove both ca_cert lines. The agent then survives SPIFFE CA rotations.
   ca_cert = "/run/svid/bundle.pem"
 }
 

@@ -42,6 +42,30 @@ tests:
             exp_annotations:
               summary: "Keeper 2 at https://k2 cannot save its shard"
               description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
+  - name: a server certificate alerts when it is overdue or cannot be reloaded, and a fresh short-lived one does not
+    interval: 30s
+    input_series:
+      - {series: 'spike_server_certificate_expiry_seconds{instance="a"}', values: '864000x30'}
+      - {series: 'spike_server_certificate_lifetime_seconds{instance="a"}', values: '7776000x30'}
+      - {series: 'spike_server_certificate_reload_failed{instance="a"}', values: '1x30'}
+      - {series: 'spike_server_certificate_expiry_seconds{instance="b"}', values: '432000x30'}
+      - {series: 'spike_server_certificate_lifetime_seconds{instance="b"}', values: '518400x30'}
+      - {series: 'spike_server_certificate_reload_failed{instance="b"}', values: '1x2 0x28'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeServerCertificateExpiresSoon
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The server certificate of a is about to expire, or has expired"
+              description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
+      - eval_time: 12m
+        alertname: SpikeServerCertificateNotReloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot load its renewed server certificate"
+              description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
   - name: a lost Keeper alerts even if a follower still reports that it holds its shard
     interval: 30s
     input_series:

@@ -58,6 +58,21 @@ groups:
         annotations:
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} returned a wrong shard"
           description: "The shard was replaced immediately. Investigate that machine: it may have been tampered with."
+      - alert: SpikeServerCertificateExpiresSoon
+        # cert-manager and certbot renew a certificate when a third of its lifetime is left.
+        expr: spike_server_certificate_expiry_seconds - time() < clamp_max(spike_server_certificate_lifetime_seconds / 6, 14 * 86400)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The server certificate of {{ $labels.instance }} is about to expire, or has expired"
+          description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
+      - alert: SpikeServerCertificateNotReloaded
+        expr: spike_server_certificate_reload_failed == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot load its renewed server certificate"
+          description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
       - alert: SpikeIdentityEnds
         expr: spike_svid_expiry_seconds - time() < 300
         for: 1m

@@ -36,6 +36,7 @@ env:
   {{- end }}
   {{- if .Values.nexus.tokenListener }}
   SPIKE_NEXUS_VAULT_PORT: "0.0.0.0:8200"
+  {{- include "spike.endpointEnv" . | nindent 2 }}
   {{- end }}
   {{- if or $backup.bucket.url $backup.existingClaim }}
   SPIKE_NEXUS_BACKUP_TARGET: {{ $backup.bucket.url | default "/backups" | quote }}
@@ -61,6 +62,7 @@ env:
   {{- end }}
 volumes:
   - {name: data, mountPath: /data{{ if not .Values.nexus.persistence.enabled }}, emptyDir: {}{{ end }}}
+  {{- include "spike.endpointVolumes" . | nindent 2 }}
   {{- with $backup.existingClaim }}
   - {name: backups, mountPath: /backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}

@@ -185,8 +185,28 @@ class CliContextsTest {
 
     shell.environment.put("SPIKE_TOKEN", "t0k3n and more");
     assertThat(shell.run("whoami").err()).contains("check SPIKE_TOKEN").doesNotContain("t0k3n");
+    shell.environment.put("SPIKE_TOKEN", "t0k3n");
     shell.environment.remove("SPIKE_CA_BUNDLE");
-    assertThat(shell.run("whoami").err()).contains("set SPIKE_CA_BUNDLE");
+    assertThat(shell.run("whoami").err()).contains("configure the CA bundle of its trust domain");
+  }
+
+  @Test
+  void loginWithoutBundleAuthenticatesHostName() {
+    String login = "login --issuer corp --jwt-file - --addr https://";
+    String port = ":" + nexus.address().getPort();
+    assertThat(shell.run(login + "localhost" + port).err()).contains("failed the TLS handshake");
+    assertThat(shell.run(login + "127.0.0.1" + port + " --server-ca ca.pem").err())
+        .contains("failed the TLS handshake", "127.0.0.1 found");
+    assertThat(nexus.authorizations).isEmpty();
+
+    assertThat(shell.run(login + "localhost" + port + " --server-ca ca.pem").exitCode()).isZero();
+    assertThat(shell.run("whoami").exitCode()).isZero();
+
+    shell.environment.put("SSL_CERT_FILE", home.resolve("ca.pem").toString());
+    assertThat(shell.run("login --jwt-file - --server-ca=").exitCode()).isZero();
+    assertThat(config).content().doesNotContain("ca.pem");
+    assertThat(shell.run("whoami").exitCode()).isZero();
+    assertThat(shell.run("tenant spire-entries acme").err()).contains("needs the cluster's trust domain");
   }
 
   @Test
@@ -273,7 +293,8 @@ class CliContextsTest {
       context set a --addr http://127.0.0.1:1 --socket unix:///a          | is not of the form https://host:port
       context set a --addr https://127.0.0.1:1                            | exactly one way to authenticate
       context set a --addr https://127.0.0.1:1 --issuer i --socket unix:///a | exactly one way to authenticate
-      context set a --addr https://127.0.0.1:1 --issuer i                 | has no CA bundle
+      context set a --addr https://127.0.0.1:1 --svid-cert ca.pem --svid-key ca.pem | has no CA bundle
+      context set a --addr https://127.0.0.1:1 --issuer i --ca-bundle ca.pem --server-ca ca.pem | can have --server-ca only
       context set a --addr https://127.0.0.1:1 --issuer i --ca-bundle no  | the file 'no' does not exist
       context set a --addr https://127.0.0.1:1 --socket unix:///a --role r | cannot have a tenant or role
       context set a --addr https://127.0.0.1:1 --socket /a                | needs a socket such as

@@ -48,7 +48,8 @@ class StatusCommandTest {
 
   @Test
   void unsavedShardIsShownAndFailsCheck() {
-    String failed = HEALTHY.replace("'holds-shard'", "'holds-shard','storage':'failed','reason':'no credentials found'");
+    String failed = HEALTHY.replace("'holds-shard'",
+        "'holds-shard','storage':'failed','reason':'no credentials found'");
     assertThat(status("", failed).exitCode()).isEqualTo(ExitCode.OK);
     Result result = status(" --require-saved-shards", failed);
     assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);

@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.identity.HostTrust;
 import io.spike.identity.Identity;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
@@ -14,7 +15,8 @@ import java.util.function.Predicate;
  *
  * @param addresses HTTPS URLs of any Nexus nodes (SPIKE's servers), tried in order until the leader is known
  * @param credentials an SVID or a token
- * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name
+ * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name. Not used
+ *     with a {@link HostTrust}
  * @param deadline the time limit for a call including retries, at most {@link CallOptions#MAX_DEADLINE}
  * @param attemptTimeout the timeout for one attempt at one address
  * @param oneShot whether the SVID and the bundle never rotate, so that waiting cannot fix a rejected handshake
@@ -75,14 +77,27 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
   }
 
   /**
+   * Like {@link #of(List, TrustBundle, Predicate)}, for token listeners that have an ordinary server certificate. They are
+   * authenticated by the host names in {@code addresses}.
+   */
+  public static ClientSettings of(List<String> addresses, HostTrust trust) {
+    return new ClientSettings(parse(addresses), new Credentials.TokenByHostName(trust, TokenSource.NONE), _ -> false,
+        DEADLINE, ATTEMPT_TIMEOUT, false, false, "", true);
+  }
+
+  /**
    * Returns a copy that authenticates with tokens from {@code source}, which the client does not close.
    *
    * @throws IllegalStateException if these settings use an SVID
    */
   public ClientSettings withToken(TokenSource source) {
-    if (!(credentials instanceof Credentials.Token current))
-      throw new IllegalStateException("these settings use an SVID; create them with a trust bundle to use a token");
-    return new ClientSettings(addresses, new Credentials.Token(current.bundle(), source), isNexus, deadline,
+    Credentials changed = switch (credentials) {
+      case Credentials.Token token -> new Credentials.Token(token.bundle(), source);
+      case Credentials.TokenByHostName token -> new Credentials.TokenByHostName(token.trust(), source);
+      case Credentials.Svid _ ->
+        throw new IllegalStateException("these settings use an SVID; create them with a trust bundle to use a token");
+    };
+    return new ClientSettings(addresses, changed, isNexus, deadline,
         attemptTimeout, oneShot, leaderFirst, zone, multiplexed);
   }
 

@@ -105,6 +105,8 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   private static boolean acceptsAnyWorkload(ClientSettings settings) {
+    if (settings.credentials() instanceof Credentials.TokenByHostName)
+      return false;
     String trustDomain = settings.credentials() instanceof Credentials.Token token
         ? token.bundle().trustDomain()
         : settings.identity().current().id().trustDomain();

@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,8 @@ final class Transport implements AutoCloseable {
   private final ClientSettings settings;
   private final Function<HttpClient.Builder, HttpClient> clientFactory;
   private final Consumer<URI> onUnreachable;
-  private final ServerVerifier verifier;
+  /** Null if the handshake authenticates the host name. */
+  private final @Nullable ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotationListener = _ -> rotate();
   private final Set<HttpConnectionPool> pools = ConcurrentHashMap.newKeySet();
@@ -62,9 +65,11 @@ final class Transport implements AutoCloseable {
     this.settings = settings;
     this.clientFactory = clientFactory;
     this.onUnreachable = onUnreachable;
-    this.verifier = settings.credentials() instanceof Credentials.Token token
-        ? token.bundle()::verifyServer
-        : new PeerVerifier(settings.identity())::verifyServer;
+    this.verifier = switch (settings.credentials()) {
+      case Credentials.Svid svid -> new PeerVerifier(svid.source())::verifyServer;
+      case Credentials.Token token -> token.bundle()::verifyServer;
+      case Credentials.TokenByHostName _ -> null;
+    };
     this.current = newPool();
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().onChange(rotationListener);
@@ -91,6 +96,11 @@ final class Transport implements AutoCloseable {
       replace(pool);
       onUnreachable.accept(address);
       throw e;
+    } catch (SSLHandshakeException e) {
+      // A new pool reads the CA file again, which may have changed with the server's certificate.
+      if (verifier == null)
+        replace(pool);
+      throw e;
     } finally {
       pool.release();
     }
@@ -98,6 +108,8 @@ final class Transport implements AutoCloseable {
 
   /** Verifies the peer on every response, because a connection can outlive the trust established at its handshake. */
   private void verifyPeer(HttpResponse<byte[]> response) throws SSLPeerUnverifiedException {
+    if (verifier == null)
+      return;
     try {
       SpiffeId peer = verifier.verifyServer(response.sslSession().orElseThrow());
       if (!settings.isNexus().test(peer))
@@ -162,12 +174,16 @@ final class Transport implements AutoCloseable {
 
   private HttpConnectionPool newPool() {
     HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
-    SSLContext tls = settings.credentials() instanceof Credentials.Token token
-        ? Tls.clientWithoutSvid(token.bundle(), settings.isNexus())
-        : Tls.briefClient(settings.identity(), settings.isNexus());
+    SSLContext tls = switch (settings.credentials()) {
+      case Credentials.Svid svid -> Tls.briefClient(svid.source(), settings.isNexus());
+      case Credentials.Token token -> Tls.clientWithoutSvid(token.bundle(), settings.isNexus());
+      case Credentials.TokenByHostName token -> token.trust().context();
+    };
+    // A proxy in front of the token listener may lack TLS 1.3.
+    SSLParameters parameters = verifier == null ? Tls.parametersForStrangers() : Tls.parameters();
     HttpClient client = clientFactory.apply(HttpClient.newBuilder().version(version).connectTimeout(CONNECT_TIMEOUT)
         .executor(executor).sslContext(tls)
-        .sslParameters(Tls.parameters()).followRedirects(HttpClient.Redirect.NEVER));
+        .sslParameters(parameters).followRedirects(HttpClient.Redirect.NEVER));
     Duration limit = settings.attemptTimeout();
     Duration unresponsiveAfter = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
     // The JDK client's timers fire up to a millisecond early.

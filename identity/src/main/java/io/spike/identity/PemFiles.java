@@ -34,6 +34,8 @@ public final class PemFiles {
   private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([^-]+)-----END");
   private static final Pattern BEGIN = Pattern.compile("-----BEGIN [^-]+-----");
   private static final Pattern END = Pattern.compile("-----END [^-]+-----");
+  /** That of UTF-8, read as ISO 8859-1. */
+  private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
   private static final int MAX_BYTES = 16 << 20;
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 0x04;
@@ -49,7 +51,8 @@ public final class PemFiles {
   public static List<X509Certificate> completeCertificates(Path file) throws IOException {
     byte[] content = read(file);
     boolean inBlock = false;
-    for (String line : new String(content, ISO_8859_1).lines().map(String::strip).toList()) {
+    for (String line : new String(content, ISO_8859_1).replace(BYTE_ORDER_MARK, "").lines().map(String::strip)
+        .toList()) {
       if (line.startsWith("-")) {
         if (!(inBlock ? END : BEGIN).matcher(line).matches()) {
           throw new IOException("'" + file + "' contains an incomplete PEM block");

@@ -10,6 +10,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mutual TLS with SVIDs. One context can serve for the life of a process: its key and trust managers query the source
@@ -25,7 +26,16 @@ public final class Tls {
    * @param peers the IDs that may connect; requests must still be authorized
    */
   public static SSLContext server(SvidSource source, Predicate<SpiffeId> peers) {
-    SSLContext context = context(source, peers);
+    return server(source, peers, null);
+  }
+
+  /** Like the other {@code server}; clients that request a name of {@code certificate} get it instead of the SVID. */
+  public static SSLContext server(SvidSource source, Predicate<SpiffeId> peers,
+      @Nullable ServerCertificate certificate) {
+    KeyManager keys = certificate == null
+        ? keyManager(source)
+        : new ServerNameKeyManager(certificate, keyManager(source));
+    SSLContext context = context(new KeyManager[]{keys}, trustManager(source, peers));
     SessionLimit limit = new SessionLimit(context.getServerSessionContext(), false);
     limit.accept(source.current());
     source.onChange(limit);

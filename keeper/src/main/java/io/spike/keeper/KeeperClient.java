@@ -116,7 +116,8 @@ public final class KeeperClient implements AutoCloseable {
         }
         case 409 -> throw storage(index).state() == ShardStorage.UNREADABLE
             ? new KeeperException(Kind.REFUSED, describeKeeper(index) + " has a saved shard that it cannot decrypt ("
-                + storage(index).problem() + "); repair its sealer, or delete its shard file if no cluster or backup needs it")
+                + storage(index).problem()
+                + "); repair its sealer, or delete its shard file if no cluster or backup needs it")
             : new KeeperException(Kind.HOLDS_ANOTHER, describeKeeper(index) + " already holds a different shard");
         default -> throw refusalError(index, status, "to store its shard");
       }
@@ -167,7 +168,8 @@ public final class KeeperClient implements AutoCloseable {
         shard.close();
         yield KeeperState.HOLDS_SHARD;
       }
-      case ReadResult.Empty _ -> storage(index).state() == ShardStorage.UNREADABLE ? KeeperState.UNKNOWN : KeeperState.EMPTY;
+      case ReadResult.Empty _ ->
+        storage(index).state() == ShardStorage.UNREADABLE ? KeeperState.UNKNOWN : KeeperState.EMPTY;
       case ReadResult.Failed _ -> KeeperState.UNREACHABLE;
     });
   }
@@ -208,8 +210,9 @@ public final class KeeperClient implements AutoCloseable {
       throws KeeperException, InterruptedException {
     try {
       var response = http.send(request.build());
-      lastStorage.put(index, new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
-          response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse("")));
+      lastStorage.put(index,
+          new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
+              response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse("")));
       return response;
     } catch (IOException e) {
       lastStorage.remove(index);

@@ -43,7 +43,8 @@ public record KeeperSettings(ServerSettings common, InetSocketAddress listen, @N
   public record Encrypter(Path program, Path file) {}
 
   public static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(LISTEN, HEALTH, SealerSettings.SEALER, SealerSettings.PREVIOUS, SealerSettings.FILE, SealerSettings.NAME),
+      ServerSetting.withCommonSettings(LISTEN, HEALTH, SealerSettings.SEALER, SealerSettings.PREVIOUS,
+          SealerSettings.FILE, SealerSettings.NAME),
       "SPIKE_KEEPER_", List.of());
 
   /**

@@ -12,7 +12,8 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule USES_ONLY_CRYPTO_AND_FILES_FROM_STORE = classes().should().onlyDependOnClassesThat()
-      .resideInAnyPackage("java..", "javax.net.ssl..", "javax.crypto..", "software.amazon.awssdk..", "org.jspecify..", "org.slf4j..", "org.eclipse.jetty..",
+      .resideInAnyPackage("java..", "javax.net.ssl..", "javax.crypto..", "software.amazon.awssdk..", "org.jspecify..",
+          "org.slf4j..", "org.eclipse.jetty..",
           "io.spike.server",
           "io.spike.keeper..", "io.spike.store.crypto..", "io.spike.store.files..", "io.spike.identity",
           "io.spike.identity.http", "io.spike.api..");

@@ -150,11 +150,18 @@ class BuiltInSealersIT {
   private void restartKeeper(String sealer, String... flags) throws Exception {
     stopKeeper();
     List<String> command = new ArrayList<>(List.of(JAVA_BIN.resolve("java").toString(),
-        "--enable-native-access=ALL-UNNAMED", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-cp",
+        "--enable-native-access=ALL-UNNAMED", "-Xmx64m", "-XX:TieredStopAtLevel=1", "--limit-modules",
+        packagedModules(), "-cp",
         System.getProperty("java.class.path"), KeeperMain.class.getName(), "--listen", "127.0.0.1:" + port, "--sealer",
         sealer));
     command.addAll(List.of(flags));
     keeper = start(command.toArray(String[]::new));
+  }
+
+  /** The JDK modules of the packaged runtime, which must suffice for the sealers. */
+  private static String packagedModules() throws IOException {
+    return Files.readAllLines(Path.of("../deploy/package.sh")).stream().filter(line -> line.startsWith("modules="))
+        .findFirst().orElseThrow().substring("modules=".length());
   }
 
   private void stopKeeper() throws InterruptedException {

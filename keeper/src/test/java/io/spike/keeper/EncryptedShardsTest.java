@@ -207,7 +207,8 @@ class EncryptedShardsTest {
     Files.writeString(file, "sealed");
     writeEncrypter("sleep 1000");
     try (HeldShards held = new HeldShards();
-        EncryptedShards encrypted = EncryptedShards.start(program(), held, new Timing(Duration.ofMillis(50), KeeperFixture.TIMEOUT, NEVER, RETRY))) {
+        EncryptedShards encrypted = EncryptedShards.start(program(), held,
+            new Timing(Duration.ofMillis(50), KeeperFixture.TIMEOUT, NEVER, RETRY))) {
       assertThat(held.state()).isEqualTo(KeeperState.EMPTY);
       held.contribute(shard(7), Contributor.NEXUS, false, 1, 0);
       encrypted.save();
@@ -261,9 +262,10 @@ class EncryptedShardsTest {
   }
 
   private KeeperServer keeper(KeeperFixture fixture) throws IOException {
-    return fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), KeeperFixture.loopback(0), fixture.identity("/spike/keeper"),
-        fixture.roles, fixture.audit(),
-        program(), QUICK_RETRY));
+    return fixture.manage(
+        KeeperServer.start(KeeperFixture.loopback(0), KeeperFixture.loopback(0), fixture.identity("/spike/keeper"),
+            fixture.roles, fixture.audit(),
+            program(), QUICK_RETRY));
   }
 
   /** The shards that a Keeper would restore if it started now. */

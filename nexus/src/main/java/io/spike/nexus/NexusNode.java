@@ -3,6 +3,7 @@ package io.spike.nexus;
 import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
 import io.spike.api.wire.AuditStream;
+import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.ListenAddress;
 import io.spike.identity.http.MtlsServer;
@@ -78,6 +79,7 @@ import io.spike.nexus.storage.CompactionTask;
 import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.nexus.storage.SpaceReclaimTask;
 import io.spike.nexus.storage.StorageMonitor;
+import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -113,6 +115,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NexusNode implements AutoCloseable {
 
+  private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Logger LOG = LoggerFactory.getLogger(NexusNode.class);
   private static final Duration MAX_RAFT_CONNECTION = Duration.ofMinutes(15);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
@@ -157,6 +160,11 @@ public final class NexusNode implements AutoCloseable {
     ClusterMember self = config.self();
     String id = identity.current().id().toString();
     RaftSettings settings = adjustSettings.apply(raftSettings(config, identity));
+
+    ServerCertificate.Files certificateFiles = config.logins().certificate();
+    Optional<ServerCertificate> certificate = certificateFiles == null
+        ? Optional.empty()
+        : Optional.of(ServerCertificate.load(certificateFiles));
 
     // The store, repaired first if it is damaged.
     requireFreePorts(config);
@@ -252,7 +260,7 @@ public final class NexusNode implements AutoCloseable {
         restorer::progress, erasure::mustNotServeReason,
         () -> Stream
             .of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(),
-                storage.warning())
+                storage.warning(), certificate.flatMap(ServerCertificate::warning))
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
@@ -297,6 +305,12 @@ public final class NexusNode implements AutoCloseable {
     if (!config.backups().target().isEmpty()) {
       metrics.registerBackups(backupTask::lastVerifiedTime);
     }
+    certificate.ifPresent(served -> {
+      metrics.registerServerCertificate(served);
+      RunningTask reloading = PeriodicTask.every("server-certificate", CERTIFICATE_CHECK_INTERVAL, served::reload)
+          .start();
+      components.<AutoCloseable>add(reloading::stop);
+    });
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
         auth.issuers(), auth.chain(), new MountResolver(store, reader), spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
@@ -315,7 +329,7 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
-            .withStrangers(),
+            .withStrangers(), certificate.orElse(null),
             ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.

@@ -4,6 +4,7 @@ import io.spike.client.ClientSettings;
 import io.spike.client.JwtLogin;
 import io.spike.client.SpikeClient;
 import io.spike.client.TokenSource;
+import io.spike.identity.HostTrust;
 import io.spike.identity.IdentityUnavailableException;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
@@ -49,13 +50,19 @@ final class SpikeConnection implements AutoCloseable {
     }
   }
 
-  private static SpikeConnection withToken(SpikeSettings settings) throws IOException {
+  private static ClientSettings anonymousSettings(SpikeSettings settings) throws IOException {
+    if (settings.caBundle().isEmpty()) {
+      return ClientSettings.of(settings.addresses(),
+          settings.serverCa().isEmpty() ? HostTrust.system() : HostTrust.load(Path.of(settings.serverCa())));
+    }
     Path file = Path.of(settings.caBundle());
     Roles roles = settings.roles(TrustBundle.trustDomainOf(file).orElse(""));
-    ClientSettings anonymous = ClientSettings
-        .of(settings.addresses(), TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), file),
-            roles::isNexus)
-        .withDeadline(settings.timeout());
+    return ClientSettings.of(settings.addresses(),
+        TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), file), roles::isNexus);
+  }
+
+  private static SpikeConnection withToken(SpikeSettings settings) throws IOException {
+    ClientSettings anonymous = anonymousSettings(settings).withDeadline(settings.timeout());
     if (!settings.token().isEmpty()) {
       return new SpikeConnection(anonymous.withToken(TokenSource.of(settings.token())), () -> {});
     }

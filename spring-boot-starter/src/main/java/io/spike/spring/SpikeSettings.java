@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param token empty for none
  */
 record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrustRoots,
-    Map<String, String> svidVariables, String caBundle,
+    Map<String, String> svidVariables, String caBundle, String serverCa,
     String token, Login login, Duration timeout) {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
@@ -41,13 +41,14 @@ record SpikeSettings(List<String> addresses, String trustRoot, String nexusTrust
     }
     SpikeSettings settings = new SpikeSettings(addresses, text(binder, "spike.trust-root"),
         text(binder, "spike.trust-root-nexus"), svidVariables(binder), text(binder, "spike.ca-bundle"),
+        text(binder, "spike.server-ca"),
         text(binder, "spike.token"), login,
         binder.bind("spike.timeout", Duration.class).orElseGet(() -> DEFAULT_TIMEOUT));
     if (!settings.token.isEmpty() && !login.issuer.isEmpty()) {
       throw invalid("spike.token and spike.login.issuer are both set", "Remove one of them.");
     }
-    if (settings.usesToken() && settings.caBundle.isEmpty()) {
-      throw invalid("spike.ca-bundle is not set", "Set it to a PEM file with the cluster's CA certificates.");
+    if (!settings.serverCa.isEmpty() && (!settings.usesToken() || !settings.caBundle.isEmpty())) {
+      throw invalid("spike.server-ca applies only to a token or login without spike.ca-bundle", "Remove one of them.");
     }
     return settings;
   }

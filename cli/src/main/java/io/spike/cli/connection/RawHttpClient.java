@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +36,22 @@ public record RawHttpClient(HttpClient client, URI address, String token,
     if (active.usesToken()) {
       TokenConnection connection = TokenConnection.of(active, addresses);
       String token = active.token(connection.addresses());
-      return new RawHttpClient(client(Tls.clientWithoutSvid(connection.bundle(), connection.roles()::isNexus)),
+      return new RawHttpClient(client(connection.sslContext(), Tls.parametersForStrangers()),
           ClientSettings.parse(connection.addresses()).getFirst(), token, null);
     }
     ConnectionConfig config = ConnectionConfig.of(active.console(), addresses);
     try {
       SvidSource identity = config.svid().open(TIMEOUT, _ -> true);
-      return new RawHttpClient(client(Tls.client(identity, config.roles()::isNexus)), config.addresses().getFirst(), "",
+      return new RawHttpClient(client(Tls.client(identity, config.roles()::isNexus), Tls.parameters()),
+          config.addresses().getFirst(), "",
           identity);
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
     }
   }
 
-  private static HttpClient client(SSLContext tls) {
-    return HttpClient.newBuilder().sslContext(tls).sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build();
+  private static HttpClient client(SSLContext tls, SSLParameters parameters) {
+    return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters).connectTimeout(TIMEOUT).build();
   }
 
   @Override

@@ -4,22 +4,28 @@ import io.spike.cli.command.Console;
 import io.spike.cli.context.ActiveContext;
 import io.spike.cli.line.CommandException;
 import io.spike.client.ClientSettings;
+import io.spike.client.Credentials;
 import io.spike.client.SpikeClient;
 import io.spike.client.TokenSource;
+import io.spike.identity.HostTrust;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
+import io.spike.identity.Tls;
 import io.spike.identity.TrustBundle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 
 /**
  * The settings for connecting with a login token instead of a client certificate: the addresses of the nodes' token
- * listeners, and the CA bundle and SPIFFE IDs by which the nodes are authenticated.
+ * listeners, and how the nodes are authenticated: by SPIFFE ID if there is a CA bundle, and otherwise by host name.
+ *
+ * @param anonymous the settings without a token
  */
-public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles roles) {
+public record TokenConnection(List<String> addresses, ClientSettings anonymous) {
 
   /**
    * Reads the connection from the environment of {@code active}. Trust roots that are not set default to {@code SPIKE_TRUST_ROOT}, then
@@ -34,12 +40,25 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
           .usage(ActiveContext.TOKEN + " is set, but there is no address; set SPIKE_ADDR to the token listener.");
     try {
       var _ = ClientSettings.parse(addresses);
-      Roles roles = roles(active.console());
-      return new TokenConnection(addresses,
-          TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), bundleFile(active.console())), roles);
+      return new TokenConnection(addresses, anonymousSettings(addresses, active.console()));
     } catch (IOException | IllegalArgumentException e) {
       throw CommandException.usage(e.getMessage() + ".");
     }
+  }
+
+  private static ClientSettings anonymousSettings(List<String> addresses, Console console)
+      throws CommandException, IOException {
+    String serverCa = console.variable(ActiveContext.SERVER_CA);
+    if (console.variable(ActiveContext.CA_BUNDLE).isEmpty())
+      return ClientSettings.of(addresses, serverCa.isEmpty()
+          ? HostTrust.system(console.environment())
+          : HostTrust.load(console.directory().resolve(serverCa)));
+    if (!serverCa.isEmpty())
+      throw CommandException.usage(ActiveContext.CA_BUNDLE + " is for a token listener that presents an SVID, and "
+          + ActiveContext.SERVER_CA + " for one with an ordinary certificate; unset one of them.");
+    Roles roles = roles(console);
+    return ClientSettings.of(addresses,
+        TrustBundle.load(roles.ids(Role.NEXUS).getFirst().trustDomain(), bundleFile(console)), roles::isNexus);
   }
 
   static Roles roles(Console console) throws CommandException {
@@ -58,8 +77,8 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
     String name = console.variable(ActiveContext.CA_BUNDLE);
     if (name.isEmpty())
       throw CommandException
-          .usage(ActiveContext.TOKEN + " is set, but there is no CA bundle; set " + ActiveContext.CA_BUNDLE
-              + " to a PEM file with the CA certificates of the cluster's trust domain.");
+          .usage("this command needs the cluster's trust domain; set " + Roles.TRUST_ROOT
+              + ", or log in with --trust-root.");
     return console.directory().resolve(name);
   }
 
@@ -78,6 +97,15 @@ public record TokenConnection(List<String> addresses, TrustBundle bundle, Roles 
   }
 
   ClientSettings settings(String token) throws CommandException {
-    return ClientSettings.of(addresses, bundle, roles::isNexus).withToken(tokenSource(token));
+    return anonymous.withToken(tokenSource(token));
+  }
+
+  /** For requests that the Java client does not cover. */
+  SSLContext sslContext() {
+    return switch (anonymous.credentials()) {
+      case Credentials.Token token -> Tls.clientWithoutSvid(token.bundle(), anonymous.isNexus());
+      case Credentials.TokenByHostName token -> token.trust().context();
+      case Credentials.Svid _ -> throw new IllegalStateException("a token connection has no SVID");
+    };
   }
 }

@@ -32,9 +32,11 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
   public static final String CONTEXT_VARIABLE = "SPIKE_CONTEXT";
   public static final String TOKEN = "SPIKE_TOKEN";
   public static final String CA_BUNDLE = "SPIKE_CA_BUNDLE";
+  public static final String SERVER_CA = "SPIKE_SERVER_CA";
 
   private static final String ADDR = "SPIKE_ADDR";
   private static final List<String> ADDRESSES = List.of(ADDR, "SPIKE_NEXUS_API_URL");
+  private static final List<String> AUTHORITIES = List.of(CA_BUNDLE, SERVER_CA);
   private static final List<String> CREDENTIALS = List.of(TOKEN, WorkloadApi.ENDPOINT_VARIABLE, SvidConfig.CERT_FILE,
       SvidConfig.KEY_FILE, SvidConfig.BUNDLE_FILE);
 
@@ -53,7 +55,7 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
     if (!contextFlag.isEmpty())
       return overridingEnvironment(ConfigFile.read(console).require(contextFlag).validated(), console);
     boolean hasCredential = !definedVariables(console, CREDENTIALS).isEmpty();
-    boolean needsBundle = !console.variable(TOKEN).isEmpty() && console.variable(CA_BUNDLE).isEmpty();
+    boolean needsBundle = !console.variable(TOKEN).isEmpty() && definedVariables(console, AUTHORITIES).isEmpty();
     if (hasCredential && !needsBundle && !(addresses.isEmpty() && definedVariables(console, ADDRESSES).isEmpty()))
       return new ActiveContext(null, console, List.of());
     ConfigFile config = ConfigFile.read(console);
@@ -75,7 +77,7 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
   public static void selectInEnvironment(Context context, Map<String, String> environment) {
     environment.keySet().removeAll(ADDRESSES);
     environment.keySet().removeAll(CREDENTIALS);
-    environment.remove(CA_BUNDLE);
+    environment.keySet().removeAll(AUTHORITIES);
     environment.remove(SvidConfig.FEDERATED_BUNDLES);
     if (context.has(Setting.TRUST_ROOT))
       environment.keySet().removeIf(name -> name.startsWith(Roles.TRUST_ROOT));
@@ -96,7 +98,10 @@ public record ActiveContext(@Nullable Context context, Console console, List<Str
       putIfUnset(environment, SvidConfig.BUNDLE_FILE,
           context.has(Setting.SVID_CERT) ? context.get(Setting.CA_BUNDLE) : "");
     }
-    putIfUnset(environment, CA_BUNDLE, context.get(Setting.CA_BUNDLE));
+    if (definedVariables(console, AUTHORITIES).isEmpty()) {
+      putIfUnset(environment, CA_BUNDLE, context.get(Setting.CA_BUNDLE));
+      putIfUnset(environment, SERVER_CA, context.get(Setting.SERVER_CA));
+    }
     setDefaultTrustRoots(environment, context.get(Setting.TRUST_ROOT));
     return new ActiveContext(context, console.withEnvironment(environment), overriddenBy);
   }

@@ -4,6 +4,7 @@ import static io.spike.cli.context.Setting.ADDRESSES;
 import static io.spike.cli.context.Setting.CA_BUNDLE;
 import static io.spike.cli.context.Setting.ISSUER;
 import static io.spike.cli.context.Setting.ROLE;
+import static io.spike.cli.context.Setting.SERVER_CA;
 import static io.spike.cli.context.Setting.SOCKET;
 import static io.spike.cli.context.Setting.SVID_CERT;
 import static io.spike.cli.context.Setting.SVID_KEY;
@@ -36,7 +37,7 @@ import java.util.stream.Collectors;
  */
 public record Context(String name, Map<Setting, String> settings) {
 
-  private static final List<Setting> LOGIN_SETTINGS = List.of(ISSUER, TENANT, ROLE);
+  private static final List<Setting> LOGIN_SETTINGS = List.of(ISSUER, TENANT, ROLE, SERVER_CA);
   private static final List<Setting> SVID_FILE_SETTINGS = List.of(SVID_CERT, SVID_KEY);
 
   public Context {
@@ -106,8 +107,10 @@ public record Context(String name, Map<Setting, String> settings) {
       replaced.addAll(LOGIN_SETTINGS);
     if (parsed.has(ISSUER.flag()) || parsed.has(SVID_CERT.flag()))
       replaced.add(SOCKET);
-    if (parsed.has(SOCKET.flag()))
+    if (parsed.has(SOCKET.flag()) || !parsed.value(SERVER_CA.flag(), "").isEmpty())
       replaced.add(CA_BUNDLE);
+    if (!parsed.value(CA_BUNDLE.flag(), "").isEmpty())
+      replaced.add(SERVER_CA);
     Context changed = this;
     for (Setting setting : Setting.values()) {
       if (parsed.has(setting.flag())) {
@@ -130,7 +133,9 @@ public record Context(String name, Map<Setting, String> settings) {
       throw invalid("needs both --svid-cert and --svid-key");
     if (!has(ISSUER) && (has(TENANT) || has(ROLE)))
       throw invalid("has no issuer, so it cannot have a tenant or role");
-    if (has(SOCKET) == has(CA_BUNDLE))
+    if (has(SERVER_CA) && (has(CA_BUNDLE) || !has(ISSUER)))
+      throw invalid("can have --server-ca only with --issuer, and without --ca-bundle");
+    if (!has(ISSUER) && has(SOCKET) == has(CA_BUNDLE))
       throw invalid(has(SOCKET)
           ? "gets its CA bundle from the Workload API, so it cannot have --ca-bundle"
           : "has no CA bundle; specify " + CA_BUNDLE.flag());

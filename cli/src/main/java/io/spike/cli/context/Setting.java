@@ -11,7 +11,11 @@ public enum Setting {
       "address of a Nexus node; repeatable. To log in, use its token port (SPIKE_NEXUS_VAULT_PORT, such as 8200); "
           + "with an SVID, use its mTLS port (8553 by default)"),
 
-  CA_BUNDLE("caBundle", "--ca-bundle", "FILE", "PEM file with the CA certificates of the cluster's trust domain"),
+  CA_BUNDLE("caBundle", "--ca-bundle", "FILE", "PEM file with the CA certificates of the cluster's trust domain. "
+      + "Omit it to log in at a listener that has an ordinary server certificate"),
+
+  SERVER_CA("serverCa", "--server-ca", "FILE",
+      "PEM file with the CA of an ordinary server certificate, if the system does not trust it"),
 
   TRUST_ROOT("trustRoot", "--trust-root", "ROOT",
       "trust domain of the Nexus nodes' SPIFFE IDs, with an optional path, such as example.org"),
@@ -58,7 +62,7 @@ public enum Setting {
     Flag declared = Flag.value(label, help, flag);
     return switch (this) {
       case ADDRESSES -> declared.repeatable();
-      case TRUST_ROOT, TENANT, ROLE -> declared.allowingEmpty();
+      case CA_BUNDLE, SERVER_CA, TRUST_ROOT, TENANT, ROLE -> declared.allowingEmpty();
       default -> declared;
     };
   }

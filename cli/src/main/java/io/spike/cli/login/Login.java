@@ -4,6 +4,7 @@ import static io.spike.cli.context.Setting.ADDRESSES;
 import static io.spike.cli.context.Setting.CA_BUNDLE;
 import static io.spike.cli.context.Setting.ISSUER;
 import static io.spike.cli.context.Setting.ROLE;
+import static io.spike.cli.context.Setting.SERVER_CA;
 import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
 
@@ -57,9 +58,10 @@ public final class Login implements Verb {
         "Opens a browser unless --device or --jwt-file is given. The settings are saved in a context, so the next login",
         "needs no flags, except --device or --jwt-file." + "\n\nExamples:"
             + "\n  spike login --addr https://spike.example.org:8200 --ca-bundle ca.pem --issuer corp"
+            + "\n  spike login --addr https://spike.example.org --issuer corp"
             + "\n  spike login --device"
             + "\n  SPIKE_TOKEN=$(spike login --issuer github --role deploy --jwt-file id-token --token-only)");
-    for (Setting setting : List.of(ADDRESSES, CA_BUNDLE, TRUST_ROOT, ISSUER, TENANT, ROLE)) {
+    for (Setting setting : List.of(ADDRESSES, CA_BUNDLE, SERVER_CA, TRUST_ROOT, ISSUER, TENANT, ROLE)) {
       command.with(setting.toFlag());
     }
     command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE))
@@ -109,14 +111,21 @@ public final class Login implements Verb {
     Context context = stored;
     if (!parsed.has(ADDRESSES.flag()) && !(hasContextFlag && stored.has(ADDRESSES)))
       context = withVariable(context, ADDRESSES, "SPIKE_ADDR", console);
-    if (!parsed.has(CA_BUNDLE.flag()) && !(hasContextFlag && stored.has(CA_BUNDLE)))
-      context = withVariable(context, CA_BUNDLE, ActiveContext.CA_BUNDLE, console);
+    boolean hasCaVariable = !console.variable(ActiveContext.CA_BUNDLE).isEmpty()
+        || !console.variable(ActiveContext.SERVER_CA).isEmpty();
+    // A login context without a CA has chosen the system's trust store.
+    boolean keepsCa = hasContextFlag && (stored.has(CA_BUNDLE) || stored.has(ISSUER));
+    if (hasCaVariable && !parsed.has(CA_BUNDLE.flag()) && !parsed.has(SERVER_CA.flag()) && !keepsCa) {
+      context = context.withInput(CA_BUNDLE, console.variable(ActiveContext.CA_BUNDLE), console).withInput(SERVER_CA,
+          console.variable(ActiveContext.SERVER_CA), console);
+    }
     context = context.withFlags(parsed, console);
-    if (!context.has(ISSUER) || !context.has(ADDRESSES) || !context.has(CA_BUNDLE))
+    if (!context.has(ISSUER) || !context.has(ADDRESSES))
       throw CommandException.usage((stored.has(ADDRESSES) && !stored.has(ISSUER)
           ? "context '" + stored.name()
               + "' uses an SVID and needs no login; for a new context, specify --context NAME with"
-          : "the first login needs") + " --addr (or SPIKE_ADDR), --ca-bundle (or SPIKE_CA_BUNDLE) and --issuer.");
+          : "the first login needs")
+          + " --addr (or SPIKE_ADDR) and --issuer, and --ca-bundle (or SPIKE_CA_BUNDLE) if the token listener presents an SVID.");
     if (!stored.has(ADDRESSES) || parsed.has(TOKEN_ONLY))
       return context.validated();
     boolean sameCluster = stored.hasAddresses(context.addresses());

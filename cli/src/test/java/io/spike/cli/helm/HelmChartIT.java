@@ -10,6 +10,7 @@ import io.spike.api.config.Option;
 import io.spike.client.ClientSettings;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
+import io.spike.identity.ServerCertificate;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidConfig;
 import io.spike.keeper.KeeperSettings;
@@ -115,6 +116,19 @@ class HelmChartIT {
     assertThat(KeeperSettings.parse(List.of(), environment(pod(manifests, "keeper"))).sealer())
         .extracting(SealerSettings::current).isEqualTo(new SealerAddress.Pkcs11(Path.of("/m.so"), 1234567890, false,
             "a;b", Path.of("/run/spike/sealer-secret/pin")));
+  }
+
+  @Test
+  void endpointValuesConfigureCertificateAndRoutes() throws Exception {
+    List<Manifest> manifests = render("--set endpoint.host=spike.example.org,endpoint.certificate.issuerRef.name=acme"
+        + ",endpoint.ingress.enabled=true,endpoint.gateway.parentRefs[0].name=public");
+    assertThat(NexusConfig.read(List.of(), environment(pod(manifests, "nexus"))).logins().certificate()).isEqualTo(
+        new ServerCertificate.Files(Path.of("/run/spike/endpoint/tls.crt"), Path.of("/run/spike/endpoint/tls.key")));
+    assertThat(pod(manifests, "nexus").text("volumes"))
+        .contains(named(manifests, "Certificate", "spike-endpoint").text("spec.secretName"));
+    assertThat(named(manifests, "Ingress", "spike-endpoint").text("spec.rules.http.paths.backend.service.port.name"))
+        .isEqualTo("token");
+    assertThat(named(manifests, "TLSRoute", "spike-endpoint").text("spec.rules.backendRefs.port")).isEqualTo("8200");
   }
 
   @Test

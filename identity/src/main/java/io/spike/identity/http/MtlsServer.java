@@ -1,6 +1,7 @@
 package io.spike.identity.http;
 
 import io.spike.identity.PeerVerifier;
+import io.spike.identity.ServerCertificate;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.Tls;
@@ -19,6 +20,7 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP/1.1 and HTTP/2 server over TLS 1.3 that requires client SVIDs. Its own SVID and the bundles rotate without a
@@ -104,6 +106,12 @@ public final class MtlsServer implements AutoCloseable {
    * @throws IOException naming the host and port if they cannot be bound
    */
   public static MtlsServer start(Settings settings, Handler handler) throws IOException {
+    return start(settings, null, handler);
+  }
+
+  /** Like the other {@code start}; clients that request a name of {@code certificate} get it instead of the SVID. */
+  public static MtlsServer start(Settings settings, @Nullable ServerCertificate certificate, Handler handler)
+      throws IOException {
     ConnectionRetirement retiring = new ConnectionRetirement(settings.maxConnectionAge, settings.idleTimeout);
     retiring.setHandler(handler);
     Server server = RunningServer.newServer(settings.name, settings.maxIoThreads, settings.maxBlockingTasks,
@@ -112,7 +120,7 @@ public final class MtlsServer implements AutoCloseable {
     server.setAttribute(MAX_BODY, settings.maxBodyBytes);
 
     SslContextFactory.Server tls = new SslContextFactory.Server();
-    tls.setSslContext(Tls.server(settings.source, settings.handshakePeers));
+    tls.setSslContext(Tls.server(settings.source, settings.handshakePeers, certificate));
     tls.setNeedClientAuth(!settings.strangers);
     tls.setWantClientAuth(settings.strangers);
     SSLParameters allowed = settings.strangers ? Tls.parametersForStrangers() : Tls.parameters();

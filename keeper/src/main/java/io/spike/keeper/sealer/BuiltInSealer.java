@@ -55,8 +55,9 @@ abstract class BuiltInSealer implements Sealer {
           + SealerSettings.PREVIOUS.variable() + " to that sealer");
     }
     if (!header.group(2).equals(keeperName)) {
-      throw new IOException("the file belongs to Keeper '" + header.group(2) + "', but " + SealerSettings.NAME.variable()
-          + " is '" + keeperName + "'");
+      throw new IOException(
+          "the file belongs to Keeper '" + header.group(2) + "', but " + SealerSettings.NAME.variable()
+              + " is '" + keeperName + "'");
     }
     return decrypt(Arrays.copyOfRange(content, header.end(), content.length));
   }

@@ -37,7 +37,8 @@ final class SealerAddressParser {
       case KeyFileSealer.KIND -> new SealerAddress.KeyFile(absolutePath(rest, "the key file"));
       case AwsKmsSealer.KIND -> parseAwsKms(rest);
       case Pkcs11Sealer.KIND -> parsePkcs11(rest);
-      default -> throw error("expected aws-kms:KEY, pkcs11:ATTRIBUTES, key-file:PATH or the absolute path of a program");
+      default ->
+        throw error("expected aws-kms:KEY, pkcs11:ATTRIBUTES, key-file:PATH or the absolute path of a program");
     };
   }
 

@@ -267,7 +267,8 @@ public final class NodeState {
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.sealManager().isUnsealed(),
         FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
-        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent(), reports.stream().map(KeeperReport::storage).toList());
+        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent(),
+        reports.stream().map(KeeperReport::storage).toList());
   }
 
   public boolean isServing() {

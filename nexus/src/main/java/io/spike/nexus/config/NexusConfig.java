@@ -7,12 +7,14 @@ import io.spike.api.config.Option;
 import io.spike.api.config.Sources;
 import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
+import io.spike.identity.ServerCertificate;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;
 import io.spike.store.tenant.TenantPath;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,9 +103,17 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param jwtAudience the audience of JWT-SVIDs accepted for login; empty to disable
    * @param jwtTenant the tenant to which JWT logins are confined
    * @param console the web console on the token listener; null to disable
+   * @param certificate an ordinary certificate for the token listener; null to present only the SVID
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience,
-      String jwtTenant, @Nullable ConsoleSite console) {}
+      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate) {
+
+    /** Without a server certificate. */
+    public Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience, String jwtTenant,
+        @Nullable ConsoleSite console) {
+      this(vaultBind, tokenTtl, jwtAudience, jwtTenant, console, null);
+    }
+  }
 
   private static Logins logins(Sources sources) throws ConfigException {
     String audience = Objects.requireNonNullElse(sources.get(Setting.JWT_AUDIENCE), "");
@@ -122,7 +132,20 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
-        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources));
+        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources), certificate(sources));
+  }
+
+  private static ServerCertificate.@Nullable Files certificate(Sources sources) throws ConfigException {
+    String chain = sources.get(Setting.SERVER_CERT);
+    String key = sources.get(Setting.SERVER_KEY);
+    if (chain == null && key == null) {
+      return null;
+    }
+    if (chain == null || key == null || sources.get(Setting.VAULT_PORT) == null) {
+      throw new ConfigException("a server certificate needs " + Setting.SERVER_CERT.variable() + ", "
+          + Setting.SERVER_KEY.variable() + " and the token listener, " + Setting.VAULT_PORT.variable());
+    }
+    return new ServerCertificate.Files(Path.of(chain), Path.of(key));
   }
 
   private static @Nullable ConsoleSite console(Sources sources) throws ConfigException {

@@ -41,6 +41,10 @@ final class Setting {
   static final ServerSetting HEALTH_PORT = new ServerSetting("SPIKE_NEXUS_HEALTH_PORT", "--health-port", null);
   /** The token listener, for clients without a certificate; off when unset. */
   static final ServerSetting VAULT_PORT = new ServerSetting("SPIKE_NEXUS_VAULT_PORT", "--vault-port", null);
+  /** The PEM chain of an ordinary certificate for the token listener. */
+  static final ServerSetting SERVER_CERT = new ServerSetting("SPIKE_NEXUS_SERVER_CERT_FILE", "--server-cert-file",
+      null);
+  static final ServerSetting SERVER_KEY = new ServerSetting("SPIKE_NEXUS_SERVER_KEY_FILE", "--server-key-file", null);
   /** The URL at which browsers reach the token listener; the web console is off when unset. */
   static final ServerSetting CONSOLE_URL = new ServerSetting("SPIKE_NEXUS_CONSOLE_URL", "--console-url", null);
   /** The issuer that the console's sign-in form suggests. */
@@ -121,6 +125,7 @@ final class Setting {
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "--trust-root-lite-workload"),
       TLS_PORT, DATA_DIR, KEEPER_PEERS, KEEPER_UPDATE_INTERVAL, SHARES, THRESHOLD, MAX_SHARE_COUNT, BACKEND_STORE,
       MAX_VERSIONS, NODE, MEMBERS, CLUSTER, HEALTH_PORT, MAX_CIPHERTEXT, VAULT_PORT, TOKEN_TTL, JWT_AUDIENCE,
+      SERVER_CERT, SERVER_KEY,
       JWT_TENANT, CONSOLE_URL, CONSOLE_ISSUER, AUTO_CREATE_TENANTS, SNAPSHOT_ENTRIES,
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,

@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.api.AuditLine;
+import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.store.EventStore;
@@ -15,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -56,6 +58,21 @@ public final class Metrics {
         "1 if the cluster cannot survive the loss of one zone because it holds too many nodes or "
             + "Keepers. Reported by the leader.",
         warning.get().isPresent() ? 1 : 0)));
+  }
+
+  public void registerServerCertificate(ServerCertificate certificate) {
+    registry.register((MultiCollector) () -> {
+      X509Certificate leaf = certificate.leaf();
+      long expiry = leaf.getNotAfter().toInstant().getEpochSecond();
+      return new MetricSnapshots(
+          StateMetrics.gauge("spike_server_certificate_expiry_seconds",
+              "Expiry time of the token listener's server certificate, in Unix seconds.", (double) expiry),
+          StateMetrics.gauge("spike_server_certificate_lifetime_seconds", "Total validity period of that certificate.",
+              (double) (expiry - leaf.getNotBefore().toInstant().getEpochSecond())),
+          StateMetrics.gauge("spike_server_certificate_reload_failed",
+              "1 if the certificate's files have changed and cannot be loaded.",
+              certificate.hasReloadFailed() ? 1 : 0));
+    });
   }
 
   public void registerQuorumRounds(LongSupplier count) {
