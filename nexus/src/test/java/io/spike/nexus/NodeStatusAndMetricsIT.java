@@ -137,8 +137,10 @@ class NodeStatusAndMetricsIT {
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Matcher names = Pattern.compile("\\b(spike|jvm|process)_[a-z_]+")
           .matcher(Files.readString(Path.of("../deploy/monitoring", file)));
-      // These exist only with scheduled backups, or with secrets that have an expiration date; see TypedSecretsIT.
-      assertThat(names.results().map(MatchResult::group).filter(name -> !name.matches("spike_(backup|secrets?)_.*"))
+      // These exist only with scheduled backups, secrets that have an expiration date (see TypedSecretsIT) or a server
+      // certificate (see ServerCertificateIT).
+      assertThat(names.results().map(MatchResult::group)
+          .filter(name -> !name.matches("spike_(backup|secrets?|server_certificate)_.*"))
           .distinct())
           .as(file).isNotEmpty()
           .allMatch(name -> text.contains("\n" + name + " ") || text.contains("\n" + name + "{"));
