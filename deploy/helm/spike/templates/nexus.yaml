@@ -39,6 +39,7 @@ env:
   {{- end }}
   {{- if .Values.nexus.tokenListener }}
   SPIKE_NEXUS_VAULT_PORT: "0.0.0.0:8200"
+  {{- include "spike.endpointEnv" . | nindent 2 }}
   {{- end }}
   {{- if or $backup.bucket.url $backup.existingClaim }}
   SPIKE_NEXUS_BACKUP_TARGET: {{ $backup.bucket.url | default "/backups" | quote }}
@@ -67,6 +68,7 @@ volumes:
   - mountPath: /run/spike/kubernetes
     readOnly: true
     {{- include "spike.apiVolume" . | nindent 4 }}
+  {{- include "spike.endpointVolumes" . | nindent 2 }}
   {{- with $backup.existingClaim }}
   - {name: backups, mountPath: /backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
   {{- end }}
