@@ -8,6 +8,7 @@ import io.spike.identity.TrustBundle;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -81,8 +82,12 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
    * authenticated by the host names in {@code addresses}.
    */
   public static ClientSettings of(List<String> addresses, HostTrust trust) {
-    return new ClientSettings(parse(addresses), new Credentials.TokenByHostName(trust, TokenSource.NONE), _ -> false,
-        DEADLINE, ATTEMPT_TIMEOUT, false, false, "", true);
+    return of(addresses, TrustBundle.of(trust), _ -> false);
+  }
+
+  /** Present if the nodes are authenticated by host name instead of by SPIFFE ID. */
+  public Optional<HostTrust> hostTrust() {
+    return credentials instanceof Credentials.Token token ? token.bundle().hostTrust() : Optional.empty();
   }
 
   /**
@@ -91,13 +96,9 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
    * @throws IllegalStateException if these settings use an SVID
    */
   public ClientSettings withToken(TokenSource source) {
-    Credentials changed = switch (credentials) {
-      case Credentials.Token token -> new Credentials.Token(token.bundle(), source);
-      case Credentials.TokenByHostName token -> new Credentials.TokenByHostName(token.trust(), source);
-      case Credentials.Svid _ ->
-        throw new IllegalStateException("these settings use an SVID; create them with a trust bundle to use a token");
-    };
-    return new ClientSettings(addresses, changed, isNexus, deadline,
+    if (!(credentials instanceof Credentials.Token current))
+      throw new IllegalStateException("these settings use an SVID; create them with a trust bundle to use a token");
+    return new ClientSettings(addresses, new Credentials.Token(current.bundle(), source), isNexus, deadline,
         attemptTimeout, oneShot, leaderFirst, zone, multiplexed);
   }
 

@@ -1,6 +1,5 @@
 package io.spike.client;
 
-import io.spike.identity.HostTrust;
 import io.spike.identity.SvidSource;
 import io.spike.identity.TrustBundle;
 
@@ -22,16 +21,6 @@ public sealed interface Credentials {
     @Override
     public String toString() {
       return "Token[" + bundle + "]";
-    }
-  }
-
-  /** Like {@link Token}, for a token listener that has an ordinary server certificate. */
-  record TokenByHostName(HostTrust trust, TokenSource source) implements Credentials {
-
-    /** Omits the source, whose own text might contain the token. */
-    @Override
-    public String toString() {
-      return "TokenByHostName[" + trust + "]";
     }
   }
 }

@@ -64,11 +64,7 @@ final class RetryingCaller implements AutoCloseable {
   RetryingCaller(ClientSettings settings, CallObserver observer) {
     this.observer = observer;
     this.settings = settings;
-    this.tokens = switch (settings.credentials()) {
-      case Credentials.Token token -> token.source();
-      case Credentials.TokenByHostName token -> token.source();
-      case Credentials.Svid _ -> null;
-    };
+    this.tokens = settings.credentials() instanceof Credentials.Token token ? token.source() : null;
     // Leader and member hints name mutual TLS ports, and a token must go only to the configured addresses.
     this.nodeSelector = new NodeSelector(settings.addresses(), settings.leaderFirst() && tokens == null,
         settings.zone());
@@ -500,7 +496,7 @@ final class RetryingCaller implements AutoCloseable {
             RetryDecision.UNKNOWN, e);
       case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address,
           "failed the TLS handshake: "
-              + describe(e) + (settings.credentials() instanceof Credentials.TokenByHostName
+              + describe(e) + (settings.hostTrust().isPresent()
                   ? "; check the host name and the trusted CAs. If the token listener presents an SVID, configure the CA "
                       + "bundle of its trust domain"
                   : "; check the CA bundle, the trust root, and that this port is the token listener. If it has an "

@@ -105,7 +105,7 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   private static boolean acceptsAnyWorkload(ClientSettings settings) {
-    if (settings.credentials() instanceof Credentials.TokenByHostName)
+    if (settings.hostTrust().isPresent())
       return false;
     String trustDomain = settings.credentials() instanceof Credentials.Token token
         ? token.bundle().trustDomain()

@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.identity.HostTrust;
 import io.spike.identity.Identity;
 import io.spike.identity.PeerRefusedException;
 import io.spike.identity.PeerVerifier;
@@ -67,8 +68,7 @@ final class Transport implements AutoCloseable {
     this.onUnreachable = onUnreachable;
     this.verifier = switch (settings.credentials()) {
       case Credentials.Svid svid -> new PeerVerifier(svid.source())::verifyServer;
-      case Credentials.Token token -> token.bundle()::verifyServer;
-      case Credentials.TokenByHostName _ -> null;
+      case Credentials.Token token -> settings.hostTrust().isPresent() ? null : token.bundle()::verifyServer;
     };
     this.current = newPool();
     if (settings.credentials() instanceof Credentials.Svid svid)
@@ -176,8 +176,8 @@ final class Transport implements AutoCloseable {
     HttpClient.Version version = settings.multiplexed() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
     SSLContext tls = switch (settings.credentials()) {
       case Credentials.Svid svid -> Tls.briefClient(svid.source(), settings.isNexus());
-      case Credentials.Token token -> Tls.clientWithoutSvid(token.bundle(), settings.isNexus());
-      case Credentials.TokenByHostName token -> token.trust().context();
+      case Credentials.Token token -> settings.hostTrust().map(HostTrust::context)
+          .orElseGet(() -> Tls.clientWithoutSvid(token.bundle(), settings.isNexus()));
     };
     // A proxy in front of the token listener may lack TLS 1.3.
     SSLParameters parameters = verifier == null ? Tls.parametersForStrangers() : Tls.parameters();

@@ -15,20 +15,37 @@ import java.util.Set;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The CA certificates of one trust domain, with which a client that has no SVID authenticates servers. Thread-safe. */
+/**
+ * The CA certificates with which a client that has no SVID authenticates servers: those of one trust domain, or a
+ * {@link HostTrust}. Thread-safe.
+ */
 public final class TrustBundle {
 
   private static final String SCHEME = "spiffe://";
 
   private final String trustDomain;
   private final @Nullable Path file;
+  private final @Nullable HostTrust hostTrust;
   private final VerifiedPeerCache peerCache = new VerifiedPeerCache();
   private volatile Map<String, List<X509Certificate>> bundles;
 
   private TrustBundle(String trustDomain, List<X509Certificate> authorities, @Nullable Path file) {
     this.trustDomain = trustDomain;
     this.file = file;
+    this.hostTrust = null;
     this.bundles = Map.of(trustDomain, List.copyOf(authorities));
+  }
+
+  private TrustBundle(HostTrust hostTrust) {
+    this.trustDomain = "";
+    this.file = null;
+    this.hostTrust = hostTrust;
+    this.bundles = Map.of();
+  }
+
+  /** Creates a bundle for servers that have an ordinary certificate. It has no trust domain, and accepts no SVID. */
+  public static TrustBundle of(HostTrust hostTrust) {
+    return new TrustBundle(hostTrust);
   }
 
   /** Creates a bundle that never changes. */
@@ -46,8 +63,14 @@ public final class TrustBundle {
     return new TrustBundle(trustDomain, PemFiles.certificates(file), file);
   }
 
+  /** Empty if there is a {@link #hostTrust()}. */
   public String trustDomain() {
     return trustDomain;
+  }
+
+  /** Present if servers are authenticated by host name instead of by SPIFFE ID. */
+  public Optional<HostTrust> hostTrust() {
+    return Optional.ofNullable(hostTrust);
   }
 
   /** Returns the trust domain that the certificates in a PEM file name; empty if they name none or several. */
@@ -94,6 +117,6 @@ public final class TrustBundle {
 
   @Override
   public String toString() {
-    return "TrustBundle[" + trustDomain + "]";
+    return "TrustBundle[" + (hostTrust == null ? trustDomain : hostTrust) + "]";
   }
 }

@@ -103,8 +103,8 @@ public record TokenConnection(List<String> addresses, ClientSettings anonymous) 
   /** For requests that the Java client does not cover. */
   SSLContext sslContext() {
     return switch (anonymous.credentials()) {
-      case Credentials.Token token -> Tls.clientWithoutSvid(token.bundle(), anonymous.isNexus());
-      case Credentials.TokenByHostName token -> token.trust().context();
+      case Credentials.Token token -> anonymous.hostTrust().map(HostTrust::context)
+          .orElseGet(() -> Tls.clientWithoutSvid(token.bundle(), anonymous.isNexus()));
       case Credentials.Svid _ -> throw new IllegalStateException("a token connection has no SVID");
     };
   }
