@@ -14,7 +14,6 @@ import io.spike.identity.dev.FileAuthority;
 import io.spike.server.KubernetesApi;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -29,7 +28,6 @@ final class DevCreateCa implements DevSubcommand {
 
   private static final Duration LIFETIME = Duration.ofDays(3650);
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9.-]*[a-z0-9])?");
-  private static final int ALREADY_EXISTS = 409;
 
   @Override
   public Command command() {
@@ -79,13 +77,7 @@ final class DevCreateCa implements DevSubcommand {
   private static RawJson createOrGet(KubernetesApi api, String collection, String name, String fields)
       throws IOException, InterruptedException {
     String object = "{\"metadata\": {\"name\": %s}, \"immutable\": true, %s}".formatted(quote(name), fields);
-    try {
-      return api.create(URI.create(collection), object.getBytes(UTF_8));
-    } catch (KubernetesApi.StatusException e) {
-      if (e.status() != ALREADY_EXISTS)
-        throw e;
-      return api.get(URI.create(collection + "/" + name));
-    }
+    return api.createOrGet(collection, name, object.getBytes(UTF_8));
   }
 
   private static String quote(String text) {

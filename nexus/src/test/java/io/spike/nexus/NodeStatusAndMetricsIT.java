@@ -131,6 +131,8 @@ class NodeStatusAndMetricsIT {
     RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     // A limit's metric exists only if a tenant has that limit.
     pilot.post("/v1/tenants", "{\"name\":\"monitored\",\"limits\":{\"bytes\":1000,\"secrets\":10}}");
+    // A tenant's request counter exists only after its first secret request.
+    pilot.post("/v1/store/secrets", "{\"path\":\"tenants/monitored/a\",\"values\":{\"v\":\"x\"}}");
     assertThat(pilot.post("/v1/tenants?action=get", "{\"name\":\"monitored\"}").status()).isEqualTo(200);
     int port = cluster.node(cluster.leader()).healthPort().orElseThrow();
     String text = new String(open(port, "/metrics").getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesApi implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int ALREADY_EXISTS = 409;
 
   /** The API server responded with an error. */
   public static final class StatusException extends IOException {
@@ -62,10 +63,17 @@ public final class KubernetesApi implements AutoCloseable {
     return send(HttpRequest.newBuilder(object));
   }
 
-  /** Returns the created object. */
-  public RawJson create(URI collection, byte[] json) throws IOException, InterruptedException {
-    return send(HttpRequest.newBuilder(collection).header("Content-Type", "application/json")
-        .POST(HttpRequest.BodyPublishers.ofByteArray(json)));
+  /** Returns the created object, or the existing one of that name, which is left unchanged. */
+  public RawJson createOrGet(String collection, String name, byte[] json) throws IOException, InterruptedException {
+    try {
+      return send(HttpRequest.newBuilder(URI.create(collection)).header("Content-Type", "application/json")
+          .POST(HttpRequest.BodyPublishers.ofByteArray(json)));
+    } catch (StatusException e) {
+      if (e.status() != ALREADY_EXISTS) {
+        throw e;
+      }
+      return get(URI.create(collection + "/" + name));
+    }
   }
 
   private RawJson send(HttpRequest.Builder builder) throws IOException, InterruptedException {

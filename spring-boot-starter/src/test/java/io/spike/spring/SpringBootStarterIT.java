@@ -246,6 +246,17 @@ class SpringBootStarterIT {
   }
 
   @Test
+  void tokenWithoutCaBundleRejectsServerThatPresentsSvid() {
+    String address = "--spike.addr=" + variables.get("VAULT_ADDR");
+    String token = "--spike.token=" + variables.get("VAULT_TOKEN");
+
+    assertThatThrownBy(() -> run("spike:shop/token", address, token, "--spike.timeout=5s"))
+        .hasStackTraceContaining("If the token listener presents an SVID");
+    assertThatThrownBy(() -> run("spike:shop/token", address, token, "--spike.server-ca=ca.pem",
+        "--spike.ca-bundle=" + variables.get("VAULT_CACERT"))).hasMessageContaining("spike.server-ca applies only");
+  }
+
+  @Test
   void startupFailureReportsCauseAndNextStep() {
     assertThatThrownBy(() -> run("spike:shop/missing")).hasMessageContainingAll("spike:shop/missing", "secret put");
     assertThatThrownBy(() -> run("spike://shop/db")).hasMessageContaining("is not a valid import");

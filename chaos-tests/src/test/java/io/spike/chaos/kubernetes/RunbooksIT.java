@@ -2,6 +2,7 @@ package io.spike.chaos.kubernetes;
 
 import static io.spike.chaos.kubernetes.Pods.DB;
 import static io.spike.chaos.kubernetes.Pods.NEXUS;
+import static io.spike.chaos.kubernetes.Pods.SERVERS;
 import static io.spike.chaos.kubernetes.Pods.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +68,8 @@ class RunbooksIT {
 
     pods.awaitNodes(3, "unsealed");
     writer.stopAndVerify();
+    assertThat(pods.run("kubectl -n spike get pods -l '" + SERVERS + "' -o jsonpath='{..lastState.terminated.reason}'"))
+        .doesNotContain("OOMKilled");
 
     // A Keeper that restarts with a key that it cannot use gets its shard from Nexus, but cannot save it.
     pods.run("""

@@ -18,6 +18,7 @@ final class SteadyWriter {
 
   private static final String ACKNOWLEDGED = "acknowledged ";
   private static final String FAILED = "failed ";
+  private static final String MAX_GAP = "max gap ";
 
   private final Pods pods;
   private final Shell.Script script;
@@ -62,7 +63,8 @@ final class SteadyWriter {
 
   void stop() {
     script.finish();
-    System.out.printf("kubernetes: %d writes acknowledged, %d failed%n", acknowledged().size(), failures().size());
+    System.out.printf("kubernetes: %d writes acknowledged, %d failed, at most %s ms between two acknowledgments%n",
+        acknowledged().size(), failures().size(), results(MAX_GAP).getFirst());
   }
 
   /** Checks that writes still succeed, stops, and reads every acknowledged write back. */
@@ -99,15 +101,20 @@ final class SteadyWriter {
 
     private static void writeUntilEndOfInput(SpikeClient client) throws InterruptedException {
       Thread input = Thread.ofPlatform().daemon().start(IO::readln);
+      long previous = System.nanoTime();
+      long maxGap = 0;
       for (int i = 0; !input.join(PAUSE); i++) {
         String path = "steady/" + i;
         try (SecretValues values = SecretValues.of(Map.of("path", path))) {
           client.put(path, values);
           IO.println(ACKNOWLEDGED + path);
+          maxGap = Math.max(maxGap, System.nanoTime() - previous);
+          previous = System.nanoTime();
         } catch (SpikeException e) {
           IO.println(FAILED + path + ": " + e.getMessage());
         }
       }
+      IO.println(MAX_GAP + Duration.ofNanos(maxGap).toMillis());
     }
 
     private static void verify(SpikeClient client, List<String> paths) {

@@ -130,7 +130,7 @@ class HelmChartIT {
   void endpointValuesConfigureCertificateAndRoutes() throws Exception {
     List<Manifest> manifests = render("--set endpoint.host=spike.example.org,endpoint.certificate.issuerRef.name=acme"
         + ",endpoint.ingress.enabled=true,endpoint.gateway.parentRefs[0].name=public");
-    assertThat(NexusConfig.read(List.of(), environment(pod(manifests, "nexus"))).logins().certificate()).isEqualTo(
+    assertThat(NexusConfig.read(List.of(), environment(manifests, "nexus")).logins().certificate()).isEqualTo(
         new ServerCertificate.Files(Path.of("/run/spike/endpoint/tls.crt"), Path.of("/run/spike/endpoint/tls.key")));
     assertThat(pod(manifests, "nexus").text("volumes"))
         .contains(named(manifests, "Certificate", "spike-endpoint").text("spec.secretName"));
