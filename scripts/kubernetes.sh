@@ -46,6 +46,8 @@ phase "loading the image" load_image
 
 IFS= read -r java < cli/target/dist/java
 export JAVA_HOME=${java%/bin/java} PATH=$dir/bin:$PATH KUBECONFIG=$dir/state/kubeconfig SPIKE_TEST_IMAGE=$image SPIKE_REQUIRE_TOOLS=true
+# Failsafe would report the failures of an earlier run again.
+rm -f ./*/target/failsafe-reports/failsafe-summary.xml
 # Naming the tests saves a JVM for each other module. The last two properties keep the distribution and its AOT caches.
 phase "testing" mvn -B -pl chaos-tests -am verify -Pkubernetes -Dit.test='io.spike.chaos.kubernetes.*IT' \
   -Dfailsafe.failIfNoSpecifiedTests=false -Dmaven.clean.skip -Dexec.skip "$@"
