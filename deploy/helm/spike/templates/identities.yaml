@@ -1,4 +1,31 @@
+{{/* Not empty if the ClusterSPIFFEIDs have no class, and the values do not confirm that. */}}
+{{- define "spike.spireClassProblem" -}}
+{{- $ids := .Values.identity.spire.clusterSPIFFEIDs -}}
+{{- if and (eq .Values.identity.mode "spire") $ids.enabled (not $ids.className) (not $ids.classless) -}}
+identity.spire.clusterSPIFFEIDs.className is not set, and SPIRE's Helm chart ignores ClusterSPIFFEIDs without a class. Set it to the class of your SPIRE Controller Manager, which is NAMESPACE-RELEASE with that chart. If yours handles objects without a class, set identity.spire.clusterSPIFFEIDs.classless to true.
+{{- end -}}
+{{- end }}
+
+{{- define "spike.spireClassNotes" -}}
+{{- with include "spike.spireClassProblem" . }}
+
+WARNING: {{ wrap 120 . }}
+{{- end }}
+{{- end }}
+
 {{- $identity := .Values.identity }}
+{{- if and $identity.spire.clusterSPIFFEIDs.className $identity.spire.clusterSPIFFEIDs.classless }}
+  {{- fail "identity.spire.clusterSPIFFEIDs has both a className and classless. Remove one of them." }}
+{{- end }}
+{{- /* Releases without a class must still upgrade, and without a cluster every rendering looks like an installation. */}}
+{{- $classProblem := include "spike.spireClassProblem" . }}
+{{- if and $classProblem .Release.IsInstall (.Capabilities.APIVersions.Has "spire.spiffe.io/v1alpha1") }}
+  {{- with lookup "spire.spiffe.io/v1alpha1" "ClusterSPIFFEID" "" "" }}
+    {{- $classes := list }}
+    {{- range .items }}{{ $classes = append $classes (dig "spec" "className" "" .) }}{{ end }}
+    {{- fail (printf "%s Classes in use: %s." $classProblem (compact $classes | uniq | sortAlpha | join ", " | default "none")) }}
+  {{- end }}
+{{- end }}
 {{- range $role, $about := include "spike.roles" . | fromYaml }}
 {{- $id := list $ $role }}
 ---
@@ -21,6 +48,9 @@ metadata:
 spec:
   {{- with $identity.spire.clusterSPIFFEIDs.className }}
   className: {{ quote . }}
+  {{- end }}
+  {{- with $classProblem }}
+  # WARNING: {{ . }}
   {{- end }}
   spiffeIDTemplate: {{ include "spike.spiffeId" $id }}
   namespaceSelector:

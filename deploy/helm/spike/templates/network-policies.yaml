@@ -26,7 +26,8 @@ spec:
   {{- with $policy.dns }}
   egress:
     - to: {{ toJson . }}
-      ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+      {{- /* Policies see a pod's port, not its Service's, and OpenShift's DNS pods listen on 5353. */}}
+      ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
   {{- end }}
 ---
 {{ include "spike.networkPolicy" (list . "nexus") }}
@@ -77,6 +78,16 @@ spec:
   egress:
     - to: [{podSelector: {{ $nexus }}}]
       ports: [{port: 8553}]
+{{- with $policy.eksPodIdentity }}
+---
+{{ include "spike.networkPolicy" (list $ "eks-pod-identity") }}
+spec:
+  podSelector: {{ include "spike.podsOf" (prepend . $) }}
+  policyTypes: [Egress]
+  egress:
+    - to: [{ipBlock: {cidr: 169.254.170.23/32}}, {ipBlock: {cidr: "fd00:ec2::23/128"}}]
+      ports: [{port: 80, protocol: TCP}]
+{{- end }}
 {{- if .Values.bootstrap.enabled }}
 ---
 {{ include "spike.networkPolicy" (list . "bootstrap") }}

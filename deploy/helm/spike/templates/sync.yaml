@@ -11,7 +11,12 @@ env:
   {{- range $namespace, $tenant := .Values.sync.bindings }}
     {{- $bindings = append $bindings (printf "%s=%s" $namespace $tenant) }}
   {{- end }}
-  SPIKE_SYNC_BINDINGS: {{ join "," $bindings | quote }}
+  {{- with $bindings }}
+  SPIKE_SYNC_BINDINGS: {{ join "," . | quote }}
+  {{- end }}
+  {{- with .Values.sync.namespaceSelector }}
+  SPIKE_SYNC_NAMESPACE_SELECTOR: {{ quote . }}
+  {{- end }}
   SPIKE_SYNC_CLUSTER: {{ quote .Values.sync.cluster }}
   SPIKE_SYNC_ROLLOUT: "{{ .Values.sync.rollout }}"
   SPIKE_SYNC_METADATA_KEYS: {{ join "," .Values.sync.metadataKeys | quote }}
@@ -49,37 +54,4 @@ spec:
   selector:
     matchLabels:
       {{- include "spike.selector" $id | nindent 6 }}
-{{- range $namespace := keys .Values.sync.bindings | sortAlpha | concat (list .Release.Namespace) }}
-{{- $role := include "spike.qualifiedName" $id }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: {{ $role }}
-  namespace: {{ quote $namespace }}
-  labels:
-    {{- include "spike.labels" $id | nindent 4 }}
-rules:
-  {{- if eq $namespace $.Release.Namespace }}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
-  - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [{{ $name }}], verbs: [get, update, patch]}
-  {{- else }}
-  - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch, create, update, delete]}
-  - {apiGroups: [""], resources: [events], verbs: [create]}
-  {{- if $.Values.sync.rollout }}
-  - {apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, patch]}
-  {{- end }}
-  {{- end }}
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: {{ $role }}
-  namespace: {{ quote $namespace }}
-  labels:
-    {{- include "spike.labels" $id | nindent 4 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }}}
-subjects:
-  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote $.Release.Namespace }}}
-{{- end }}
 {{- end }}

@@ -53,8 +53,8 @@
 {{- end }}
 
 {{- if $v.sync.enabled }}
-  {{- if not (and $v.sync.cluster $v.sync.bindings) }}
-    {{- fail "The sync controller needs sync.cluster and sync.bindings. Set them, for example with --set sync.cluster=prod --set sync.bindings.NAMESPACE=TENANT." }}
+  {{- if not (and $v.sync.cluster (or $v.sync.bindings $v.sync.namespaceSelector)) }}
+    {{- fail "The sync controller needs sync.cluster and sync.bindings or sync.namespaceSelector. Set them, for example with --set sync.cluster=prod --set sync.bindings.NAMESPACE=TENANT." }}
   {{- end }}
   {{- if hasKey $v.sync.bindings .Release.Namespace }}
     {{- fail (printf "sync.bindings includes SPIKE's own namespace, %s, which would let the controller take over SPIKE's identities. Run the workloads in another namespace." .Release.Namespace) }}

@@ -112,8 +112,8 @@ public final class AttributeRules {
         : "type kubernetes requires a valid Secret name: at most 253 lowercase letters, digits, '-' and '.'";
   }
 
-  /** Error messages are printable ASCII. */
-  private static String quote(String name) {
+  /** Shortens and quotes a name for an error message, which is printable ASCII. */
+  public static String quote(String name) {
     return "'" + name.substring(0, Math.min(name.length(), MAX_QUOTED)).replaceAll("[^ -~]", "?") + "'";
   }
 

@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param settings without the defaults of the tenant and the cluster
  * @param secret its attributes, revision and timestamps
  * @param err null on success
+ * @param clusterId lower-case hex; the same after a restore from a backup
  */
 @Json
 public record ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings,
-    SecretInfo secret, @Nullable ErrorCode err) {}
+    SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String clusterId) {
+
+  /** A response without the cluster ID. */
+  public ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings, SecretInfo secret,
+      @Nullable ErrorCode err) {
+    this(currentVersion, newestVersion, settings, secret, err, "");
+  }
+}

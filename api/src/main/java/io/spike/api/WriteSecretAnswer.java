@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     secret
  * @param neighbours existing, visible secrets whose paths differ only in slashes; set only if this write created the
  *     secret
- * @param warning why the new version cannot be read now, or not by Vault clients; empty if it can
+ * @param warning why the new version cannot be read now, not by Vault clients, or not in Kubernetes; empty if it can
  * @param err null on success
  */
 @Json

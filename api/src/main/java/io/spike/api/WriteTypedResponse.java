@@ -7,6 +7,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secret the secret just after the write
  * @param err null on success
+ * @param warning why the current version would not work as a Kubernetes Secret; empty if there is nothing to report
  */
 @Json
-public record WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err) {}
+public record WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String warning) {
+
+  /** A result without a warning. */
+  public WriteTypedResponse(SecretInfo secret, @Nullable ErrorCode err) {
+    this(secret, err, "");
+  }
+}

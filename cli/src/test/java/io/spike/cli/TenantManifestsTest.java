@@ -40,6 +40,12 @@ class TenantManifestsTest {
   }
 
   @Test
+  void dnsPolicySupportsOpenShift() {
+    assertThat(shell.run("tenant manifests acme --dns-namespace openshift-dns").out())
+        .contains("name: openshift-dns}", "{port: 5353, protocol: UDP}").doesNotContain("kube-system");
+  }
+
+  @Test
   void namesAreQuotedAsYamlStrings() throws CommandException {
     String group = "cn=a, b: {c} #'d\"";
     List<YamlFile.Mapping> objects = objects(shell.run("tenant", "manifests", "true", "--viewer-group", group));

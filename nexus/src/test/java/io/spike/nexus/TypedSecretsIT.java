@@ -216,6 +216,22 @@ class TypedSecretsIT {
   }
 
   @Test
+  void invalidKubernetesDataIsStoredWithWarning() throws Exception {
+    String tls = "{'type':'kubernetes','annotations':{'spike.ist/secret-type':'kubernetes.io/tls'}}";
+    String missing = "requires the key tls.crt";
+    String patch = "{'path':'" + path + "','patch':true,'data':" + VALUE + "}";
+    assertThat(create("db", tls).body()).contains(missing);
+    assertThat(ok(write(admin, path, tls, "")).body()).contains(missing);
+    assertThat(call(admin, SecretEndpoints.WRITE_JSON, patch).warning()).contains(missing);
+    assertThat(ok(vault(admin, "POST", "data", "{'data':" + VALUE + "}")).body()).contains(missing);
+    assertThat(info().version()).isEqualTo(3);
+
+    RawHttps writer = granted("writer", "'write'");
+    assertThat(call(writer, SecretEndpoints.WRITE_JSON, patch.replace("true", "false")).warning()).contains(missing);
+    assertThat(call(writer, SecretEndpoints.WRITE_JSON, patch).warning()).as("about values that it may not read").isEmpty();
+  }
+
+  @Test
   void readOutsideValidityPeriodIsRefusedAndAudited() throws Exception {
     RawHttps shop = granted("shop", "'read'");
     create("db", "{'notBefore':'9999-01-01T00:00:00Z'}");

@@ -5,18 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.spike.api.KubernetesNames;
 import io.spike.api.SecretInfo;
-import io.spike.api.SecretValues;
-import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.ValuesJson;
+import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.sync.SyncException.Reason;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +27,8 @@ final class CopyFormat {
   static final String FIELD_MANAGER = "spike-sync";
   /** Set on a copy from a change of its data until its consumers have been restarted. */
   static final String RESTART_PENDING = "spike.ist/restart-pending";
+  /** Set on a global secret: the namespaces, bound only by their labels, that receive it. */
+  static final String NAMESPACES = "spike.ist/namespaces";
 
   private static final String PREFIX = "spike.ist/";
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -39,13 +38,9 @@ final class CopyFormat {
   private static final String KEY_COUNT = PREFIX + "key-count";
   private static final String COPIED_LABELS = PREFIX + "copied-labels";
   private static final String COPIED_ANNOTATIONS = PREFIX + "copied-annotations";
-  private static final String SECRET_TYPE = PREFIX + "secret-type";
-  private static final String BASE64_KEYS = PREFIX + "base64-keys";
-  /** Kubernetes turns these into credentials for its own API. */
-  private static final Set<String> FORBIDDEN_TYPES = Set.of("kubernetes.io/service-account-token",
-      "bootstrap.kubernetes.io/token");
-  /** Helm trusts Secrets of these types as the records of its releases. */
-  private static final String HELM_RELEASE_TYPES = "helm.sh/release.";
+  private static final String STORE = PREFIX + "cluster-id";
+  /** Outside {@link #PREFIX}: see {@link #withClaim}. */
+  private static final String CLAIM = "sync.spike.ist/claim";
 
   private final Map<String, String> ownerLabels;
   private final MetadataAllowlist metadataKeys;
@@ -64,6 +59,55 @@ final class CopyFormat {
 
   boolean isOwned(Secret secret) {
     return secret.getMetadata().getLabels().entrySet().containsAll(ownerLabels.entrySet());
+  }
+
+  /** The installation that owns a copy; empty if the Secret is not a copy. */
+  static String owner(Secret secret) {
+    Map<String, String> labels = secret.getMetadata().getLabels();
+    return FIELD_MANAGER.equals(labels.get(MANAGED_BY)) ? labels.getOrDefault(OWNER, "") : "";
+  }
+
+  /** The cluster ID of the store that a copy came from; empty if an earlier version made the copy. */
+  static String store(Secret copy) {
+    return copy.getMetadata().getAnnotations().getOrDefault(STORE, "");
+  }
+
+  /** Another installation's request to take over a copy; null if there is none. */
+  static @Nullable String claim(Secret copy) {
+    return copy.getMetadata().getAnnotations().get(CLAIM);
+  }
+
+  /**
+   * Lists the claim as an annotation that was copied from the source. Versions that know no claims then remove it too,
+   * because the source does not have it.
+   */
+  static Secret withClaim(Secret copy, String claim) {
+    Secret claimed = withoutClaim(copy);
+    claimed.getMetadata().getAnnotations().put(CLAIM, claim);
+    claimed.getMetadata().getAnnotations().merge(COPIED_ANNOTATIONS, CLAIM, (keys, key) -> keys + "," + key);
+    return claimed;
+  }
+
+  static Secret withoutClaim(Secret copy) {
+    Secret result = new SecretBuilder(copy).build();
+    Map<String, String> annotations = result.getMetadata().getAnnotations();
+    annotations.remove(CLAIM);
+    List<String> keys = split(annotations.remove(COPIED_ANNOTATIONS)).stream().filter(key -> !key.equals(CLAIM)).toList();
+    if (!keys.isEmpty()) {
+      annotations.put(COPIED_ANNOTATIONS, String.join(",", keys));
+    }
+    return result;
+  }
+
+  /** Another installation's copy, as this one's. */
+  Secret adopted(Secret copy) {
+    Secret result = withoutClaim(copy);
+    result.getMetadata().getLabels().putAll(ownerLabels);
+    return result;
+  }
+
+  static List<String> listedNamespaces(SecretInfo source) {
+    return split(source.attributes().annotations().get(NAMESPACES));
   }
 
   /** The revision that a copy was made from. */
@@ -86,43 +130,19 @@ final class CopyFormat {
   }
 
   static String type(SecretInfo source) {
-    String type = source.attributes().annotations().getOrDefault(SECRET_TYPE, "").strip();
-    if (FORBIDDEN_TYPES.contains(type) || type.startsWith(HELM_RELEASE_TYPES)) {
-      throw invalidSourceError(source,
-          "the Secret type " + Errors.excerpt(type) + " is not allowed; change the annotation " + SECRET_TYPE);
+    try {
+      return KubernetesContent.type(source.attributes());
+    } catch (KubernetesContent.InvalidException e) {
+      throw invalidSourceError(source, String.valueOf(e.getMessage()));
     }
-    return type.isEmpty() ? "Opaque" : type;
   }
 
   /** Converts a source's values, a JSON object, to a Secret's base64 data. */
   static Map<String, String> toSecretData(SecretInfo source, byte @Nullable [] json) {
-    Set<String> binary = new TreeSet<>(split(source.attributes().annotations().get(BASE64_KEYS)));
-    Map<String, String> data = new TreeMap<>();
-    try (SecretValues values = json == null ? null : ValuesJson.decode(json)) {
-      if (values != null) {
-        for (String key : values.names()) {
-          data.put(key,
-              Base64.getEncoder().encodeToString(binary.remove(key) ? decode(source, values, key) : values.utf8(key)));
-        }
-      }
-    } catch (BadMessageException _) {
-      throw invalidSourceError(source, "the value is not a JSON object");
-    }
-    if (!binary.isEmpty()) {
-      throw invalidSourceError(source,
-          "the annotation " + BASE64_KEYS + " lists keys that the secret does not have: "
-              + Errors.excerpt(String.join(", ", binary)));
-    }
-    return data;
-  }
-
-  private static byte[] decode(SecretInfo source, SecretValues values, String key) {
-    try {
-      // base64(1) wraps its output.
-      return Base64.getDecoder().decode(String.valueOf(values.text(key)).replaceAll("\\s", ""));
-    } catch (IllegalArgumentException _) {
-      throw invalidSourceError(source,
-          "the key " + Errors.excerpt(key) + " is listed in " + BASE64_KEYS + ", but its value is not base64");
+    try (KubernetesContent content = KubernetesContent.of(source.attributes(), json)) {
+      return content.toBase64();
+    } catch (KubernetesContent.InvalidException e) {
+      throw invalidSourceError(source, String.valueOf(e.getMessage()));
     }
   }
 
@@ -130,8 +150,12 @@ final class CopyFormat {
     return new SyncException(Reason.INVALID_SOURCE, source.path() + ": " + message);
   }
 
-  /** The desired copy. It keeps the metadata that others have added to {@code existing}. */
-  Secret buildCopy(SecretRef target, SecretInfo source, Map<String, String> data, @Nullable Secret existing) {
+  /**
+   * The desired copy. It keeps the metadata that others have added to {@code existing}.
+   *
+   * @param store the store's cluster ID; empty if its version does not report one
+   */
+  Secret buildCopy(SecretRef target, SecretInfo source, String store, Map<String, String> data, @Nullable Secret existing) {
     ObjectMeta metadata = (existing == null ? new ObjectMetaBuilder() : new ObjectMetaBuilder(existing.getMetadata()))
         .withNamespace(target.namespace()).withName(target.name()).build();
     Map<String, String> labels = new TreeMap<>(metadata.getLabels());
@@ -141,6 +165,9 @@ final class CopyFormat {
     labels.putAll(ownerLabels);
     annotations.put(SOURCE, source.path());
     annotations.put(REVISION, Revision.of(source).id());
+    if (!store.isEmpty()) {
+      annotations.put(STORE, store);
+    }
     annotations.put(KEY_COUNT, Integer.toString(data.size()));
     metadata.setLabels(labels);
     metadata.setAnnotations(annotations);
@@ -164,7 +191,7 @@ final class CopyFormat {
   }
 
   private static boolean isCopyable(String key) {
-    return !key.startsWith(PREFIX) && !key.equals(MANAGED_BY);
+    return !key.startsWith(PREFIX) && !key.equals(MANAGED_BY) && !key.equals(CLAIM);
   }
 
   private static List<String> split(@Nullable String list) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ final class CopyInformer implements AutoCloseable {
   private static final long PAGE_SIZE = 10;
 
   private final String namespace;
+  private final SyncMetrics metrics;
   private final NameStore store = new NameStore();
   private final SharedIndexInformer<Secret> informer;
   private volatile String lastError = "";
@@ -32,13 +34,15 @@ final class CopyInformer implements AutoCloseable {
   CopyInformer(KubernetesClient kubernetes, String namespace, Map<String, String> labels, SyncMetrics metrics,
       Consumer<SecretRef> onChange) {
     this.namespace = namespace;
+    this.metrics = metrics;
+    GaugeDataPoint count = metrics.secrets.labelValues(namespace);
     informer = kubernetes.secrets().inNamespace(namespace).withLabels(labels).withLimit(PAGE_SIZE).runnableInformer(0)
         .itemStore(store)
         .exceptionHandler((_, error) -> logAndRetry(error));
     informer.addEventHandler(new ResourceEventHandler<>() {
       @Override
       public void onAdd(Secret secret) {
-        metrics.secrets.labelValues(namespace).set(store.size());
+        count.set(store.size());
         onChange.accept(target(secret));
       }
 
@@ -86,6 +90,7 @@ final class CopyInformer implements AutoCloseable {
   @Override
   public void close() {
     informer.stop();
+    metrics.secrets.remove(namespace);
   }
 
   private static final class NameStore extends BasicItemStore<Secret> {

@@ -14,8 +14,13 @@ import java.util.TreeMap;
  * it is bound to.
  *
  * @param cluster the name of this Kubernetes cluster in secret paths
+ * @param configured the namespaces that the operator has bound; the others are bound by their own labels
  */
-record NamespaceBindings(String cluster, Map<String, String> tenantByNamespace) {
+record NamespaceBindings(String cluster, Map<String, String> tenantByNamespace, Set<String> configured) {
+
+  static NamespaceBindings none(String cluster) {
+    return new NamespaceBindings(cluster, Map.of(), Set.of());
+  }
 
   /** Parses {@code namespace=tenant} pairs; throws {@link IllegalArgumentException} naming the invalid one. */
   static NamespaceBindings parse(String cluster, String pairs) {
@@ -30,7 +35,21 @@ record NamespaceBindings(String cluster, Map<String, String> tenantByNamespace) 
         throw new IllegalArgumentException("namespace " + parts[0] + " is listed twice; bind it to one tenant");
       }
     }
-    return new NamespaceBindings(cluster, tenants);
+    return new NamespaceBindings(cluster, tenants, Set.copyOf(tenants.keySet()));
+  }
+
+  /** Binds a namespace as its labels request, or to no tenant if that is empty. Labels never change a configured binding. */
+  NamespaceBindings withLabeled(String namespace, String tenant) {
+    Map<String, String> tenants = new TreeMap<>(tenantByNamespace);
+    if (!configured.contains(namespace)) {
+      tenants.compute(namespace, (_, _) -> tenant.isEmpty() ? null : tenant);
+    }
+    return new NamespaceBindings(cluster, tenants, configured);
+  }
+
+  /** Whether neither the operator nor the path itself has named the Secret's namespace. */
+  boolean needsConsent(SecretRef target, String sourcePath) {
+    return !configured.contains(target.namespace()) && sourcePath.equals(sourcePaths(target).getLast());
   }
 
   Set<String> namespaces() {

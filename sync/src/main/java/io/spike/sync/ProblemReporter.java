@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ final class ProblemReporter {
   private static final Logger LOG = LoggerFactory.getLogger(ProblemReporter.class);
   /** Outages have no Events, because they affect all Secrets at once. */
   private static final Set<Reason> REASONS_WITH_EVENT = EnumSet.of(Reason.NAME_CONFLICT, Reason.INVALID_SOURCE,
-      Reason.SOURCE_NOT_BOUND, Reason.SOURCE_MISSING);
+      Reason.SOURCE_NOT_BOUND, Reason.SOURCE_MISSING, Reason.VERSION_DELETED, Reason.SOURCE_OLDER);
 
   private record Problem(Reason reason, String message) {}
 
@@ -51,7 +52,7 @@ final class ProblemReporter {
     metrics.failing.labelValues(target.namespace(), problem.reason.label).inc();
     LOG.warn("Secret {}: {}: {}", target, problem.reason.label, problem.message);
     if (hasEvent) {
-      createEvent(target, problem);
+      createEvent(target, "Warning", problem.reason.label, problem.message);
     }
   }
 
@@ -66,14 +67,26 @@ final class ProblemReporter {
     return current.containsKey(target);
   }
 
-  private void createEvent(SecretRef target, Problem problem) {
+  /** The namespaces in which a request to Kubernetes has failed and not succeeded since. */
+  Set<String> namespacesWithKubernetesErrors() {
+    return current.entrySet().stream().filter(entry -> entry.getValue().reason == Reason.KUBERNETES_ERROR)
+        .map(entry -> entry.getKey().namespace()).collect(Collectors.toSet());
+  }
+
+  void reportAdoption(SecretRef target, String previousOwner) {
+    String message = "took over the Secret from the controller " + previousOwner + ", which no longer responds";
+    LOG.info("Secret {}: {}", target, message);
+    createEvent(target, "Normal", "Adopted", message);
+  }
+
+  private void createEvent(SecretRef target, String type, String reason, String message) {
     String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     try {
       kubernetes.v1().events().inNamespace(target.namespace())
           .resource(new EventBuilder().withNewMetadata().withGenerateName(CopyFormat.FIELD_MANAGER + "-").endMetadata()
               .withNewInvolvedObject().withApiVersion("v1").withKind("Secret").withNamespace(target.namespace())
               .withName(target.name())
-              .endInvolvedObject().withType("Warning").withReason(problem.reason.label).withMessage(problem.message)
+              .endInvolvedObject().withType(type).withReason(reason).withMessage(message)
               .withNewSource().withComponent(CopyFormat.FIELD_MANAGER).endSource().withFirstTimestamp(now)
               .withLastTimestamp(now).withCount(1)
               .build())

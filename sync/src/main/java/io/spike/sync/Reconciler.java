@@ -3,12 +3,12 @@ package io.spike.sync;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.spike.api.ReadTypedResponse;
+import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.client.SpikeException;
 import io.spike.sync.SyncException.Reason;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,21 +31,23 @@ final class Reconciler {
 
   private record Rejection(Revision revision, SyncException cause, Instant until) {}
 
-  private final NamespaceBindings bindings;
   private final SourceReader sources;
   private final SecretCopies copies;
   private final CopyFormat format;
   private final @Nullable Rollouts rollouts;
   private final ProblemReporter problems;
+  private final Takeovers takeovers;
   private final Fingerprints fingerprints = new Fingerprints();
   private final Map<SecretRef, VerifiedCopy> verifiedCopies = new ConcurrentHashMap<>();
   private final Map<SecretRef, Rejection> rejections = new ConcurrentHashMap<>();
 
-  /** @param rollouts null to restart no workloads */
-  Reconciler(NamespaceBindings bindings, SourceReader sources, SecretCopies copies, CopyFormat format,
-      @Nullable Rollouts rollouts,
-      ProblemReporter problems) {
-    this.bindings = bindings;
+  /**
+   * @param rollouts null to restart no workloads
+   * @param takeoverDelay see {@link Takeovers}
+   */
+  Reconciler(SourceReader sources, SecretCopies copies, CopyFormat format, @Nullable Rollouts rollouts,
+      ProblemReporter problems, Duration takeoverDelay) {
+    this.takeovers = new Takeovers(copies, format, problems, takeoverDelay);
     this.sources = sources;
     this.copies = copies;
     this.format = format;
@@ -66,8 +68,16 @@ final class Reconciler {
     return copy == null ? null : copy.resourceVersion;
   }
 
-  WorkQueue.Result reconcile(SecretRef target) {
-    Attempt attempt = new Attempt(target);
+  /** Drops what is known about a Secret whose namespace is no longer bound. */
+  void forget(SecretRef target) {
+    verifiedCopies.remove(target);
+    rejections.remove(target);
+    takeovers.forget(target);
+    problems.clear(target);
+  }
+
+  WorkQueue.Result reconcile(SecretRef target, NamespaceBindings bindings) {
+    Attempt attempt = new Attempt(target, bindings);
     try {
       attempt.run();
       problems.clear(target);
@@ -86,22 +96,31 @@ final class Reconciler {
   private final class Attempt {
 
     private final SecretRef target;
+    private final NamespaceBindings bindings;
     private final Instant now = Instant.now();
     /** The Secret as last read or written, if the controller owns it. */
     private @Nullable Secret copy;
     private boolean nameTaken;
     private boolean retry;
-    /** When a source's validity next changes. */
+    /** When a source's validity next changes, or the next step of a takeover is due. */
     private @Nullable Instant recheckAt;
 
-    Attempt(SecretRef target) {
+    Attempt(SecretRef target, NamespaceBindings bindings) {
       this.target = target;
+      this.bindings = bindings;
     }
 
     void run() {
       Secret existing = copies.get(target);
-      nameTaken = existing != null && !format.isOwned(existing);
-      copy = nameTaken ? null : existing;
+      if (existing != null && format.isOwned(existing)) {
+        // Before any request to the store, so that a sealed store does not lose its copies.
+        copy = takeovers.refuseClaim(target, existing);
+      } else if (existing != null && mayTakeOver(existing)) {
+        copy = takeovers.takeOver(target, existing, this::recheckNoLaterThan);
+      } else {
+        nameTaken = existing != null;
+        takeovers.forget(target);
+      }
       try {
         sync();
       } finally {
@@ -110,12 +129,37 @@ final class Reconciler {
       }
     }
 
+    /** Whether another installation has copied this Secret from a path that is bound here, and not from another store. */
+    private boolean mayTakeOver(Secret foreign) {
+      String path = CopyFormat.revision(foreign).path();
+      if (CopyFormat.owner(foreign).isEmpty() || !bindings.sourcePaths(target).contains(path)) {
+        return false;
+      }
+      try {
+        Source source = describe(path);
+        String store = CopyFormat.store(foreign);
+        // A copy that names no store may be another store's, so it is never taken over only to be deleted.
+        return store.isEmpty()
+            ? source != null && source.isLive() && source.secret().attributes().isValid(now)
+            : source != null && store.equals(source.store());
+      } catch (SpikeException e) {
+        if (e.kind() == SpikeException.Kind.NOT_FOUND) {
+          return false;
+        }
+        throw e;
+      }
+    }
+
+    private void recheckNoLaterThan(Instant time) {
+      recheckAt = recheckAt == null || time.isBefore(recheckAt) ? time : recheckAt;
+    }
+
     private void sync() {
       List<String> paths = bindings.sourcePaths(target);
       String copiedPath = findCopiedPath(paths);
       boolean copiedSourceGone = false;
       for (String path : paths) {
-        SecretInfo source;
+        Source source;
         try {
           source = findValidSource(path, path.equals(copiedPath));
         } catch (SpikeException e) {
@@ -160,7 +204,7 @@ final class Reconciler {
         return path;
       }
       VerifiedCopy lastVerified = verifiedCopies.get(target);
-      if (lastVerified != null) {
+      if (lastVerified != null && paths.contains(lastVerified.revision.path())) {
         // Someone has edited the annotation.
         return lastVerified.revision.path();
       }
@@ -172,7 +216,7 @@ final class Reconciler {
     private boolean isGone(String copiedPath) {
       try {
         return findValidSource(copiedPath, true) == null;
-      } catch (SpikeException _) {
+      } catch (SpikeException | SyncException _) {
         return false;
       }
     }
@@ -185,16 +229,39 @@ final class Reconciler {
       verifiedCopies.remove(target);
     }
 
+    /**
+     * Null if the secret is not meant for this namespace. Whoever labels a namespace can name any tenant, so such a
+     * namespace gets a global secret, or learns of it from an Event, only if the secret lists it.
+     */
+    private @Nullable Source describe(String path) {
+      if (!bindings.needsConsent(target, path)) {
+        return sources.describe(path);
+      }
+      try {
+        Source source = sources.describe(path);
+        return !source.isLive() || CopyFormat.listedNamespaces(source.secret()).contains(target.namespace()) ? source : null;
+      } catch (SpikeException e) {
+        if (e.kind() == SpikeException.Kind.NOT_FOUND) {
+          return null;
+        }
+        throw e;
+      }
+    }
+
     /** The local clock decides when to look, but only the store's clock can justify removing a copy. */
-    private @Nullable SecretInfo findValidSource(String path, boolean isCopiedPath) {
-      SecretInfo source = sources.describe(path);
-      if (source == null) {
+    private @Nullable Source findValidSource(String path, boolean isCopiedPath) {
+      Source source = describe(path);
+      if (source == null && isCopiedPath) {
+        throw new SyncException(Reason.SOURCE_NOT_BOUND, "no global secret of this name lists the namespace in its annotation "
+            + CopyFormat.NAMESPACES + ", so the Secret is no longer updated; list it there, or delete the Secret");
+      }
+      if (source == null || !source.isLive()) {
         return null;
       }
-      recheckAt = Stream
-          .of(recheckAt, source.attributes().notBefore(), source.attributes().expirationDate(), source.expiryTime())
-          .filter(Objects::nonNull).filter(now::isBefore).min(Comparator.naturalOrder()).orElse(null);
-      if (source.attributes().isValid(now)) {
+      SecretAttributes attributes = source.secret().attributes();
+      Stream.of(attributes.notBefore(), attributes.expirationDate(), source.secret().expiryTime())
+          .filter(Objects::nonNull).filter(now::isBefore).forEach(this::recheckNoLaterThan);
+      if (attributes.isValid(now)) {
         return source;
       }
       if (!isCopiedPath || sources.isOutsideValidityPeriod(path)) {
@@ -204,18 +271,39 @@ final class Reconciler {
       return source;
     }
 
-    private void write(SecretInfo source) {
+    /**
+     * Keeps a password that was replaced from being rolled out again. It depends only on the store and the copy, so a new
+     * leader decides the same.
+     */
+    private void requireNoStepBack(Source source) {
+      String path = source.secret().path();
+      Revision copied = copy == null ? null : CopyFormat.revision(copy);
+      if (source.isRetired() && (copied == null || !copied.hasSameVersion(source.revision()))) {
+        throw new SyncException(Reason.VERSION_DELETED, "version " + source.newestVersion() + " of " + path
+            + " was deleted, and the Secret is not " + (copied == null ? "created from" : "set back to") + " version "
+            + source.secret().version() + "; write a new version, or run 'spike secret rollback' or 'spike secret delete --all'");
+      }
+      if (copied != null && copied.hasNewerVersion(source.revision())) {
+        throw new SyncException(Reason.SOURCE_OLDER, "the Secret has a later version of " + path
+            + " than SPIKE, as after a restore, so it is kept; write a new version, or delete the Secret to get the older one");
+      }
+    }
+
+    private void write(Source described) {
+      SecretInfo source = described.secret();
       if (nameTaken) {
         throw new SyncException(Reason.NAME_CONFLICT,
-            "the Secret exists and is not owned by this controller; delete it, or rename " + source.path());
+            "the Secret exists, and is not owned by this controller or copied from its store; delete it, or rename "
+                + source.path());
       }
+      requireNoStepBack(described);
       Revision revision = Revision.of(source);
       Rejection rejection = rejections.get(target);
       if (rejection != null && rejection.revision.equals(revision) && now.isBefore(rejection.until)) {
         throw rejection.cause;
       }
       try {
-        storeCopy(source);
+        storeCopy(source, described.store());
         rejections.remove(target);
       } catch (SyncException e) {
         throw reject(revision, e);
@@ -231,20 +319,22 @@ final class Reconciler {
       return cause;
     }
 
-    private void storeCopy(SecretInfo source) {
+    private void storeCopy(SecretInfo source, String store) {
       if (copy != null && hasDataOf(copy, Revision.of(source))) {
-        storeCopy(source, copy.getData());
+        storeCopy(source, store, copy.getData());
         return;
       }
       try (ReadTypedResponse current = sources.read(source.path())) {
         if (current == null || !Revision.of(current.secret()).equals(Revision.of(source))) {
           // The clocks differ, or the source has just changed.
           retry = true;
-          if (current == null || current.secret().attributes().type() != source.attributes().type()) {
+          // What was decided about the described secret also holds for a later version with the same attributes.
+          if (current == null || current.secret().version() < source.version()
+              || !current.secret().attributes().equals(source.attributes())) {
             return;
           }
         }
-        storeCopy(current.secret(), CopyFormat.toSecretData(current.secret(), current.data()));
+        storeCopy(current.secret(), store, CopyFormat.toSecretData(current.secret(), current.data()));
       }
     }
 
@@ -255,8 +345,8 @@ final class Reconciler {
           : CopyFormat.revision(secret).equals(revision) && CopyFormat.hasOriginalData(secret);
     }
 
-    private void storeCopy(SecretInfo source, Map<String, String> data) {
-      Secret desired = format.buildCopy(target, source, data, copy);
+    private void storeCopy(SecretInfo source, String store, Map<String, String> data) {
+      Secret desired = format.buildCopy(target, source, store, data, copy);
       String fingerprint = fingerprints.of(data);
       VerifiedCopy lastVerified = verifiedCopies.get(target);
       boolean changed = copy == null

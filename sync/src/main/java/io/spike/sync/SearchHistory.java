@@ -11,15 +11,10 @@ import java.util.stream.Stream;
  */
 final class SearchHistory {
 
-  private final NamespaceBindings bindings;
   private Map<String, Revision> previous = Map.of();
 
-  SearchHistory(NamespaceBindings bindings) {
-    this.bindings = bindings;
-  }
-
   /** Records a search, and returns the Secrets for which a possible source has appeared, changed or disappeared. */
-  Set<SecretRef> update(Map<String, Revision> found) {
+  Set<SecretRef> update(Map<String, Revision> found, NamespaceBindings bindings) {
     Set<SecretRef> changed = new HashSet<>();
     Stream.concat(previous.values().stream(), found.values().stream())
         .filter(revision -> !revision.equals(previous.get(revision.path())) || !found.containsKey(revision.path()))

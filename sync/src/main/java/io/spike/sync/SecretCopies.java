@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,5 +84,16 @@ final class SecretCopies {
     metrics.writes.labelValues(operation).inc();
     LOG.info("{}d Secret {}/{}", operation, secret.getMetadata().getNamespace(), secret.getMetadata().getName());
     return secret;
+  }
+
+  /** Whether the namespace exists and the controller may create Secrets in it. Changes nothing. */
+  boolean canCreate(String namespace, Map<String, String> labels) {
+    try {
+      kubernetes.secrets().inNamespace(namespace).resource(new SecretBuilder().withNewMetadata().withNamespace(namespace)
+          .withGenerateName(CopyFormat.FIELD_MANAGER + "-").withLabels(labels).endMetadata().build()).dryRun().create();
+      return true;
+    } catch (KubernetesClientException _) {
+      return false;
+    }
   }
 }

@@ -1,18 +1,17 @@
 package io.spike.sync;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.ReadTypedRequest;
 import io.spike.api.ReadTypedResponse;
-import io.spike.api.SecretInfo;
-import io.spike.api.SecretType;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads of the SPIKE secrets that are synced to Kubernetes. A null result proves that the path must have
- * no Kubernetes Secret; every other failure throws {@link SpikeException}.
+ * Linearizable reads of the SPIKE secrets that are synced to Kubernetes. Every failure throws
+ * {@link SpikeException}.
  */
 final class SourceReader {
 
@@ -24,14 +23,10 @@ final class SourceReader {
     this.metrics = metrics;
   }
 
-  /**
-   * Null if the secret has no live version or has another type. A deleted secret keeps its metadata, so 404 is no evidence of a deletion:
-   * the store may be new, or only partly restored.
-   */
-  @Nullable
-  SecretInfo describe(String path) {
-    SecretInfo secret = spike.readMetadata(path).secret();
-    return secret.version() > 0 && secret.attributes().type() == SecretType.KUBERNETES ? secret : null;
+  /** A deleted secret keeps its metadata, so 404 is no evidence of a deletion: the store may be new, or only partly restored. */
+  Source describe(String path) {
+    ReadMetadataResponse metadata = spike.readMetadata(path);
+    return new Source(metadata.secret(), metadata.newestVersion(), metadata.clusterId());
   }
 
   /** Null if the secret is outside its validity period by the store's clock. The caller closes the result. */

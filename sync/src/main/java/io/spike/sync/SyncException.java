@@ -12,7 +12,11 @@ final class SyncException extends RuntimeException {
     /** The copy came from a path that is no longer bound to its namespace. */
     SOURCE_NOT_BOUND("SourceNotBound"),
     /** The store has no record of the copy's source, not even of its deletion. */
-    SOURCE_MISSING("SourceMissing"), SOURCE_UNAVAILABLE("SourceUnavailable"), KUBERNETES_ERROR("KubernetesError");
+    SOURCE_MISSING("SourceMissing"),
+    /** The source's newest version was deleted, and an older one has become current. */
+    VERSION_DELETED("VersionDeleted"),
+    /** The copy has a later version than the store, as after a restore from a backup. */
+    SOURCE_OLDER("SourceOlder"), SOURCE_UNAVAILABLE("SourceUnavailable"), KUBERNETES_ERROR("KubernetesError");
 
     final String label;
 

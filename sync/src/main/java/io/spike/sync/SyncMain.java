@@ -53,6 +53,9 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
     log.info(settings.common().roles().description(Role.NEXUS));
     log.info("cluster {}, namespaces and their tenants: {}", settings.bindings().cluster(),
         settings.bindings().tenantByNamespace());
+    if (!settings.namespaceSelector().isEmpty()) {
+      log.info("also the namespaces that match {}", settings.namespaceSelector());
+    }
   }
 
   @Override

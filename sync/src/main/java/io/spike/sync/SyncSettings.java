@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,19 +20,24 @@ import org.jspecify.annotations.Nullable;
  * The settings of the controller that copies SPIKE secrets to Kubernetes Secrets.
  *
  * @param addresses the URLs of the SPIKE nodes
+ * @param namespaceSelector selects more namespaces, which their labels bind; empty for none
+ * @param takeoverDelay how long another installation has to show that it still manages a Secret
  * @param rollout whether to restart opted-in workloads when their Secret changes
  * @param health where probes and metrics are served; null to disable
  * @param namespace of the Lease
  * @param lease the name of the Lease used for leader election
  * @param identity this replica's name in the Lease
  */
-record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBindings bindings, boolean rollout,
+record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBindings bindings, String namespaceSelector,
+    Duration takeoverDelay, boolean rollout,
     MetadataAllowlist metadataKeys, Duration resyncInterval,
     @Nullable InetSocketAddress health, String namespace, String lease, String identity) {
 
   private static final ServerSetting ADDRESSES = new ServerSetting("SPIKE_ADDR", "--addr", null);
   private static final ServerSetting CLUSTER = new ServerSetting("SPIKE_SYNC_CLUSTER", "--cluster", null);
   private static final ServerSetting BINDINGS = new ServerSetting("SPIKE_SYNC_BINDINGS", "--bindings", null);
+  private static final ServerSetting SELECTOR = new ServerSetting("SPIKE_SYNC_NAMESPACE_SELECTOR", "--namespace-selector", null);
+  private static final ServerSetting TAKEOVER_DELAY = new ServerSetting("SPIKE_SYNC_TAKEOVER_DELAY", "--takeover-delay", "1m");
   private static final ServerSetting ROLLOUT = new ServerSetting("SPIKE_SYNC_ROLLOUT", "--rollout", "false");
   private static final ServerSetting METADATA_KEYS = new ServerSetting("SPIKE_SYNC_METADATA_KEYS", "--metadata-keys",
       "*");
@@ -43,7 +49,7 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
   private static final ServerSetting IDENTITY = new ServerSetting("SPIKE_SYNC_IDENTITY", "--identity", null);
 
   static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE,
+      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, SELECTOR, TAKEOVER_DELAY, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE,
           LEASE,
           IDENTITY),
       "SPIKE_SYNC_", List.of());
@@ -51,9 +57,11 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
   static SyncSettings parse(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(KNOWN, arguments, environment);
     String identity = sources.get(IDENTITY);
-    SyncSettings settings = new SyncSettings(ServerSettings.read(sources), addresses(sources), bindings(sources),
+    String selector = Objects.requireNonNullElse(sources.get(SELECTOR), "").strip();
+    SyncSettings settings = new SyncSettings(ServerSettings.read(sources), addresses(sources), bindings(sources, selector),
+        selector, atLeastOneSecond(sources, TAKEOVER_DELAY),
         sources.isTrue(ROLLOUT), metadataKeys(sources),
-        resyncInterval(sources), ServerSettings.plainAddress(sources, HEALTH),
+        atLeastOneSecond(sources, RESYNC), ServerSettings.plainAddress(sources, HEALTH),
         requireValid(sources, NAMESPACE, KubernetesNames::isDnsLabel, "a namespace name"),
         requireValid(sources, LEASE, KubernetesNames::isSubdomain, "a Lease name"),
         identity == null ? UUID.randomUUID().toString() : identity);
@@ -75,10 +83,17 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
     }
   }
 
-  private static NamespaceBindings bindings(Sources sources) throws ConfigException {
+  private static NamespaceBindings bindings(Sources sources, String selector) throws ConfigException {
     String cluster = requireValid(sources, CLUSTER, name -> !name.contains("/"), "one path segment");
+    String pairs = sources.get(BINDINGS);
+    if (pairs == null) {
+      if (selector.isEmpty()) {
+        throw new ConfigException(sources.nameOf(BINDINGS) + " or " + sources.nameOf(SELECTOR) + " must be set");
+      }
+      return NamespaceBindings.none(cluster);
+    }
     try {
-      return NamespaceBindings.parse(cluster, sources.required(BINDINGS));
+      return NamespaceBindings.parse(cluster, pairs);
     } catch (IllegalArgumentException e) {
       throw new ConfigException(sources.nameOf(BINDINGS) + ": " + e.getMessage());
     }
@@ -92,10 +107,10 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
     }
   }
 
-  private static Duration resyncInterval(Sources sources) throws ConfigException {
-    Duration interval = sources.duration(RESYNC);
+  private static Duration atLeastOneSecond(Sources sources, ServerSetting setting) throws ConfigException {
+    Duration interval = sources.duration(setting);
     if (interval.toSeconds() < 1) {
-      throw new ConfigException(sources.nameOf(RESYNC) + " must be at least 1s");
+      throw new ConfigException(sources.nameOf(setting) + " must be at least 1s");
     }
     return interval;
   }

@@ -1,5 +1,6 @@
 package io.spike.sync;
 
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.spike.api.Backoff;
 import io.spike.api.Change;
 import io.spike.api.Position;
@@ -14,10 +15,13 @@ import io.spike.client.SpikeException;
 import io.spike.client.Watch;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,10 +46,14 @@ final class TenantFeed implements AutoCloseable {
   private final String folder;
   private final Duration resyncInterval;
   private final SyncMetrics metrics;
+  /** Looked up once, so that a search that outlives {@link #close} does not bring the series back. */
+  private final GaugeDataPoint lastSearch;
   private final Consumer<String> onChange;
-  private final Consumer<Map<String, Revision>> onSearch;
+  private final Consumer<List<FoundSecret>> onSearch;
   private final Runnable onRecovery;
   private final Thread thread = Thread.ofVirtual().unstarted(this::run);
+  /** Ends the wait for the next search. */
+  private final Semaphore wakeUp = new Semaphore(0);
   private volatile Set<Include> include = Set.of(Include.METADATA, Include.EXPIRY);
   /** Consecutive searches that failed or found nothing. */
   private long emptyOrFailedSearches;
@@ -54,24 +62,29 @@ final class TenantFeed implements AutoCloseable {
 
   /**
    * @param onChange receives the path of a secret that changed
-   * @param onSearch receives the secrets of type kubernetes that have not expired, by path
+   * @param onSearch receives the secrets of type kubernetes that have not expired
    * @param onRecovery runs when a search succeeds after one that failed
    */
   TenantFeed(SpikeClient spike, String tenant, SyncSettings settings, SyncMetrics metrics, Consumer<String> onChange,
-      Consumer<Map<String, Revision>> onSearch, Runnable onRecovery) {
+      Consumer<List<FoundSecret>> onSearch, Runnable onRecovery) {
     this.spike = spike;
     this.tenant = tenant;
     this.folder = SecretLocation.clusterFolder(tenant, settings.bindings().cluster());
     this.resyncInterval = settings.resyncInterval();
     this.metrics = metrics;
+    this.lastSearch = metrics.lastSearch.labelValues(tenant);
     this.onChange = onChange;
     this.onSearch = onSearch;
     this.onRecovery = onRecovery;
   }
 
   void start() {
-    metrics.lastSearch.labelValues(tenant).set(0);
     thread.start();
+  }
+
+  /** Searches without waiting for the interval. */
+  void searchSoon() {
+    wakeUp.release();
   }
 
   private void run() {
@@ -91,14 +104,30 @@ final class TenantFeed implements AutoCloseable {
 
   /** Searches periodically until the watch ends or stalls. */
   private void searchWhileWatching(Watch watch) throws InterruptedException {
-    Thread eventThread = Thread.ofVirtual().start(() -> consume(watch));
+    AtomicBoolean ended = new AtomicBoolean();
+    Thread eventThread = Thread.ofVirtual().start(() -> {
+      try {
+        consume(watch);
+      } finally {
+        ended.set(true);
+        wakeUp.release();
+      }
+    });
     // A change between the search and the start of the watch would be missed.
     while (watch.position() == null && eventThread.isAlive()) {
       eventThread.join(POLL_INTERVAL);
     }
     Position position = watch.position();
     long lastAdvanceNanos = System.nanoTime();
-    while (!eventThread.join(search())) {
+    while (true) {
+      wakeUp.drainPermits();
+      Duration pause = search();
+      if (!ended.get()) {
+        var _ = wakeUp.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
+      }
+      if (ended.get()) {
+        return;
+      }
       // Our own searches are logged, so the position advances unless the node is cut off or the log was replaced.
       if (!Objects.equals(position, watch.position())) {
         position = watch.position();
@@ -128,8 +157,8 @@ final class TenantFeed implements AutoCloseable {
   /** Returns the time until the next search. It is short after an empty result, because granting the policy causes no event. */
   private Duration search() throws InterruptedException {
     try {
-      Map<String, Revision> found = findAll();
-      metrics.lastSearch.labelValues(tenant).set((double) Instant.now().getEpochSecond());
+      List<FoundSecret> found = findAll();
+      lastSearch.set((double) Instant.now().getEpochSecond());
       onSearch.accept(found);
       if (lastSearchFailed) {
         lastSearchFailed = false;
@@ -152,13 +181,13 @@ final class TenantFeed implements AutoCloseable {
         : Backoff.of(Duration.ofMillis(500), resyncInterval).delay(emptyOrFailedSearches);
   }
 
-  private Map<String, Revision> findAll() {
-    Map<String, Revision> found = new LinkedHashMap<>();
+  private List<FoundSecret> findAll() {
+    List<FoundSecret> found = new ArrayList<>();
     SearchSecretsRequest request = new SearchSecretsRequest(folder, SecretType.KUBERNETES, "", null, "", PAGE_SIZE);
     while (true) {
       SearchSecretsResponse page = spike.call(SecretEndpoints.SEARCH_SECRETS, request);
       page.secrets().stream().filter(secret -> !secret.attributes().isExpired(Instant.now()))
-          .forEach(secret -> found.put(secret.path(), Revision.of(secret)));
+          .map(FoundSecret::of).forEach(found::add);
       if (page.next().isEmpty()) {
         return found;
       }
@@ -176,5 +205,6 @@ final class TenantFeed implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
+    metrics.lastSearch.remove(tenant);
   }
 }

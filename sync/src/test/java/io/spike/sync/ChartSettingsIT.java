@@ -25,7 +25,7 @@ class ChartSettingsIT {
     ProcessBuilder command = new ProcessBuilder("helm", "template", "store", "../deploy/helm/spike", "--show-only",
         "templates/sync.yaml", "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod,sync.rollout=true",
         "--values", "../deploy/helm/spike/profiles/kaas.yaml", "--set",
-        "sync.bindings.web=acme,sync.bindings.shop=globex").redirectError(errors.toFile());
+        "sync.bindings.web=acme,sync.bindings.shop=globex,sync.namespaceSelector=sync in (a)").redirectError(errors.toFile());
     command.environment().put("KUBECONFIG", directory.resolve("no-kubeconfig").toString());
     Process helm = Prerequisites.start(command);
     String manifests = new String(helm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -47,6 +47,7 @@ class ChartSettingsIT {
     assertThat(settings).extracting(SyncSettings::namespace, SyncSettings::lease, SyncSettings::identity,
         SyncSettings::rollout).containsExactly("spike", "store-sync", "pod-1", true);
     assertThat(settings.metadataKeys().patterns()).containsExactly("app", "app.kubernetes.io/*");
+    assertThat(settings.namespaceSelector()).isEqualTo("sync in (a)");
     assertThat(settings.addresses()).hasSize(5);
   }
 }

@@ -32,11 +32,11 @@ class KubernetesSecretFormatTest {
     Map<String, String> entries = Map.of("app", "a", "apple", "a", "app.kubernetes.io/name", "a", "owner", "helm");
     SecretInfo source = source(entries, entries);
     SecretRef target = new SecretRef("web", "db");
-    Secret before = new CopyFormat("spike", "sync", ALL).buildCopy(target, source, Map.of(), null);
+    Secret before = new CopyFormat("spike", "sync", ALL).buildCopy(target, source, "", Map.of(), null);
     assertThat(before.getMetadata().getLabels()).containsAllEntriesOf(entries);
 
     Secret after = new CopyFormat("spike", "sync", MetadataAllowlist.parse("app, app.kubernetes.io/*")).buildCopy(
-        target, source,
+        target, source, "",
         Map.of(), before);
     assertThat(after.getMetadata().getLabels()).containsKeys("app", "app.kubernetes.io/name")
         .doesNotContainKeys("apple", "owner");
@@ -47,7 +47,7 @@ class KubernetesSecretFormatTest {
   @Test
   void helmReleaseSecretTypeIsRejected() {
     assertThatThrownBy(() -> CopyFormat.type(source(Map.of(), Map.of("spike.ist/secret-type", "helm.sh/release.v1"))))
-        .hasMessageContaining("helm.sh/release.v1 is not allowed");
+        .hasMessageContaining("'helm.sh/release.v1' is not allowed");
   }
 
   @Test
@@ -69,7 +69,7 @@ class KubernetesSecretFormatTest {
   void rejectsInvalidBase64KeysWithoutQuotingValues() {
     assertThatThrownBy(() -> data("a", "{\"a\":\"hunter!\"}")).hasMessageContaining("is not base64")
         .hasMessageNotContaining("hunter").hasNoCause();
-    assertThatThrownBy(() -> data("typo", "{\"a\":\"AP8=\"}")).hasMessageContaining("does not have: typo");
+    assertThatThrownBy(() -> data("typo", "{\"a\":\"AP8=\"}")).hasMessageContaining("does not have: 'typo'");
   }
 
   @Test

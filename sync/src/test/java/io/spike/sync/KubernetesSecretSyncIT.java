@@ -214,7 +214,7 @@ class KubernetesSecretSyncIT {
     String uid = awaitValue("web", "typed", "hunter1").getMetadata().getUid();
 
     put(path, "{\".dockerconfigjson\":\"hunter2\"}", ofType("kubernetes.io/dockerconfigjson"));
-    awaitEvent("web", "typed", "InvalidSource", "data[.dockerconfigjson]");
+    awaitEvent("web", "typed", "InvalidSource", ".dockerconfigjson must hold a JSON object");
     put(path, null, attributes(Map.of(),
         Map.of("spike.ist/secret-type", "kubernetes.io/service-account-token", "kubernetes.io/service-account.name",
             "default")));
@@ -388,12 +388,12 @@ class KubernetesSecretSyncIT {
   /** Reconciles once in this process, so that a test can assert that nothing has changed. */
   private static WorkQueue.Result reconcile(String namespace, String name, Duration deadline) {
     SyncMetrics metrics = new SyncMetrics(Instant::now);
-    return new Reconciler(NamespaceBindings.parse("prod", BINDINGS),
+    return new Reconciler(
         new SourceReader(fixture.spike.with(CallOptions.DEFAULT.withDeadline(deadline)), metrics),
         new SecretCopies(fixture.kubernetes, metrics),
         new CopyFormat("spike", "spike-sync", MetadataAllowlist.parse("*")), null,
-        new ProblemReporter(fixture.kubernetes, metrics))
-        .reconcile(new SecretRef(namespace, name));
+        new ProblemReporter(fixture.kubernetes, metrics), Duration.ofMinutes(1))
+        .reconcile(new SecretRef(namespace, name), NamespaceBindings.parse("prod", BINDINGS));
   }
 
   private static void signal(String signal, Replica replica) throws Exception {

@@ -13,14 +13,15 @@ class SourceChangeDetectionTest {
     String global = "tenants/acme/clusters/prod/global_secrets/db";
     SecretRef web = new SecretRef("web", "db");
     SecretRef shop = new SecretRef("shop", "db");
-    SearchHistory history = new SearchHistory(NamespaceBindings.parse("prod", "web=acme,shop=acme"));
+    NamespaceBindings bindings = NamespaceBindings.parse("prod", "web=acme,shop=acme");
+    SearchHistory history = new SearchHistory();
     Map<String, Revision> both = Map.of(own, new Revision(own, "1"), global, new Revision(global, "1"));
 
-    assertThat(history.update(both)).containsOnly(web, shop);
-    assertThat(history.update(both)).isEmpty();
-    assertThat(history.update(Map.of(own, new Revision(own, "1")))).containsOnly(web, shop);
-    assertThat(history.update(Map.of(own, new Revision(own, "2")))).containsOnly(web);
-    assertThat(history.update(Map.of())).containsOnly(web);
-    assertThat(history.update(Map.of())).isEmpty();
+    assertThat(history.update(both, bindings)).containsOnly(web, shop);
+    assertThat(history.update(both, bindings)).isEmpty();
+    assertThat(history.update(Map.of(own, new Revision(own, "1")), bindings)).containsOnly(web, shop);
+    assertThat(history.update(Map.of(own, new Revision(own, "2")), bindings)).containsOnly(web);
+    assertThat(history.update(Map.of(), bindings)).containsOnly(web);
+    assertThat(history.update(Map.of(), bindings)).isEmpty();
   }
 }

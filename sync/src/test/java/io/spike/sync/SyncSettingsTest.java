@@ -34,11 +34,20 @@ class SyncSettingsTest {
         .allSatisfy(path -> assertThat(bindings.targets(path)).isEmpty());
   }
 
+  @Test
+  void labelsDoNotChangeConfiguredBinding() {
+    NamespaceBindings bindings = NamespaceBindings.parse("prod", "web=acme");
+    assertThat(List.of(bindings.withLabeled("web", "globex"), bindings.withLabeled("web", ""),
+        bindings.withLabeled("shop", "acme").withLabeled("shop", ""))).containsOnly(bindings);
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       SPIKE_SYNC_BINDINGS        | web                 | namespace=tenant
       SPIKE_SYNC_BINDINGS        | web=acme/x          | namespace=tenant
       SPIKE_SYNC_BINDINGS        | web=acme,web=globex | listed twice
+      SPIKE_SYNC_BINDINGS        | ''                  | SPIKE_SYNC_NAMESPACE_SELECTOR
+      SPIKE_SYNC_TAKEOVER_DELAY  | 10ms                | at least 1s
       SPIKE_SYNC_METADATA_KEYS   | app,*.io/name       | neither a key nor a prefix
       SPIKE_SYNC_METADATA_KEYS   | app,                | neither a key nor a prefix
       SPIKE_SYNC_CLUSTER         | a/b                 | one path segment

@@ -5,10 +5,11 @@ import io.spike.api.SecretAttributes;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
 import io.spike.api.WriteTypedRequest;
+import io.spike.api.WriteTypedResponse;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.wire.RawJson;
-import io.spike.cli.command.Console;
 import io.spike.cli.command.CallErrors;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.SpikeClient;
@@ -88,7 +89,10 @@ record AttributeUpdate(SpikeClient client, String path, AttributeFlags flags, Co
       try (WriteTypedRequest request = new WriteTypedRequest(path, mergeAndValidate(old),
           data == null ? null : data.bytes(),
           old.revision(), null, null)) {
-        SecretInfo written = client.call(SecretEndpoints.WRITE_TYPED, request).secret();
+        WriteTypedResponse response = client.call(SecretEndpoints.WRITE_TYPED, request);
+        SecretInfo written = response.secret();
+        if (!response.warning().isEmpty())
+          console.notice(response.warning());
         List<String> missing = flags.removalsMissingFrom(old.attributes());
         if (!missing.isEmpty())
           console.notice("labels or annotations to remove were not found: " + String.join(", ", missing));

@@ -130,7 +130,7 @@ public final class SecretCopy extends ClusterVerb {
       SecretCopyPlan plan = plans.get(done);
       try {
         if (!dryRun)
-          plan.copy(client);
+          plan.copy(client, warning -> console.notice(plan.destination() + ": " + warning));
         if (!dryRun && isMove)
           plan.deleteSource(client);
       } catch (CommandException e) {

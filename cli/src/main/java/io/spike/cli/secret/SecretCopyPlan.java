@@ -19,6 +19,7 @@ import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * The copy of one secret, as planned from the state of both paths. It is carried out with check-and-set on that state.
@@ -136,7 +137,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
   }
 
   /** Writes the settings first, because a lifetime applies only to versions that are written after it is set. */
-  void copy(SpikeClient client) throws CommandException {
+  void copy(SpikeClient client, Consumer<String> onWarning) throws CommandException {
     // Neither of these has a check-and-set, and the plan for a large folder can be minutes old.
     if ((identical || changesSettings()) && !CurrentSecret.metadata(client, destination).equals(destinationMetadata))
       throw concurrentChangeError(destination, "overwritten");
@@ -148,11 +149,11 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
         throw concurrentChangeError(source, "copied");
       if (changesSettings())
         copySettings(client);
-      if (changesAttributes() || isSourceWorkloadSecret()) {
-        writeWithAttributes(client, values);
-      } else {
-        values.writeTo(client, destination, destinationMetadata.currentVersion());
-      }
+      String warning = changesAttributes() || isSourceWorkloadSecret()
+          ? writeWithAttributes(client, values)
+          : values.writeTo(client, destination, destinationMetadata.currentVersion()).warning();
+      if (!warning.isEmpty())
+        onWarning.accept(warning);
     } catch (SpikeException e) {
       throw FolderOperations.writeError(e, destination,
           "The values " + (e.outcomeUnknown() ? "may have been" : "were not") + " written to " + destination
@@ -160,8 +161,8 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     }
   }
 
-  /** One atomic write, so that the values are never readable without the binding and the validity period. */
-  private void writeWithAttributes(SpikeClient client, TypedSecret values) throws CommandException {
+  /** One atomic write, so that the values are never readable without the binding and the validity period. Returns its warning. */
+  private String writeWithAttributes(SpikeClient client, TypedSecret values) throws CommandException {
     // Copying the settings has changed the revision.
     SecretInfo latest = changesSettings() ? client.readMetadata(destination).secret() : destinationMetadata.secret();
     if (latest.version() != destinationMetadata.currentVersion()
@@ -171,7 +172,7 @@ record SecretCopyPlan(String source, String destination, ReadMetadataResponse so
     try (WriteTypedRequest request = new WriteTypedRequest(destination, resultingAttributes(), data, latest.revision(),
         null,
         null)) {
-      client.call(SecretEndpoints.WRITE_TYPED, request);
+      return client.call(SecretEndpoints.WRITE_TYPED, request).warning();
     }
   }
 

@@ -1,6 +1,9 @@
 package io.spike.cli.secret;
 
+import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.SecretLocation;
+import io.spike.api.SecretType;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -9,7 +12,9 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 
 /**
  * The commands {@code spike secret delete}, {@code undelete} and {@code destroy}: soft-delete, restore or permanently
@@ -48,6 +53,7 @@ public final class SecretVersions extends ClusterVerb {
     Command command = switch (change) {
       case DELETE -> Command.named("delete", "<path>", "Soft-delete versions of a secret.",
           "Without -v, deletes the current version; readers then get the previous one, whose number is printed.\n"
+              + "Synced Kubernetes Secrets keep their values: use --all to delete them, or 'spike secret rollback'.\n"
               + "Use 'spike secret undelete' to restore deleted versions." + "\n\nExamples:"
               + "\n  spike secret delete app/db -v 1,2" + "\n  spike secret delete -r app/old --dry-run")
           .with(
@@ -97,8 +103,25 @@ public final class SecretVersions extends ClusterVerb {
       console.notice(current == 0
           ? "the secret now has no current version"
           : "the current version is now " + current);
+      if (current != 0 && isHeldInKubernetes(client, path))
+        console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
+            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v " + current
+            + "'. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
       return ExitCode.OK;
     };
+  }
+
+  private static boolean isHeldInKubernetes(SpikeClient client, String path) {
+    if (SecretLocation.parse(path).isEmpty())
+      return false;
+    try {
+      ReadMetadataResponse metadata = client.readMetadata(path);
+      return metadata.secret().attributes().type() == SecretType.KUBERNETES
+          && metadata.currentVersion() < metadata.newestVersion();
+    } catch (SpikeException _) {
+      // The change has succeeded, and its author need not have the read permission. The path suggests the type.
+      return true;
+    }
   }
 
   private long send(SpikeClient client, RemoveVersionsRequest request) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins,
     List<String> viewers,
-    Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, boolean soleTenant) {
+    Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, String dnsNamespace, boolean soleTenant) {
 
   private static final String RBAC = "rbac.authorization.k8s.io";
   private static final String READ = "get, list, watch";
@@ -75,15 +75,16 @@ record NamespaceManifests(String tenant, String namespace, TenantProfile profile
         "spec:\n  hard: {pods: \"0\"}\n  scopeSelector:\n    matchExpressions:\n" + scopes.indent(6));
   }
 
+  /** Policies see a pod's port, not its Service's, and OpenShift's DNS pods listen on 5353. */
   private String networkPolicies() {
     return networkPolicy("default-deny", "policyTypes: [Ingress, Egress]") + networkPolicy("allow-dns", """
         policyTypes: [Egress]
         egress:
           - to:
               - namespaceSelector:
-                  matchLabels: {kubernetes.io/metadata.name: kube-system}
-            ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
-        """) + networkPolicy("allow-same-tenant", """
+                  matchLabels: {kubernetes.io/metadata.name: %s}
+            ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
+        """.formatted(quoted(dnsNamespace))) + networkPolicy("allow-same-tenant", """
         policyTypes: [Ingress, Egress]
         ingress:
           - from:

@@ -22,6 +22,7 @@ public final class TenantManifests implements Verb {
   private static final String QUOTA = "--quota";
   private static final String PRIORITY_CLASS = "--priority-class";
   private static final String SPIKE_NAMESPACE = "--spike-namespace";
+  private static final String DNS_NAMESPACE = "--dns-namespace";
   private static final String SOLE_TENANT = "--sole-tenant";
   private static final String GATEKEEPER = "--gatekeeper";
   /** The resources that a ResourceQuota accepts without a prefix, except the aliases of requests, such as cpu. */
@@ -56,6 +57,8 @@ public final class TenantManifests implements Verb {
         .with(Flag.value("NAME", "a PriorityClass that pods may use; repeatable (default: none)", PRIORITY_CLASS)
             .repeatable())
         .with(Flag.value("NAME", "the namespace of the SPIKE release", SPIKE_NAMESPACE).withDefault("spike"))
+        .with(Flag.value("NAME", "the namespace of the cluster's DNS pods; openshift-dns on OpenShift", DNS_NAMESPACE)
+            .withDefault("kube-system"))
         .with(Flag.toggle("run the pods only on the tenant's own nodes; requires the admission policies", SOLE_TENANT))
         .with(Flag.toggle("with --sole-tenant: also print the tenant's Gatekeeper mutations", GATEKEEPER));
   }
@@ -70,6 +73,7 @@ public final class TenantManifests implements Verb {
               + " characters; use a shorter name, or Kyverno.");
     TenantProfile profile = TenantProfile.of(parsed.value(PROFILE, ""));
     String spikeNamespace = requireDnsLabel(SPIKE_NAMESPACE, parsed.value(SPIKE_NAMESPACE, ""));
+    String dnsNamespace = requireDnsLabel(DNS_NAMESPACE, parsed.value(DNS_NAMESPACE, ""));
     List<String> admins = groups(parsed, ADMIN_GROUP, profile, tenant + "-admins");
     List<String> viewers = groups(parsed, VIEWER_GROUP, profile, tenant + "-viewers");
     Map<String, String> quota = quota(parsed, profile);
@@ -77,7 +81,7 @@ public final class TenantManifests implements Verb {
     for (String namespace : namespaces(parsed, tenant, spikeNamespace)) {
       console.out()
           .print(new NamespaceManifests(tenant, namespace, profile, admins, viewers, quota, priorityClasses,
-              spikeNamespace,
+              spikeNamespace, dnsNamespace,
               parsed.has(SOLE_TENANT)).yaml());
     }
     if (parsed.has(GATEKEEPER))

@@ -6,12 +6,14 @@ import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.store.secret.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -94,13 +96,13 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
   }
 
   /** Returns this change once it is made. */
-  PlannedSecretChange apply(SpikeClient client) throws CommandException {
+  PlannedSecretChange apply(SpikeClient client, Console console) throws CommandException {
     try {
       if (desired == null) {
         // All versions, so that readers do not fall back to an older one.
         client.delete(new RemoveVersionsRequest(path, List.of(), true, OptionalLong.of(current.version())));
       } else if (isDrift()) {
-        write(client, desired);
+        write(client, desired, console);
       }
       return this;
     } catch (SpikeException e) {
@@ -114,11 +116,13 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     }
   }
 
-  private void write(SpikeClient client, SecretTree.Secret secret) {
+  private void write(SpikeClient client, SecretTree.Secret secret, Console console) {
     byte[] data = action == Action.CREATED || changedFields.contains(VALUE) ? secret.data().bytes() : null;
     try (WriteTypedRequest request = new WriteTypedRequest(path, secret.attributes(), data, current.revision(),
         secret.creationTimestamp(), secret.lastUpdated())) {
-      client.call(SecretEndpoints.WRITE_TYPED, request);
+      String warning = client.call(SecretEndpoints.WRITE_TYPED, request).warning();
+      if (!warning.isEmpty())
+        console.notice(path + ": " + warning);
     }
   }
 

@@ -139,10 +139,10 @@ public final class TreeApply extends ClusterVerb {
     try {
       // Prune only after all writes have succeeded, so that a renamed secret is never missing under both names.
       ParallelRequests.map(plan.stream().filter(change -> change.desired() != null).toList(),
-          change -> change.apply(client),
+          change -> change.apply(client, console),
           report);
       ParallelRequests.map(plan.stream().filter(change -> change.desired() == null).toList(),
-          change -> change.apply(client),
+          change -> change.apply(client, console),
           report);
     } catch (CommandException e) {
       throw e.withDetail("Stopped after " + done.stream().filter(PlannedSecretChange::isDrift).count() + " of "

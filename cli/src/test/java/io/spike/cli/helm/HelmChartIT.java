@@ -219,7 +219,7 @@ class HelmChartIT {
     Manifest deny = named(manifests, "NetworkPolicy", "spike-default-deny");
     assertThat(deny.text("spec.policyTypes")).isEqualTo("Ingress,Egress");
     assertThat(deny.all("spec.ingress")).isEmpty();
-    assertThat(deny.texts("spec.egress.ports.port")).containsOnly("53");
+    assertThat(deny.texts("spec.egress.ports.port")).containsOnly("53", "5353");
     assertThat(named(manifests, "NetworkPolicy", "spike-keeper").all("spec.ingress"))
         .filteredOn(rule -> !rule.text("ports.port").equals("8601")).flatMap(rule -> rule.all("from"))
         .extracting(peer -> peer.text("podSelector.matchExpressions.values")).containsExactly("nexus,bootstrap");
@@ -252,6 +252,57 @@ class HelmChartIT {
     assertThat(rules(render(MINIMAL))).isEqualTo(rules);
     assertThat(rules(render(OPTIONS))).hasSize(5).containsAll(rules)
         .contains("web deployments,statefulsets,daemonsets list,patch");
+  }
+
+  @Test
+  void syncRbacModesRenderNothingInBoundNamespaces() throws Exception {
+    assertThat(ofKind(render(MINIMAL), "ClusterRole")).isEmpty();
+    List<Manifest> manual = render(SYNC + "--set sync.rbac=manual,sync.namespaceSelector=a=b");
+    assertThat(rules(manual)).allMatch(rule -> rule.startsWith("spike leases"));
+    assertThat(ofKind(manual, "ClusterRoleBinding")).extracting(binding -> binding.text("roleRef.name"))
+        .containsExactly("spike.spike-sync.namespaces");
+    assertThat(named(manual, "ClusterRole", "spike.spike-sync.namespaces").text("rules.verbs")).isEqualTo("list,watch");
+    List<Manifest> cluster = render(SYNC + "--set sync.rbac=cluster");
+    assertThat(rules(cluster)).isEqualTo(rules(manual));
+    assertThat(named(cluster, "ClusterRoleBinding", "spike.spike-sync").text("subjects.name")).isEqualTo("spike-sync");
+    assertThat(rules(render(SYNC + "--set sync.rbac=null"))).as("an earlier chart's values").isEqualTo(rules(render(MINIMAL)));
+  }
+
+  @Test
+  void openShiftProfileLeavesUserIdsToCluster() throws Exception {
+    List<Manifest> manifests = render(ENTERPRISE + PROFILE + "openshift.yaml");
+    assertThat(pods(manifests)).isNotEmpty().allSatisfy(pod -> {
+      assertThat(pod.text("securityContext.runAsNonRoot")).isEqualTo("true");
+      assertThat(pod.toString()).doesNotContain("runAsUser", "runAsGroup", "10001");
+    });
+    assertThat(named(manifests, "NetworkPolicy", "spike-default-deny").toString()).contains("openshift-dns", "5353");
+  }
+
+  @Test
+  void eksPodIdentityOpensOnlyAgentPort() throws Exception {
+    Manifest policy = named(render("--set networkPolicy.eksPodIdentity={keeper}"), "NetworkPolicy", "spike-eks-pod-identity");
+    assertThat(policy.text("spec.podSelector.matchExpressions.values")).isEqualTo("keeper");
+    assertThat(policy.texts("spec.egress.to.ipBlock.cidr")).containsExactly("169.254.170.23/32", "fd00:ec2::23/128");
+    assertThat(policy.text("spec.egress.ports.port")).isEqualTo("80");
+  }
+
+  private static void requiresSpireClassOnlyAtInstallation(KubeApiServer server, Helm helm) throws Exception {
+    server.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
+        {"metadata": {"name": "clusterspiffeids.spire.spiffe.io"},
+         "spec": {"group": "spire.spiffe.io", "scope": "Cluster", "names": {"plural": "clusterspiffeids", "kind": "ClusterSPIFFEID"},
+           "versions": [{"name": "v1alpha1", "served": true, "storage": true,
+             "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
+        """);
+    helm.run("kubectl wait --for=condition=Established crd/clusterspiffeids.spire.spiffe.io").succeeded();
+    server.create("/apis/spire.spiffe.io/v1alpha1/clusterspiffeids", """
+        {"apiVersion": "spire.spiffe.io/v1alpha1", "kind": "ClusterSPIFFEID", "metadata": {"name": "default"},
+         "spec": {"className": "spire-server-spire"}}
+        """);
+    String spire = "--create-namespace --set identity.mode=spire";
+    assertThat(helm.release("install", "classless", spire).failed()).contains("Classes in use: spire-server-spire.");
+    assertThat(helm.release("install", "classless", spire + ",identity.spire.clusterSPIFFEIDs.classless=true").succeeded())
+        .doesNotContain("className");
+    assertThat(helm.release("upgrade", "classless", spire).succeeded()).contains("className is not set");
   }
 
   private static List<String> rules(List<Manifest> manifests) {
@@ -332,6 +383,7 @@ class HelmChartIT {
       }
       admitsEveryVariant(server, helm);
       upgradesKeepTheCaAndTheMembership(server, helm);
+      requiresSpireClassOnlyAtInstallation(server, helm);
     }
   }
 

@@ -3,8 +3,11 @@ package io.spike.nexus.secret;
 import static io.spike.nexus.secret.VersionSelection.CURRENT;
 import static io.spike.nexus.secret.VersionSelection.NEWEST;
 
+import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
+import io.spike.api.SecretType;
 import io.spike.api.Validation;
+import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -25,11 +28,14 @@ import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +87,14 @@ public final class SecretService {
    * A version with the metadata of its secret. The caller closes it.
    *
    * @param value null if the version is not readable, and in the result of a write
+   * @param warning in the result of a write, why consumers cannot use the version; otherwise empty
    */
-  public record VersionWithMetadata(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value)
-      implements
-        AutoCloseable {
+  public record VersionWithMetadata(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value,
+      String warning) implements AutoCloseable {
+
+    VersionWithMetadata(MetadataFields metadata, SecretState.Version version, @Nullable SecretValue value) {
+      this(metadata, version, value, "");
+    }
 
     @Override
     public void close() {
@@ -105,6 +115,11 @@ public final class SecretService {
 
   public SecretNames names() {
     return names;
+  }
+
+  /** In lower-case hex. Call it only after a successful read. */
+  public String clusterId() {
+    return HexFormat.of().formatHex(store.state().requireCluster().clusterId());
   }
 
   // ---- reads
@@ -253,7 +268,7 @@ public final class SecretService {
       OptionalLong cas)
       throws Exception {
     Request request = creatingRequest(call, path, selection, new PutWrite(json, cas));
-    return writeResult(request, writeVersion(request, selection, cas));
+    return writeResult(request, writeVersion(request, selection, cas), json);
   }
 
   /**
@@ -269,7 +284,7 @@ public final class SecretService {
     Request request = request(call, tenant, path, selection, new PatchWrite(patch, argumentsDigest.finish(), cas));
     CommittedWrite committed = writeVersion(request, selection, cas);
     if (committed.accepted() != null) {
-      return writeResult(request, committed);
+      return writeResult(request, committed, null);
     }
     SecretState.Version unreadable = committed.stateBefore().version(selection, 0)
         .filter(version -> selection.describesUnreadableVersions() && !version.isReadable())
@@ -318,14 +333,42 @@ public final class SecretService {
   }
 
   /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
-  private Result<VersionWithMetadata> writeResult(Request request, CommittedWrite committed) throws Exception {
+  private Result<VersionWithMetadata> writeResult(Request request, CommittedWrite committed, byte @Nullable [] sentJson) throws Exception {
     LogPosition position = awaitApplied(request, committed);
     Secret.Version version = writtenVersion(committed);
     SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
+    String warning = Stream.of(AttributeRules.validityWarning(secret.attributes(), Instant.now()),
+        kubernetesWarning(request.call(), secret, version, sentJson)).filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
     return new Result<>(
         new VersionWithMetadata(secret.metadata(),
-            new SecretState.Version(version, secret.describe(version).expiry(), false), null),
+            new SecretState.Version(version, secret.describe(version).expiry(), false), null, warning),
         position);
+  }
+
+  /**
+   * Why the current version after {@link #writeTyped} would not work as a Kubernetes Secret; empty if it would.
+   *
+   * @param sentJson the values of that request; null if it had none
+   */
+  public String kubernetesWarning(Call call, SecretState secret, byte @Nullable [] sentJson) {
+    return secret.currentVersion().map(version -> kubernetesWarning(call, secret, version.stored(), sentJson)).orElse("");
+  }
+
+  /**
+   * A warning and not a rejection, because clients may build a Secret in several writes. It describes values that the
+   * caller has not sent only if the caller may read them.
+   */
+  private String kubernetesWarning(Call call, SecretState secret, Secret.Version version, byte @Nullable [] sentJson) {
+    if (sentJson != null) {
+      return KubernetesContent.warning(secret.attributes(), sentJson);
+    }
+    if (secret.attributes().type() != SecretType.KUBERNETES || !ValueAccess.mayRead(call, secret, store.state())) {
+      return "";
+    }
+    try (SecretValue stored = SecretValue.read(store, version).orElse(null)) {
+      return stored == null ? "" : KubernetesContent.warning(secret.attributes(), stored.json());
+    }
   }
 
   /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */

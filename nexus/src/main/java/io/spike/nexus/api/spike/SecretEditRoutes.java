@@ -2,10 +2,11 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.Limits;
 import io.spike.api.RemoveVersionsAnswer;
 import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretLocation;
 import io.spike.api.SecretValues;
 import io.spike.api.Validation;
 import io.spike.api.WriteJsonRequest;
@@ -29,7 +30,6 @@ import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -128,15 +128,23 @@ public final class SecretEditRoutes {
       List<String> droppedKeys = keys == null ? List.of() : without(before, keys);
       List<String> missingKeys = replaced == null ? List.of() : without(removedKeys, before);
       List<String> similarPaths = version.number() == 1 ? secrets.names().findSimilarPaths(call, path) : List.of();
-      String warning = AttributeRules.validityWarning(written.value().metadata().attributes(), Instant.now());
+      String warning = written.value().warning();
       return new Result<>(new WriteSecretAnswer(version.number(), droppedKeys, missingKeys, similarPaths,
-          warning.isEmpty() ? slashWarning(path, version) : warning, null),
+          warning.isEmpty() ? pathWarning(path, written.value()) : warning, null),
           written.position());
     }
   }
 
-  private static String slashWarning(TenantPath path, SecretState.Version version) {
-    return version.number() == 1 && (path.path().startsWith("/") || path.path().endsWith("/"))
+  /** Only for a secret's first version, so that a deliberate choice is not questioned at every write. */
+  private static String pathWarning(TenantPath path, SecretService.VersionWithMetadata written) {
+    if (written.version().number() != 1) {
+      return "";
+    }
+    if (written.metadata().attributes().equals(SecretAttributes.NONE) && SecretLocation.parse(path.fullPath()).isPresent()) {
+      return "the secret has the type raw, so it is not copied to Kubernetes; to copy it, run 'spike secret metadata put' "
+          + "with --type kubernetes";
+    }
+    return path.path().startsWith("/") || path.path().endsWith("/")
         ? "the path starts or ends with a slash, so Vault clients cannot read this secret; use 'spike secret move' to "
             + "rename it"
         : "";

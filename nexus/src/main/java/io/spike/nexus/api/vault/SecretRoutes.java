@@ -1,6 +1,5 @@
 package io.spike.nexus.api.vault;
 
-import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.Limits;
 import io.spike.api.wire.GoTime;
@@ -21,7 +20,6 @@ import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogPosition;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -199,9 +197,8 @@ final class SecretRoutes {
   private static HttpResponse writeResponse(Call call, VaultRequest request,
       Result<SecretService.VersionWithMetadata> result) {
     SecretService.VersionWithMetadata written = result.value();
-    String warning = AttributeRules.validityWarning(written.metadata().attributes(), Instant.now());
-    if (!warning.isEmpty()) {
-      request.warn(warning);
+    if (!written.warning().isEmpty()) {
+      request.warn(written.warning());
     }
     return VaultEnvelope.data(200, call, request, result.position(),
         out -> writeVersionMetadata(out, written.metadata().customMetadata(), written.version()));
