@@ -3,7 +3,7 @@ package io.spike.sync;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -141,7 +141,7 @@ final class SyncFixture {
         "--namespace", namespace, "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod," + values)
         .redirectError(errors.toFile());
     command.command().addAll(List.of(options));
-    command.environment().put("KUBECONFIG", apiServer.kubeconfig().toString());
+    command.command().addAll(List.of("--kubeconfig", apiServer.kubeconfig().toString()));
     command.environment().put("HOME", directory.toString());
     Process helm = Prerequisites.start(command);
     String output = new String(helm.getInputStream().readAllBytes(), UTF_8);
@@ -156,7 +156,7 @@ final class SyncFixture {
   /** Starts the controller of the release that is installed in this namespace, with its service account. */
   Replica startInstalled(String namespace, Store source, String... options) throws Exception {
     String token = new KubernetesSerialization().unmarshal(apiServer.create("/api/v1/namespaces/" + namespace
-        + "/serviceaccounts/spike-sync/token", "{}"), TokenRequest.class).getStatus().getToken();
+        + "/serviceaccounts/spike-sync/token", "{}"), GenericKubernetesResource.class).get("status", "token");
     return startReplica(namespace + "-" + replicas.size(), source, apiServer.kubeconfig(token),
         Stream.concat(Stream.of("--namespace", namespace), Stream.of(options)).toArray(String[]::new));
   }

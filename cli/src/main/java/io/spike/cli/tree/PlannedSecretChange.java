@@ -13,7 +13,6 @@ import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import io.spike.store.secret.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
