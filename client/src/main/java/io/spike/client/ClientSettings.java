@@ -1,5 +1,6 @@
 package io.spike.client;
 
+import io.spike.identity.HostTrust;
 import io.spike.identity.Identity;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
@@ -7,6 +8,7 @@ import io.spike.identity.TrustBundle;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -14,7 +16,8 @@ import java.util.function.Predicate;
  *
  * @param addresses HTTPS URLs of any Nexus nodes (SPIKE's servers), tried in order until the leader is known
  * @param credentials an SVID or a token
- * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name
+ * @param isNexus accepts the SPIFFE IDs of Nexus; required because an SVID is not bound to a host name. Not used
+ *     with a {@link HostTrust}
  * @param deadline the time limit for a call including retries, at most {@link CallOptions#MAX_DEADLINE}
  * @param attemptTimeout the timeout for one attempt at one address
  * @param oneShot whether the SVID and the bundle never rotate, so that waiting cannot fix a rejected handshake
@@ -72,6 +75,19 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
   public static ClientSettings of(List<String> addresses, TrustBundle bundle, Predicate<SpiffeId> isNexus) {
     return new ClientSettings(parse(addresses), new Credentials.Token(bundle, TokenSource.NONE), isNexus, DEADLINE,
         ATTEMPT_TIMEOUT, false, false, "", true);
+  }
+
+  /**
+   * Like {@link #of(List, TrustBundle, Predicate)}, for token listeners that have an ordinary server certificate. They are
+   * authenticated by the host names in {@code addresses}.
+   */
+  public static ClientSettings of(List<String> addresses, HostTrust trust) {
+    return of(addresses, TrustBundle.of(trust), _ -> false);
+  }
+
+  /** Present if the nodes are authenticated by host name instead of by SPIFFE ID. */
+  public Optional<HostTrust> hostTrust() {
+    return credentials instanceof Credentials.Token token ? token.bundle().hostTrust() : Optional.empty();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.spike.nexus;
 import io.spike.api.BuildVersion;
 import io.spike.api.Limits;
 import io.spike.api.wire.AuditStream;
+import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.ListenAddress;
 import io.spike.identity.http.MtlsServer;
@@ -32,6 +33,7 @@ import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.cluster.PeerStatusCache;
+import io.spike.nexus.cluster.ScalingTask;
 import io.spike.nexus.cluster.ZoneTask;
 import io.spike.nexus.comparison.ReplicaComparisonTask;
 import io.spike.nexus.comparison.ReplicaComparisons;
@@ -78,6 +80,7 @@ import io.spike.nexus.storage.CompactionTask;
 import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.nexus.storage.SpaceReclaimTask;
 import io.spike.nexus.storage.StorageMonitor;
+import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
@@ -113,6 +116,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NexusNode implements AutoCloseable {
 
+  private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final Logger LOG = LoggerFactory.getLogger(NexusNode.class);
   private static final Duration MAX_RAFT_CONNECTION = Duration.ofMinutes(15);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
@@ -122,6 +126,7 @@ public final class NexusNode implements AutoCloseable {
   private final RaftNode raft;
   private final NodeState state;
   private final Journal journal;
+  private final Optional<ScalingTask> scaling;
   private final SpikeApi spikeApi;
   private final MtlsServer http;
   private final Optional<MtlsServer> vaultHttp;
@@ -158,6 +163,11 @@ public final class NexusNode implements AutoCloseable {
     String id = identity.current().id().toString();
     RaftSettings settings = adjustSettings.apply(raftSettings(config, identity));
 
+    ServerCertificate.Files certificateFiles = config.logins().certificate();
+    Optional<ServerCertificate> certificate = certificateFiles == null
+        ? Optional.empty()
+        : Optional.of(ServerCertificate.load(certificateFiles));
+
     // The store, repaired first if it is damaged.
     requireFreePorts(config);
     RaftNode.checkDirectoryOwner(settings);
@@ -167,7 +177,7 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(components.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
     BackupSpool.clear(directory(config, "backup"));
-    store = components.add(new Recovery(settings, identity, config.roles()::isNexus)
+    store = components.add(new Recovery(settings, identity, config.roles()::isNexus, config.statefulSet() != null)
         .open(new StoreFiles(directory(config, "store"))));
     store.log().onDamage(damage -> RaftNode.haltOnStoreDamage(settings, damage));
     requireFreePorts(config);
@@ -188,6 +198,7 @@ public final class NexusNode implements AutoCloseable {
     raft = components.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.status().encode(), candidates));
     state.useHistory(raft);
+    state.useIdentity(identity);
     PeerStatusCache peers = components.add(new PeerStatusCache(raft));
     state.usePeerAddresses(peers);
     DiskReserve reserve = new DiskReserve(config.dataDirectory());
@@ -235,6 +246,9 @@ public final class NexusNode implements AutoCloseable {
     components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     components.add(new FeatureLevelTask(store, raft, id));
+    Membership membership = new Membership(store, raft, candidates, reader, writer, state, drain);
+    scaling = Optional.ofNullable(config.statefulSet())
+        .map(statefulSet -> components.add(new ScalingTask(statefulSet, raft, membership, id)));
     InitialStorageTask initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
     ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
     components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
@@ -252,7 +266,8 @@ public final class NexusNode implements AutoCloseable {
         restorer::progress, erasure::mustNotServeReason,
         () -> Stream
             .of(comparisons.dispute(), leaderTask.describeWrongShards(), zones.warning(), disk.warning(),
-                storage.warning())
+                storage.warning(), scaling.flatMap(ScalingTask::warning),
+                certificate.flatMap(ServerCertificate::warning))
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
         () -> leaderTask.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
@@ -283,7 +298,7 @@ public final class NexusNode implements AutoCloseable {
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log()),
-            new Membership(store, raft, candidates, reader, writer, state, drain)),
+            membership),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerZones(zones::warning);
@@ -297,6 +312,12 @@ public final class NexusNode implements AutoCloseable {
     if (!config.backups().target().isEmpty()) {
       metrics.registerBackups(backupTask::lastVerifiedTime);
     }
+    certificate.ifPresent(served -> {
+      metrics.registerServerCertificate(served);
+      RunningTask reloading = PeriodicTask.every("server-certificate", CERTIFICATE_CHECK_INTERVAL, served::reload)
+          .start();
+      components.<AutoCloseable>add(reloading::stop);
+    });
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
         auth.issuers(), auth.chain(), new MountResolver(store, reader), spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
@@ -315,7 +336,7 @@ public final class NexusNode implements AutoCloseable {
         ? Optional.empty()
         : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
-            .withStrangers(),
+            .withStrangers(), certificate.orElse(null),
             ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.
@@ -395,6 +416,17 @@ public final class NexusNode implements AutoCloseable {
   /** Completes, with the reason, if this node has no data and must be restarted to join the nodes that have. */
   CompletableFuture<String> restartRequired() {
     return raft.rejoinRequired();
+  }
+
+  /** Blocks while this node's pod is scaled away but the cluster still needs its vote; see {@link ScalingTask#awaitRemoval}. */
+  void awaitRemoval() {
+    try {
+      if (scaling.isPresent()) {
+        scaling.get().awaitRemoval();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** For tests of this module. */

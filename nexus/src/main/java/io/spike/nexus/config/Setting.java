@@ -35,12 +35,23 @@ final class Setting {
   static final ServerSetting NODE = new ServerSetting("SPIKE_NEXUS_NODE", "--node", null);
   /** {@code name@raft-host:port=https://host:port}, comma-separated. */
   static final ServerSetting MEMBERS = new ServerSetting("SPIKE_NEXUS_MEMBERS", "--members", null);
+  /** The URL of the StatefulSet that membership follows; off when unset. */
+  static final ServerSetting STATEFULSET = new ServerSetting("SPIKE_NEXUS_STATEFULSET", "--statefulset", null);
+
+  /** The directory with the token and the CA certificate for reading that StatefulSet. */
+  static final ServerSetting KUBERNETES_CREDENTIALS = new ServerSetting("SPIKE_NEXUS_KUBERNETES_CREDENTIALS",
+      "--kubernetes-credentials", "/var/run/secrets/kubernetes.io/serviceaccount");
+
   /** UUID of the Raft group. */
   static final ServerSetting CLUSTER = new ServerSetting("SPIKE_NEXUS_CLUSTER", "--cluster", null);
   /** The plain HTTP port; off when unset. */
   static final ServerSetting HEALTH_PORT = new ServerSetting("SPIKE_NEXUS_HEALTH_PORT", "--health-port", null);
   /** The token listener, for clients without a certificate; off when unset. */
   static final ServerSetting VAULT_PORT = new ServerSetting("SPIKE_NEXUS_VAULT_PORT", "--vault-port", null);
+  /** The PEM chain of an ordinary certificate for the token listener. */
+  static final ServerSetting SERVER_CERT = new ServerSetting("SPIKE_NEXUS_SERVER_CERT_FILE", "--server-cert-file",
+      null);
+  static final ServerSetting SERVER_KEY = new ServerSetting("SPIKE_NEXUS_SERVER_KEY_FILE", "--server-key-file", null);
   /** The URL at which browsers reach the token listener; the web console is off when unset. */
   static final ServerSetting CONSOLE_URL = new ServerSetting("SPIKE_NEXUS_CONSOLE_URL", "--console-url", null);
   /** The issuer that the console's sign-in form suggests. */
@@ -121,11 +132,12 @@ final class Setting {
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "--trust-root-lite-workload"),
       TLS_PORT, DATA_DIR, KEEPER_PEERS, KEEPER_UPDATE_INTERVAL, SHARES, THRESHOLD, MAX_SHARE_COUNT, BACKEND_STORE,
       MAX_VERSIONS, NODE, MEMBERS, CLUSTER, HEALTH_PORT, MAX_CIPHERTEXT, VAULT_PORT, TOKEN_TTL, JWT_AUDIENCE,
+      SERVER_CERT, SERVER_KEY,
       JWT_TENANT, CONSOLE_URL, CONSOLE_ISSUER, AUTO_CREATE_TENANTS, SNAPSHOT_ENTRIES,
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
-      ZONE, LEADER_ZONE, KEEPER_ZONES,
+      ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
       AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 
