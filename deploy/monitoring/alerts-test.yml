@@ -379,3 +379,17 @@ tests:
             exp_annotations:
               summary: "Logins are being rejected"
               description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
+  - name: a held Secret alerts across a change of leader, but a takeover does not
+    interval: 1m
+    input_series:
+      - {series: 'spike_sync_failing_secrets{instance="a", namespace="web", reason="VersionDeleted"}', values: '2x5 stale'}
+      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="VersionDeleted"}', values: '_x6 2x10'}
+      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="NameConflict"}', values: '_x6 1 1 0x10'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeSyncFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: web, reason: VersionDeleted}
+            exp_annotations:
+              summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
+              description: "See the Events in their namespace, and the sync controller's log."

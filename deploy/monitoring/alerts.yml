@@ -220,3 +220,10 @@ groups:
         annotations:
           summary: "Logins are being rejected"
           description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
+      - alert: SpikeSyncFailing
+        expr: max without (instance, pod) (spike_sync_failing_secrets) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} Kubernetes Secrets are not being updated: {{ $labels.reason }}"
+          description: "See the Events in their namespace, and the sync controller's log."

@@ -17,13 +17,18 @@ WARNING: {{ wrap 120 . }}
 {{- if and $identity.spire.clusterSPIFFEIDs.className $identity.spire.clusterSPIFFEIDs.classless }}
   {{- fail "identity.spire.clusterSPIFFEIDs has both a className and classless. Remove one of them." }}
 {{- end }}
-{{- /* Releases without a class must still upgrade, and without a cluster every rendering looks like an installation. */}}
+{{- /*
+A manager that handles objects without a class works with these values. So only a new release fails, and only if every
+ClusterSPIFFEID in the cluster has a class, as with SPIRE's chart.
+*/}}
 {{- $classProblem := include "spike.spireClassProblem" . }}
 {{- if and $classProblem .Release.IsInstall (.Capabilities.APIVersions.Has "spire.spiffe.io/v1alpha1") }}
-  {{- with lookup "spire.spiffe.io/v1alpha1" "ClusterSPIFFEID" "" "" }}
-    {{- $classes := list }}
-    {{- range .items }}{{ $classes = append $classes (dig "spec" "className" "" .) }}{{ end }}
-    {{- fail (printf "%s Classes in use: %s." $classProblem (compact $classes | uniq | sortAlpha | join ", " | default "none")) }}
+  {{- $classes := list }}
+  {{- range (lookup "spire.spiffe.io/v1alpha1" "ClusterSPIFFEID" "" "").items }}
+    {{- $classes = append $classes (dig "spec" "className" "" .) }}
+  {{- end }}
+  {{- if and $classes (not (has "" $classes)) }}
+    {{- fail (printf "%s Classes in use: %s." $classProblem (uniq $classes | sortAlpha | join ", ")) }}
   {{- end }}
 {{- end }}
 {{- range $role, $about := include "spike.roles" . | fromYaml }}

@@ -226,8 +226,8 @@ class KubernetesSecretSyncIT {
   }
 
   @Test
-  void secretOfAnotherOwnerIsNeverChanged() throws Exception {
-    Secret foreign = create("web", "taken", "spike.other-release", path("acme", "web", "taken"));
+  void copyOfAnotherOwnerAndSourceIsNeverChanged() throws Exception {
+    Secret foreign = create("web", "taken", "spike.other-release", path("globex", "web", "taken"));
     put(path("acme", "web", "taken"), "hunter1");
     awaitEvent("web", "taken", "NameConflict", "not owned");
     awaitFailing("web", "NameConflict");

@@ -152,6 +152,7 @@ class SyncLifecycleIT {
     assertThat(cli("secret", "delete", path)).contains("spike secret rollback " + path + " -v 1", path + " --all");
     awaitEvent("web", "rotated", "VersionDeleted", "is not set back to version 1");
     assertThat(controller.metric(failing("web", "VersionDeleted"))).isOne();
+    assertThat(Spike.root().resolve("deploy/monitoring/alerts.yml")).content().contains("(spike_sync_failing_secrets)");
     assertThat(reconcile(reconciler(fixture.store, "old"), "rotated").retry()).as("a new leader").isTrue();
     awaitValue("web", "rotated", "current");
 
@@ -253,7 +254,7 @@ class SyncLifecycleIT {
 
   /** Returns the notices. */
   private static String cli(String... arguments) {
-    return fixture.store.cluster().spike(arguments).orFail().err();
+    return fixture.store.cluster().spikeAs(ROLE + "superuser", arguments).orFail().err();
   }
 
   private static CopyFormat format(String namespace) {

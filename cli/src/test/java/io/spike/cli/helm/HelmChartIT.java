@@ -329,14 +329,15 @@ class HelmChartIT {
     assertThat(policy.text("spec.egress.ports.port")).isEqualTo("80");
   }
 
-  private static void requiresSpireClassOnlyAtInstallation(KubeApiServer server, Helm helm) throws Exception {
+  private static void requiresSpireClassWhereAllObjectsHaveOne(KubeApiServer server, Helm helm) throws Exception {
     server.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
         {"metadata": {"name": "clusterspiffeids.spire.spiffe.io"},
          "spec": {"group": "spire.spiffe.io", "scope": "Cluster", "names": {"plural": "clusterspiffeids", "kind": "ClusterSPIFFEID"},
            "versions": [{"name": "v1alpha1", "served": true, "storage": true,
              "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
         """);
-    helm.run("kubectl wait --for=condition=Established crd/clusterspiffeids.spire.spiffe.io").succeeded();
+    helm.run("kubectl --kubeconfig " + helm.kubeconfig()
+        + " wait --for=condition=Established crd/clusterspiffeids.spire.spiffe.io").succeeded();
     server.create("/apis/spire.spiffe.io/v1alpha1/clusterspiffeids", """
         {"apiVersion": "spire.spiffe.io/v1alpha1", "kind": "ClusterSPIFFEID", "metadata": {"name": "default"},
          "spec": {"className": "spire-server-spire"}}
@@ -346,6 +347,8 @@ class HelmChartIT {
     assertThat(helm.release("install", "classless", spire + ",identity.spire.clusterSPIFFEIDs.classless=true").succeeded())
         .doesNotContain("className");
     assertThat(helm.release("upgrade", "classless", spire).succeeded()).contains("className is not set");
+    assertThat(helm.release("install", "classless2", spire).succeeded()).as("beside objects without a class")
+        .contains("className is not set");
   }
 
   private static List<String> rules(List<Manifest> manifests) {
@@ -456,7 +459,7 @@ class HelmChartIT {
       }
       admitsEveryVariant(server, helm);
       upgradesKeepTheCaAndTheMembership(server, helm);
-      requiresSpireClassOnlyAtInstallation(server, helm);
+      requiresSpireClassWhereAllObjectsHaveOne(server, helm);
     }
   }
 
