@@ -24,6 +24,48 @@ tests:
             exp_annotations:
               summary: "The cluster has no leader: writes fail, and reads work only with --consistency local"
               description: "A majority of the nodes are down or cannot reach each other. Run 'spike status' against any node to see which."
+  - name: a broken sealer alerts, and a short failure or a Keeper without a sealer does not
+    interval: 30s
+    input_series:
+      - {series: 'spike_raft_role{instance="a", spike_raft_role="leader"}', values: '1x30'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="1", address="https://k1", spike_keeper_storage="failed"}', values: '1x10 0x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="1", address="https://k1", spike_keeper_storage="saved"}', values: '0x10 1x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="2", address="https://k2", spike_keeper_storage="unreadable"}', values: '1x10 0x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="2", address="https://k2", spike_keeper_storage="failed"}', values: '0x10 1x20'}
+      - {series: 'spike_keeper_storage{instance="a", keeper="3", address="https://k3", spike_keeper_storage="memory-only"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: SpikeKeeperShardNotSaved}
+      - eval_time: 12m
+        alertname: SpikeKeeperShardNotSaved
+        exp_alerts:
+          - exp_labels: {severity: warning, keeper: "2", address: "https://k2"}
+            exp_annotations:
+              summary: "Keeper 2 at https://k2 cannot save its shard"
+              description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
+  - name: a server certificate alerts when it is overdue or cannot be reloaded, and a fresh short-lived one does not
+    interval: 30s
+    input_series:
+      - {series: 'spike_server_certificate_expiry_seconds{instance="a"}', values: '864000x30'}
+      - {series: 'spike_server_certificate_lifetime_seconds{instance="a"}', values: '7776000x30'}
+      - {series: 'spike_server_certificate_reload_failed{instance="a"}', values: '1x30'}
+      - {series: 'spike_server_certificate_expiry_seconds{instance="b"}', values: '432000x30'}
+      - {series: 'spike_server_certificate_lifetime_seconds{instance="b"}', values: '518400x30'}
+      - {series: 'spike_server_certificate_reload_failed{instance="b"}', values: '1x2 0x28'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeServerCertificateExpiresSoon
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The server certificate of a is about to expire, or has expired"
+              description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
+      - eval_time: 12m
+        alertname: SpikeServerCertificateNotReloaded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a cannot load its renewed server certificate"
+              description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
   - name: a lost Keeper alerts even if a follower still reports that it holds its shard
     interval: 30s
     input_series:
@@ -337,3 +379,17 @@ tests:
             exp_annotations:
               summary: "Logins are being rejected"
               description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
+  - name: a held Secret alerts across a change of leader, but a takeover does not
+    interval: 1m
+    input_series:
+      - {series: 'spike_sync_failing_secrets{instance="a", namespace="web", reason="VersionDeleted"}', values: '2x5 stale'}
+      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="VersionDeleted"}', values: '_x6 2x10'}
+      - {series: 'spike_sync_failing_secrets{instance="b", namespace="web", reason="NameConflict"}', values: '_x6 1 1 0x10'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeSyncFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: web, reason: VersionDeleted}
+            exp_annotations:
+              summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
+              description: "See the Events in their namespace, and the sync controller's log."

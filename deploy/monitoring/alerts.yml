@@ -45,12 +45,34 @@ groups:
         annotations:
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} holds no shard"
           description: "Nodes can unseal automatically while enough Keepers remain. When the Keeper is back, the leader restores its shard within seconds."
+      - alert: SpikeKeeperShardNotSaved
+        expr: max by (cluster, namespace, keeper, address) (spike_keeper_storage{spike_keeper_storage=~"failed|unreadable|pending"} and on (cluster, namespace, instance) spike_raft_role{spike_raft_role="leader"} == 1) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} cannot save its shard"
+          description: "After a full restart, the cluster may need recovery shards. 'spike status' shows the sealer's error."
       - alert: SpikeWrongShard
         expr: increase(spike_keeper_wrong_shards_total[1h]) > 0
         labels: {severity: critical}
         annotations:
           summary: "Keeper {{ $labels.keeper }} at {{ $labels.address }} returned a wrong shard"
           description: "The shard was replaced immediately. Investigate that machine: it may have been tampered with."
+      - alert: SpikeServerCertificateExpiresSoon
+        # cert-manager and certbot renew a certificate when a third of its lifetime is left.
+        expr: spike_server_certificate_expiry_seconds - time() < clamp_max(spike_server_certificate_lifetime_seconds / 6, 14 * 86400)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The server certificate of {{ $labels.instance }} is about to expire, or has expired"
+          description: "Check what renews it. Browsers and clients that use its host name cannot connect once it has expired."
+      - alert: SpikeServerCertificateNotReloaded
+        expr: spike_server_certificate_reload_failed == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot load its renewed server certificate"
+          description: "The node keeps using the old one, but could not restart. 'spike status' shows the cause."
       - alert: SpikeIdentityEnds
         expr: spike_svid_expiry_seconds - time() < 300
         for: 1m
@@ -198,3 +220,10 @@ groups:
         annotations:
           summary: "Logins are being rejected"
           description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
+      - alert: SpikeSyncFailing
+        expr: max without (instance, pod) (spike_sync_failing_secrets) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} Kubernetes Secrets are not being updated: {{ $labels.reason }}"
+          description: "See the Events in their namespace, and the sync controller's log."

@@ -131,14 +131,18 @@ class NodeStatusAndMetricsIT {
     RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     // A limit's metric exists only if a tenant has that limit.
     pilot.post("/v1/tenants", "{\"name\":\"monitored\",\"limits\":{\"bytes\":1000,\"secrets\":10}}");
+    // A tenant's request counter exists only after its first secret request.
+    pilot.post("/v1/store/secrets", "{\"path\":\"tenants/monitored/a\",\"values\":{\"v\":\"x\"}}");
     assertThat(pilot.post("/v1/tenants?action=get", "{\"name\":\"monitored\"}").status()).isEqualTo(200);
     int port = cluster.node(cluster.leader()).healthPort().orElseThrow();
     String text = new String(open(port, "/metrics").getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Matcher names = Pattern.compile("\\b(spike|jvm|process)_[a-z_]+")
           .matcher(Files.readString(Path.of("../deploy/monitoring", file)));
-      // These exist only with scheduled backups, or with secrets that have an expiration date; see TypedSecretsIT.
-      assertThat(names.results().map(MatchResult::group).filter(name -> !name.matches("spike_(backup|secrets?)_.*"))
+      // These exist only with scheduled backups, secrets that have an expiration date (see TypedSecretsIT) or a server
+      // certificate (see ServerCertificateIT). The sync controller has its own (see SyncLifecycleIT).
+      assertThat(names.results().map(MatchResult::group)
+          .filter(name -> !name.matches("spike_(backup|secrets?|server_certificate|sync)_.*"))
           .distinct())
           .as(file).isNotEmpty()
           .allMatch(name -> text.contains("\n" + name + " ") || text.contains("\n" + name + "{"));

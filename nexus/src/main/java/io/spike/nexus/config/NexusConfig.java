@@ -7,16 +7,19 @@ import io.spike.api.config.Option;
 import io.spike.api.config.Sources;
 import io.spike.console.ConsoleSite;
 import io.spike.identity.Roles;
+import io.spike.identity.ServerCertificate;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.server.ServerSetting;
 import io.spike.server.ServerSettings;
 import io.spike.store.tenant.TenantPath;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param erasureInterval the minimum time between erasures of destroyed values
  * @param pruningDelay how long a leader waits to prune old values after it starts or log time jumps
  * @param auditResources whether audit stream lines include the resource
+ * @param statefulSet the StatefulSet that membership follows; null if operators manage it
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Path dataDirectory, List<URI> keepers, Duration keeperUpdateInterval, int threshold, int maxShardIndex,
@@ -59,7 +63,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Duration pruningDelay,
     Comparison comparison,
     Backups backups,
-    Zones zones, boolean auditResources, AuditStorageConfig auditStorage) {
+    Zones zones, boolean auditResources, AuditStorageConfig auditStorage,
+    @Nullable StatefulSetConfig statefulSet) {
 
   private static final int MAX_SHARES = 255;
   private static final int MAX_SHARD_INDEX = 65_535;
@@ -102,9 +107,17 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param jwtAudience the audience of JWT-SVIDs accepted for login; empty to disable
    * @param jwtTenant the tenant to which JWT logins are confined
    * @param console the web console on the token listener; null to disable
+   * @param certificate an ordinary certificate for the token listener; null to present only the SVID
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience,
-      String jwtTenant, @Nullable ConsoleSite console) {}
+      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate) {
+
+    /** Without a server certificate. */
+    public Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience, String jwtTenant,
+        @Nullable ConsoleSite console) {
+      this(vaultBind, tokenTtl, jwtAudience, jwtTenant, console, null);
+    }
+  }
 
   private static Logins logins(Sources sources) throws ConfigException {
     String audience = Objects.requireNonNullElse(sources.get(Setting.JWT_AUDIENCE), "");
@@ -123,7 +136,20 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
-        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources));
+        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources), certificate(sources));
+  }
+
+  private static ServerCertificate.@Nullable Files certificate(Sources sources) throws ConfigException {
+    String chain = sources.get(Setting.SERVER_CERT);
+    String key = sources.get(Setting.SERVER_KEY);
+    if (chain == null && key == null) {
+      return null;
+    }
+    if (chain == null || key == null || sources.get(Setting.VAULT_PORT) == null) {
+      throw new ConfigException("a server certificate needs " + Setting.SERVER_CERT.variable() + ", "
+          + Setting.SERVER_KEY.variable() + " and the token listener, " + Setting.VAULT_PORT.variable());
+    }
+    return new ServerCertificate.Files(Path.of(chain), Path.of(key));
   }
 
   private static @Nullable ConsoleSite console(Sources sources) throws ConfigException {
@@ -247,7 +273,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     members = List.copyOf(members);
   }
 
-  /** Without an audit archive or an initial size limit. */
+  /** Without an audit archive, an initial size limit or a StatefulSet. */
   public NexusConfig(ServerSettings common, InetSocketAddress bind, Path dataDirectory, List<URI> keepers,
       Duration keeperUpdateInterval, int threshold, int maxShardIndex, String backendStore, int maxSecretVersions,
       int maxCipherBytes, String node, List<ClusterMember> members, UUID cluster,
@@ -257,7 +283,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     this(common, bind, dataDirectory, keepers, keeperUpdateInterval, threshold, maxShardIndex, backendStore,
         maxSecretVersions, maxCipherBytes, node, members, cluster, healthBind, logins, autoCreateTenants, raftLog,
         rootRotationInterval, tenantRotationInterval, erasureInterval, pruningDelay, comparison, backups, zones,
-        auditResources, new AuditStorageConfig("", ""));
+        auditResources, new AuditStorageConfig("", ""), null);
   }
 
   /**
@@ -267,7 +293,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    */
   public static NexusConfig read(List<String> arguments, Map<String, String> environment) throws ConfigException {
     Sources sources = Sources.of(Setting.KNOWN, arguments, environment);
-    List<ClusterMember> members = members(sources.required(Setting.MEMBERS));
+    List<ClusterMember> members = members(sources);
     int shares = number(sources, Setting.SHARES, 1, MAX_SHARES);
     return new NexusConfig(
         ServerSettings.read(sources),
@@ -299,7 +325,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         backups(sources),
         zones(sources, shares),
         sources.isTrue(Setting.AUDIT_RESOURCES),
-        AuditStorageConfig.read(sources, backups(sources)));
+        AuditStorageConfig.read(sources, backups(sources)),
+        StatefulSetConfig.read(sources));
   }
 
   public Roles roles() {
@@ -352,9 +379,11 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     return keepers;
   }
 
-  private static List<ClusterMember> members(String text) throws ConfigException {
+  private static List<ClusterMember> members(Sources sources) throws ConfigException {
+    List<String> elements = splitOnCommas(Setting.MEMBERS, sources.required(Setting.MEMBERS));
     List<ClusterMember> members = new ArrayList<>();
-    for (String element : splitOnCommas(Setting.MEMBERS, text)) {
+    // A pod appends its own entry to a shared list, which usually has it already.
+    for (String element : sources.get(Setting.STATEFULSET) == null ? elements : new LinkedHashSet<>(elements)) {
       try {
         members.add(ClusterMember.parse(element));
       } catch (IllegalArgumentException e) {
