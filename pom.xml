@@ -29,6 +29,7 @@
     <module>cli</module>
     <module>dev</module>
     <module>sync</module>
+    <module>rotator</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
     <module>chaos-tests</module>
@@ -102,6 +103,7 @@
       <dependency><groupId>io.spike</groupId><artifactId>spike-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-sync</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.spike</groupId><artifactId>spike-rotator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.spike</groupId><artifactId>spike-bench</artifactId><version>${project.version}</version></dependency>
       <dependency>
         <groupId>io.spiffe</groupId>

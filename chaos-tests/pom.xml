@@ -48,6 +48,12 @@
     </dependency>
     <dependency>
       <groupId>io.spike</groupId>
+      <artifactId>spike-rotator</artifactId>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.spike</groupId>
       <artifactId>spike-spring-boot-starter</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

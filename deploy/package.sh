@@ -34,7 +34,7 @@ architecture=$(uname -m)
 
 # The required JDK modules. jdeps also reports java.desktop, java.sql and jdk.jfr, but only for library code that SPIKE does not use.
 # It does not report jdk.crypto.cryptoki, the provider of the PKCS#11 sealer.
-modules=java.logging,java.management,java.naming,java.net.http,java.xml,jdk.crypto.cryptoki,jdk.httpserver,jdk.management,jdk.unsupported
+modules=java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.crypto.cryptoki,jdk.httpserver,jdk.management,jdk.unsupported
 
 caches=
 [ "${SPIKE_PACKAGE_CACHES-}" != no ] || caches=--no-caches
@@ -52,6 +52,7 @@ make_image() {
   rm -f "$image/runtime/lib/security/cacerts"
   cp -r --preserve=timestamps "$dist/lib" "$dist"/*.flags "$root/LICENSE" "$image"
   cp -r "$root/sync/target/dist" "$image/sync"
+  cp -r "$root/rotator/target/dist" "$image/rotator"
   cp "$root/spike" "$image/bin"
   "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.dev.FinishDistribution "$image" \
     ${caches:+"$caches"}

@@ -98,7 +98,7 @@ spire() {
 step build ./spike version
 step faults with_keycloak tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT,!SmallDiskIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
-step long-tests with_moto mvn -B -pl store,keeper,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
+step long-tests with_moto mvn -B -pl store,keeper,raft,nexus,cli,sync,rotator,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step audit-storage scripts/chaos.sh --scenario audit-storage --runs 3 --output "$work/soak"

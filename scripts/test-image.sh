@@ -31,6 +31,7 @@ tar -C "${java%/bin/java}" -ch --exclude={src.zip,ct.sym,'*.jsa',cacerts} bin/ja
 # The JVM validates its AOT caches by file modification time.
 find "$dist" -mindepth 1 -maxdepth 1 -exec cp -r --preserve=timestamps -t "$spike" {} +
 cp -r "$root/sync/target/dist" "$spike/sync"
+cp -r "$root/rotator/target/dist" "$spike/rotator"
 cp "$root/spike" "$spike/bin"
 echo runtime/bin/java > "$spike/java"
 chmod -R u=rwX,go=rX "$spike"

@@ -36,7 +36,7 @@ export function SecretRenewal({ details, capabilities: { may }, onChanged }: Sec
       const kept = new Map(members(data));
       const lostKeys = values.map(([key]) => key).filter((key) => !kept.has(key));
       close();
-      onChanged(saved({ version: written.secret.version, lostKeys }));
+      onChanged(saved({ version: written.secret.version, warning: written.warning, lostKeys }));
     };
     return (
       <Panel title="New version">

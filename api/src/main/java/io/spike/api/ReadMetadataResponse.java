@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param secret its attributes, revision and timestamps
  * @param err null on success
  * @param clusterId lower-case hex; the same after a restore from a backup
+ * @param rotation its rotation rule and status; null if it has none
  */
 @Json
 public record ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings,
-    SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String clusterId) {
+    SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String clusterId, @OmitEmpty @Nullable Rotation rotation) {
 
   /** A response without the cluster ID. */
   public ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings, SecretInfo secret,
       @Nullable ErrorCode err) {
-    this(currentVersion, newestVersion, settings, secret, err, "");
+    this(currentVersion, newestVersion, settings, secret, err, "", null);
   }
 }

@@ -39,6 +39,8 @@ public final class Routes {
   public static final String SECRETS_NAMES = "/v1/secrets/names";
   /** {@code POST}, extension: everything about a secret except its values. */
   public static final String SECRETS_DETAILS = "/v1/secrets/details";
+  /** Rotation rules and their status. */
+  public static final String SECRETS_ROTATION = "/v1/secrets/rotation";
   /** Extension: put ({@link #ACTION_NONE}), list and delete the mount aliases of the Vault API. */
   public static final String MOUNTS = "/v1/secrets/mounts";
   /** Access policies: put or replace ({@link #ACTION_NONE}), get, delete, list. */

@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param versions newest first
  * @param err null on success
  * @param nonSecretKeys the keys whose values exposure reports ignore, sorted
+ * @param rotation its rotation rule and status; null if it has none
  */
 @Json
 public record SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime,
     Instant updatedTime, @OmitEmpty @Nullable Instant readTime, @OmitEmpty boolean casRequired,
     @OmitEmpty String deleteVersionAfter, @OmitEmpty Map<String, String> customMetadata,
     @OmitEmpty @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err,
-    @OmitEmpty List<String> nonSecretKeys) {
+    @OmitEmpty List<String> nonSecretKeys, @OmitEmpty @Nullable Rotation rotation) {
 
   public SecretDetails {
     customMetadata = Collections.unmodifiableMap(new TreeMap<>(customMetadata));
@@ -39,12 +40,12 @@ public record SecretDetails(String path, long currentVersion, long maxVersions, 
     nonSecretKeys = List.copyOf(nonSecretKeys);
   }
 
-  /** A secret without non-secret keys. */
+  /** A secret without non-secret keys or a rotation rule. */
   public SecretDetails(String path, long currentVersion, long maxVersions, Instant createdTime, Instant updatedTime,
       @Nullable Instant readTime, boolean casRequired, String deleteVersionAfter, Map<String, String> customMetadata,
       @Nullable SecretAttributes attributes, List<Version> versions, @Nullable ErrorCode err) {
     this(path, currentVersion, maxVersions, createdTime, updatedTime, readTime, casRequired, deleteVersionAfter,
-        customMetadata, attributes, versions, err, List.of());
+        customMetadata, attributes, versions, err, List.of(), null);
   }
 
   /** A secret with default settings and no custom metadata. */

@@ -145,6 +145,7 @@ public final class CommandTree {
       case "raft" -> "Recover from a loss of quorum.";
       case "backup" -> "Save, inspect and restore backups." + "\n\nExamples:"
           + "\n  spike operator backup save spike.backup" + "\n  spike operator backup inspect spike.backup";
+      case "rotation" -> "Manage the rules by which secrets are rotated.";
       case "metadata" -> "Read and update secret metadata.";
       default -> throw new IllegalArgumentException("command group '" + name + "' has no summary");
     }));

@@ -37,7 +37,12 @@ final class StandalonePrograms {
           'spike sync --help' lists the settings.
 
           Example:
-            spike sync --cluster prod --bindings web=acme,shop=acme --namespace spike"""));
+            spike sync --cluster prod --bindings web=acme,shop=acme --namespace spike"""),
+      new Program("rotator", "io.spike.rotator.RotatorMain", """
+          Run the controller that rotates secrets by their rules.
+          'spike rotator --help' lists the settings.
+          Example:
+            spike rotator --targets targets.yaml"""));
 
   private StandalonePrograms() {}
 

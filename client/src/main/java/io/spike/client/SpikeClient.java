@@ -518,6 +518,10 @@ public final class SpikeClient implements AutoCloseable {
     return call(AuthEndpoints.WHOAMI);
   }
 
+  public Rotations rotations() {
+    return new Rotations(this);
+  }
+
   public Reports reports() {
     return new Reports(this);
   }

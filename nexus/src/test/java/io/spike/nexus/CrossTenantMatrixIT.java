@@ -52,7 +52,8 @@ class CrossTenantMatrixIT {
       {"path":"PATHdb","name":"NAME","id":"NAME","tenant":"NAME","prefix":"PATH","deep":true,"limit":100,"versions":[1],
        "version":1,"values":{"v":"taken"},"spiffeid":"spiffe://spike.ist/workload/any","action":"read","sequence":SEQUENCE,
        "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
-       "permissions":["super"],"plaintext":"YQ==","data":{"v":1},"maxVersions":9,"patch":true,"attributes":{}}""";
+       "permissions":["super"],"plaintext":"YQ==","data":{"v":1},"maxVersions":9,"patch":true,"attributes":{},
+       "event":"fail"}""";
 
   private static final int CONCURRENCY = 120;
 

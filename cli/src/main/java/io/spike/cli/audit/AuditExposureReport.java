@@ -8,9 +8,11 @@ import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
@@ -22,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +41,7 @@ public final class AuditExposureReport extends ClusterVerb {
   private static final String ALL_KEYS = "--all-keys";
   private static final String COPIES = "--copies";
   private static final String NO_COPIES = "--no-copies";
+  private static final String ROTATE = "--rotate";
   private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
@@ -97,9 +101,12 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code rotation-debt}. */
   public static AuditExposureReport rotationDebt() {
-    return new AuditExposureReport(() -> TimeRangeFlags.addSinceTo(Command.named("rotation-debt", "",
-        "List secrets to rotate because an identity that knows them has lost access.",
-        "A secret leaves the list once a new version changes all of the exposed values.")), 0,
+    return new AuditExposureReport(() -> RotationWaiter.addTo(TimeRangeFlags
+        .addSinceTo(Command.named("rotation-debt", "",
+            "List secrets to rotate because an identity that knows them has lost access.",
+            "A secret leaves the list once a new version changes all of the exposed values."))
+        .with(Flag.toggle("rotate the secrets that have a rule, revoke their old credentials, and list what is left; "
+            + "exits with 10 if anything is", ROTATE))), 0,
         "no secrets need rotation", context -> context.fetchUses("", ""));
   }
 
@@ -203,6 +210,16 @@ public final class AuditExposureReport extends ClusterVerb {
         .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
+  /** Only {@code rotation-debt}, which takes no argument, has the flag. */
+  private boolean rotates(ParsedArguments parsed) {
+    return argumentCount == 0 && parsed.has(ROTATE);
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return rotates(parsed);
+  }
+
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     List<String> given = parsed.arguments(argumentCount, argumentCount);
@@ -211,13 +228,18 @@ public final class AuditExposureReport extends ClusterVerb {
     if (parsed.has(COPIES) && parsed.has(NO_COPIES))
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
     Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
+    if (argumentCount == 0)
+      parsed.rejectDependentsWithout(ROTATE, "--wait");
+    RotationWaiter waiter = rotates(parsed) ? RotationWaiter.of(parsed) : null;
     return client -> {
+      Function<AuditGapCollector, QueryContext> context = gaps -> new QueryContext(client.audit().onGap(gaps), gaps,
+          console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS));
+      if (waiter != null)
+        DebtRotation.run(client, query.run(context.apply(new AuditGapCollector())), waiter, console);
       AuditGapCollector gaps = new AuditGapCollector();
-      List<SecretUse> uses = query
-          .run(
-              new QueryContext(client.audit().onGap(gaps), gaps, console, given, timeRange, parsed.values(IGNORE_KEY),
-                  copies, parsed.has(ALL_KEYS)));
-      return print(console, format, uses, emptyMessage, gaps);
+      List<SecretUse> uses = query.run(context.apply(gaps));
+      int exitCode = print(console, format, uses, emptyMessage, gaps);
+      return exitCode == ExitCode.OK && waiter != null && !uses.isEmpty() ? ExitCode.CHANGES : exitCode;
     };
   }
 

@@ -22,7 +22,17 @@ public final class SecretCommands {
         .add("delete", () -> SecretVersions.delete())
         .add("undelete", () -> SecretVersions.undelete())
         .add("destroy", () -> SecretVersions.destroy())
+        .add("rotate", () -> new SecretRotate())
+        .group("rotation", () -> rotation())
         .group("metadata", () -> metadata());
+  }
+
+  private static CommandTable rotation() {
+    return new CommandTable()
+        .add("set", () -> new RotationSet())
+        .add("get", () -> new RotationGet())
+        .add("list", () -> new RotationList())
+        .add("delete", () -> new RotationDelete());
   }
 
   private static CommandTable metadata() {

@@ -109,6 +109,11 @@ public final class SecretCopy extends ClusterVerb {
     for (Map.Entry<String, String> pair : destinations.entrySet()) {
       plans.add(SecretCopyPlan.plan(client, pair.getKey(), pair.getValue(), !parsed.has(NO_METADATA)));
     }
+    for (SecretCopyPlan plan : plans) {
+      if (isMove && plan.sourceMetadata().rotation() != null)
+        throw CommandException.usage("nothing was moved: " + plan.source() + " has a rotation rule, which applies to its "
+            + "path. Remove it with 'spike secret rotation delete', and set it again at the destination.");
+    }
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
         .map(plan -> plan.destination()
             + (plan.destinationMetadata().currentVersion() == 0 ? " (metadata only)" : ""))

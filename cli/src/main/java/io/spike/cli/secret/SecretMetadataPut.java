@@ -10,7 +10,6 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +115,6 @@ public final class SecretMetadataPut extends ClusterVerb {
   private static @Nullable String lifetime(ParsedArguments parsed) {
     if (!parsed.has(DELETE_VERSION_AFTER))
       return null;
-    String text = parsed.value(DELETE_VERSION_AFTER, "");
-    return text.matches("[0-9]{1,9}d") ? Duration.ofDays(Long.parseLong(text.replace("d", ""))).toHours() + "h" : text;
+    return SecretArguments.daysToHours(parsed.value(DELETE_VERSION_AFTER, ""));
   }
 }

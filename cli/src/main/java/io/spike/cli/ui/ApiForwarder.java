@@ -13,6 +13,7 @@ import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.BadMessageException;
@@ -39,7 +40,8 @@ final class ApiForwarder {
       SecretEndpoints.SECRET_DETAILS, SecretEndpoints.READ_JSON, SecretEndpoints.WRITE_JSON,
       SecretEndpoints.WRITE_SECRET, SecretEndpoints.READ_METADATA, SecretEndpoints.READ_TYPED,
       SecretEndpoints.WRITE_TYPED, SecretEndpoints.WRITE_METADATA, SecretEndpoints.DELETE_VERSIONS,
-      SecretEndpoints.UNDELETE_VERSIONS, AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
+      SecretEndpoints.UNDELETE_VERSIONS, RotationEndpoints.ROTATE_SECRET, RotationEndpoints.ROTATION_HOLDERS,
+      RotationEndpoints.LIST_ROTATIONS, AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
       AuthEndpoints.BLOCK_LOGIN, AuthEndpoints.UNBLOCK_LOGIN, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,

@@ -44,6 +44,10 @@ public enum Operation {
   SECRET_METADATA("secret metadata", policy(Permission.METADATA, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
   /** Update a secret's metadata: custom metadata, limits and version expiry. */
   SECRET_METADATA_UPDATE("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
+  /** Report the progress of a secret's rotation. */
+  ROTATION_REPORT("rotation report", policy(Permission.EXECUTE), PILOT, ONE_SECRET),
+  /** List who still holds a secret's previous credential. */
+  ROTATION_HOLDERS("rotation holders", policy(Permission.EXECUTE, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET),
   /** Update the metadata defaults for all secrets of a tenant. */
   TENANT_DEFAULTS_UPDATE("tenant terms", policy(Permission.WRITE), PILOT),
   /** Create, change or delete a mount alias. It selects the values that Vault's clients read and write. */
@@ -276,7 +280,7 @@ public enum Operation {
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
     return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE
-        && requiredPermissions.permission() != Permission.PUT;
+        && requiredPermissions.permission() != Permission.PUT && this != ROTATION_REPORT;
   }
 
   boolean targetsOneSecret() {

@@ -4,6 +4,7 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.AuditRoutes;
 import io.spike.nexus.api.spike.AuditTrailRoutes;
 import io.spike.nexus.api.spike.ReportRoutes;
+import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.inspect.AccessRules;
 import io.spike.nexus.inspect.AuditTrail;
@@ -12,6 +13,7 @@ import io.spike.nexus.inspect.DenialExplainer;
 import io.spike.nexus.inspect.LogEntryLister;
 import io.spike.nexus.inspect.PolicySimulation;
 import io.spike.nexus.inspect.Reports;
+import io.spike.nexus.inspect.RotationHolderReport;
 import io.spike.nexus.inspect.SecretUsageReport;
 import io.spike.nexus.inspect.UnusedItemReport;
 import io.spike.nexus.inspect.WhoCanReport;
@@ -50,6 +52,7 @@ public final class AuditFeature {
             .of(new Reports(new ChangeReport(store, reader),
                 new DenialExplainer(trail, rules),
                 new PolicySimulation(trail, rules))));
+    routes.add(RotationRoutes.of(new RotationHolderReport(trail, rules, node.newMetadataReader())));
     return routes;
   }
 }

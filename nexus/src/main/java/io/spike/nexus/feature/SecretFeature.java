@@ -3,6 +3,7 @@ package io.spike.nexus.feature;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
+import io.spike.nexus.api.spike.RotationRoutes;
 import io.spike.nexus.api.spike.SecretEditRoutes;
 import io.spike.nexus.api.spike.SecretMetadataRoutes;
 import io.spike.nexus.api.spike.SecretNameRoutes;
@@ -14,6 +15,7 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.CallerCapabilities;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.RotationService;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.watch.Watches;
@@ -26,6 +28,7 @@ public final class SecretFeature {
   final MetadataReader metadata;
   final SecretImport imports;
   private final SecretService secrets;
+  private final RotationService rotations;
   private final Watches watches;
   private final MountAliases aliases;
   private final LogReader reader;
@@ -37,6 +40,7 @@ public final class SecretFeature {
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
         ValuesJson::names, maxVersions, audit.trail::lastReadTime);
+    rotations = new RotationService(node.store(), secrets);
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
@@ -54,6 +58,7 @@ public final class SecretFeature {
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
+      routes.addAll(RotationRoutes.of(rotations, secrets.names()));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;

@@ -134,7 +134,8 @@ final class CopyExposure {
   }
 
   private boolean isCurrent(VersionAt version) {
-    return secrets.current(version.secret()).filter(current -> current.number() == version.number()).isPresent();
+    return secrets.current(version.secret()).filter(current -> current.number() == version.number()).isPresent()
+        || secrets.mayStillWork(version.path(), version.number());
   }
 
   private boolean hasValue(VersionAt version) {

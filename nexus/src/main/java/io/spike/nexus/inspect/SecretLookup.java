@@ -39,6 +39,13 @@ final class SecretLookup {
         : secret.version(request.asCurrent()).filter(Secret.Version::hasValue);
   }
 
+  /** Whether a rotation has replaced this version but left its credential working, so that it counts as current. */
+  boolean mayStillWork(String path, long version) {
+    TenantPath at = TenantPath.parse(path);
+    return tenantOf(at).flatMap(tenant -> metadata.secretWithoutVersions(tenant, at.path()).metadata().rotation())
+        .filter(rotation -> rotation.mayStillWork(version)).isPresent();
+  }
+
   VersionAt writtenAt(long sequence) {
     Header header = store.log().requireEntry(sequence).header();
     String path = store.history().descriptor(sequence)

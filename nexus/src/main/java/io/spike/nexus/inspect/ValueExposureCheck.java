@@ -72,7 +72,8 @@ final class ValueExposureCheck {
     }
 
     VersionExposure find(long version, long entry) {
-      if (secrets.current(secret).filter(current -> current.number() == version).isPresent()) {
+      if (secrets.current(secret).filter(current -> current.number() == version).isPresent()
+          || secrets.mayStillWork(path, version)) {
         return new VersionExposure(State.CURRENT, null);
       }
       Optional<ValueDigests> exposedDigests = digests(entry);

@@ -46,7 +46,7 @@ final class SearchResultCollector implements SecretNames.Selection {
   }
 
   /** The tenants under {@code prefix} that are not serving, as far as the caller may know that. */
-  List<String> skippedTenants(EventStore store, String prefix) {
+  static List<String> skippedTenants(Call call, LogState state, EventStore store, String prefix) {
     return state.tenants().values().stream()
         .filter(tenant -> tenant.state() == Tenant.State.SEALED || tenant.state() == Tenant.State.SUSPENDED)
         .flatMap(tenant -> store.tenants().name(tenant.number()).stream())

@@ -2,15 +2,18 @@ package io.spike.nexus.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.Limits;
 import io.spike.api.ListNamesAnswer.Summary;
+import io.spike.api.ListRotationsResponse;
+import io.spike.api.Rotation;
 import io.spike.api.SecretInfo;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ReservedPaths;
@@ -130,7 +133,21 @@ public final class SecretNames {
     return reader.read(call, view -> {
       SearchResultCollector search = new SearchResultCollector(call, view.state(), filter);
       String next = page(call, view, new Query(prefix, true, "", false, after, limit), search).next;
-      return new Matches(search.matches(), next, search.skippedTenants(store, prefix));
+      return new Matches(search.matches(), next, SearchResultCollector.skippedTenants(call, view.state(), store, prefix));
+    });
+  }
+
+  /** A page of the rotation rules of secrets whose metadata the caller may read, deleted secrets included. */
+  public Result<ListRotationsResponse> rotations(Call call, String prefix, String after) throws Exception {
+    return reader.read(call, view -> {
+      List<Rotation> found = new ArrayList<>();
+      Page page = page(call, view, new Query(prefix, true, "", true, after, Limits.MAX_NAMES), (path, secret) -> {
+        Rotation rotation = secret.rotation(path);
+        return rotation != null && call.permissions().allows(Operation.SECRET_METADATA, path, view.state())
+            && found.add(rotation);
+      });
+      return new ListRotationsResponse(found, page.next,
+          SearchResultCollector.skippedTenants(call, view.state(), store, prefix), null);
     });
   }
 

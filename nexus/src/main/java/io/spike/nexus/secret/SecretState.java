@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.nexus.log.Clocks;
@@ -102,6 +103,11 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
             ? origin.updated()
             : Clocks.instant(Math.max(updatedTime(), metadata.updated())),
         expiryTime());
+  }
+
+  /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */
+  public @Nullable Rotation rotation(String path) {
+    return metadata.rotation().map(stored -> stored.describe(path, currentVersionNumber() != 0, time)).orElse(null);
   }
 
   public boolean casRequired() {

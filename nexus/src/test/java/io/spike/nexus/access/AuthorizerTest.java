@@ -45,6 +45,7 @@ class AuthorizerTest {
       case SECRET_SUBKEYS, SECRET_METADATA -> Permission.METADATA;
       case SECRET_GET, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
       case SECRET_LIST, POLICY_LIST -> Permission.LIST;
+      case ROTATION_REPORT, ROTATION_HOLDERS -> Permission.EXECUTE;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> Permission.EXECUTE;
       case SECRET_IMPORT, POLICY_LINT, CIPHER_KEY_IMPORT, BOOTSTRAP_VERIFY, OPERATOR_SEAL, OPERATOR_UNSEAL,
           OPERATOR_ROTATE,
@@ -66,7 +67,8 @@ class AuthorizerTest {
 
   private static boolean targetsOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
-        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS)
+        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS,
+        Operation.ROTATION_REPORT, Operation.ROTATION_HOLDERS)
         .contains(operation);
   }
 

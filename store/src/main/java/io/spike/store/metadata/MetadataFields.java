@@ -151,6 +151,18 @@ public final class MetadataFields {
     return new MetadataFields(message.toBuilder().clearNonSecretKeys().addAllNonSecretKeys(new TreeSet<>(keys)));
   }
 
+  public Optional<StoredRotation> rotation() {
+    return message.hasRotation() ? Optional.of(new StoredRotation(message.getRotation())) : Optional.empty();
+  }
+
+  public MetadataFields withRotation(StoredRotation next) {
+    return new MetadataFields(message.toBuilder().setRotation(next.message));
+  }
+
+  public MetadataFields withoutRotation() {
+    return new MetadataFields(message.toBuilder().clearRotation());
+  }
+
   /** Expiry times by version number, which override the lifetime; 0 means never. */
   public SortedMap<Long, Long> expiries() {
     return Collections.unmodifiableSortedMap(expiries);

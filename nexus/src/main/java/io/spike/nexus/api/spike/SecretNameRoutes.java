@@ -83,7 +83,7 @@ public final class SecretNameRoutes {
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),
           secret.metadata().customMetadata(),
           secret.attributes().equals(SecretAttributes.NONE) ? null : secret.attributes(), versions, null,
-          secret.metadata().nonSecretKeys()),
+          secret.metadata().nonSecretKeys(), secret.rotation(path.fullPath())),
           found.position());
     }
   }

@@ -1,0 +1,26 @@
+package io.spike.api;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identities with access whose last read was of a replaced credential that still works.
+ *
+ * @param holders the first 100, by SPIFFE ID
+ * @param incomplete whether reads may be missing from the audit log
+ * @param err null on success
+ */
+@Json
+public record RotationHoldersResponse(List<Holder> holders, @OmitEmpty boolean incomplete, @Nullable ErrorCode err) {
+
+  /**
+   * One identity.
+   *
+   * @param actor its SPIFFE ID
+   * @param version the version that it read last
+   * @param readAt when it did
+   */
+  @Json
+  public record Holder(String actor, long version, Instant readAt) {}
+}

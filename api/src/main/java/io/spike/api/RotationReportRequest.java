@@ -1,0 +1,52 @@
+package io.spike.api;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * A controller's report on a rotation.
+ *
+ * @param path the secret's path
+ * @param event what happened
+ * @param id that of the rotation in progress, as the controller last saw it; empty if there was none
+ * @param version for {@code start}, the current version; for {@code finish}, the published one
+ * @param leaseSeconds for {@code start}, how long no other controller may start; at most an hour
+ * @param keepsPrevious for {@code finish}, whether the replaced credential still works
+ * @param error for {@code fail}, the cause, which everyone who may read the secret's metadata sees
+ */
+@Json(required = {"path", "event"})
+public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Event event, @OmitEmpty String id,
+    @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error) {
+
+  public static RotationReportRequest start(Rotation seen, long currentVersion, Duration lease) {
+    return new RotationReportRequest(seen.path(), Event.START, seen.id(), currentVersion, lease.toSeconds(), false, "");
+  }
+
+  public static RotationReportRequest finish(Rotation started, long version, boolean keepsPrevious) {
+    return new RotationReportRequest(started.path(), Event.FINISH, started.id(), version, 0, keepsPrevious, "");
+  }
+
+  public static RotationReportRequest fail(Rotation seen, String error) {
+    return new RotationReportRequest(seen.path(), Event.FAIL, seen.id(), 0, 0, false, error);
+  }
+
+  /** What a controller reports. */
+  public enum Event {
+    /** It starts or resumes a rotation. */
+    START,
+    /** It has published the new version. */
+    FINISH,
+    /** An attempt has failed. */
+    FAIL;
+
+    /** The string used in requests. */
+    public String wire() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
+    public static Event fromWire(String word) {
+      return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.spike.api;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How and when the rotation controller replaces a secret's values. It names no host, user or program: those are in the
+ * controller's own configuration.
+ *
+ * @param target the name of a database or program in that configuration; empty to only generate values
+ * @param keys the keys that get new values; a database takes exactly one, its password
+ * @param userKey the key that holds a database's user name
+ * @param length the number of letters and digits in a generated value
+ * @param everySeconds the time between rotations; 0 to rotate only on request
+ * @param maxWaitSeconds how long a scheduled rotation waits for identities that still hold the previous version
+ */
+@Json
+public record RotationRule(@OmitEmpty String target, List<String> keys, String userKey, long length,
+    long everySeconds, long maxWaitSeconds) {
+
+  private static final int MAX_KEYS = 16;
+  private static final int MAX_KEY_LENGTH = 128;
+  private static final int MIN_LENGTH = 16;
+  private static final int MAX_LENGTH = 256;
+  private static final long MIN_INTERVAL = Duration.ofMinutes(1).toSeconds();
+  private static final long MAX_INTERVAL = Duration.ofDays(3650).toSeconds();
+
+  public RotationRule {
+    keys = List.copyOf(keys);
+  }
+
+  public static boolean isTargetName(String name) {
+    return name.matches("[a-z0-9][a-z0-9-]{0,62}");
+  }
+
+  /** Null if the rule is valid. */
+  public @Nullable String validationError() {
+    if (!target.isEmpty() && !isTargetName(target))
+      return "a target's name has up to 63 lowercase letters, digits and hyphens";
+    if (keys.isEmpty() || keys.size() > MAX_KEYS || Set.copyOf(keys).size() < keys.size())
+      return "a rule needs 1 to " + MAX_KEYS + " different keys to rotate";
+    if (Stream.concat(keys.stream(), Stream.of(userKey))
+        .anyMatch(key -> key.length() > MAX_KEY_LENGTH || Validation.keyName(key) != null))
+      return "a rule's keys must be valid key names of at most " + MAX_KEY_LENGTH + " characters";
+    if (!target.isEmpty() && keys.contains(userKey))
+      return "the user's key cannot also be a key to rotate";
+    if (length < MIN_LENGTH || length > MAX_LENGTH)
+      return "the length must be " + MIN_LENGTH + " to " + MAX_LENGTH;
+    if (everySeconds != 0 && (everySeconds < MIN_INTERVAL || everySeconds > MAX_INTERVAL))
+      return "the time between rotations must be one minute to 3650 days";
+    return maxWaitSeconds < 0 || maxWaitSeconds > MAX_INTERVAL ? "the maximum wait must be 0 to 3650 days" : null;
+  }
+}

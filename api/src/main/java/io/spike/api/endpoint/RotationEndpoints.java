@@ -1,0 +1,41 @@
+package io.spike.api.endpoint;
+
+import io.spike.api.ListRotationsRequest;
+import io.spike.api.ListRotationsResponse;
+import io.spike.api.ReadMetadataRequest;
+import io.spike.api.RotateSecretRequest;
+import io.spike.api.RotationHoldersResponse;
+import io.spike.api.RotationReportRequest;
+import io.spike.api.RotationResponse;
+import io.spike.api.Routes;
+import io.spike.api.SetRotationRequest;
+
+/** Endpoints for the rotation of secrets. Nexus stores rules and their status; the rotation controller does the work. */
+public final class RotationEndpoints {
+
+  /** Set or remove a secret's rotation rule. Its metadata and details include the rule. */
+  public static final Endpoint<SetRotationRequest, RotationResponse> SET_ROTATION = Endpoint
+      .write(Routes.SECRETS_ROTATION, SetRotationRequest.class, RotationResponse.class, "secret terms");
+
+  /** Request a rotation now. It is done once {@code completed} reaches this response's {@code requested}. */
+  public static final Endpoint<RotateSecretRequest, RotationResponse> ROTATE_SECRET = Endpoint
+      .write(Routes.SECRETS_ROTATION, RotateSecretRequest.class, RotationResponse.class, "secret terms")
+      .withAction("rotate");
+
+  /** List the rotation rules of secrets whose metadata the caller may read. A page can be empty even if more pages follow. */
+  public static final Endpoint<ListRotationsRequest, ListRotationsResponse> LIST_ROTATIONS = Endpoint
+      .read(Routes.SECRETS_ROTATION, ListRotationsRequest.class, ListRotationsResponse.class, "secret names")
+      .withAction(Routes.ACTION_LIST);
+
+  /** Report a controller's progress. Also needs the put permission. Fails with a conflict if the report is outdated. */
+  public static final Endpoint<RotationReportRequest, RotationResponse> REPORT_ROTATION = Endpoint
+      .write(Routes.SECRETS_ROTATION, RotationReportRequest.class, RotationResponse.class, "rotation report")
+      .withAction("report");
+
+  /** List who still holds a secret's previous credential. Also needs the metadata permission. */
+  public static final Endpoint<ReadMetadataRequest, RotationHoldersResponse> ROTATION_HOLDERS = Endpoint
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationHoldersResponse.class, "rotation holders")
+      .withAction("holders");
+
+  private RotationEndpoints() {}
+}

@@ -1,0 +1,91 @@
+package io.spike.cli.secret;
+
+import io.spike.api.EscapedIds;
+import io.spike.api.Rotation;
+import io.spike.api.RotationHoldersResponse;
+import io.spike.api.RotationRule;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.ShellWord;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.io.PrintStream;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code spike secret rotation get} command. */
+public final class RotationGet extends ClusterVerb {
+
+  public RotationGet() {
+    super(/* write= */ false);
+  }
+
+  static Rotation require(SpikeClient client, String path) throws CommandException {
+    return client.rotations().get(path).orElseThrow(() -> new CommandException(ExitCode.NOT_FOUND,
+        path + " has no rotation rule. Add one with 'spike secret rotation set'."));
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Format.addTo(Command.named("get", "<path>", "Show a secret's rotation rule and status.",
+        "For administrators and auditors, also shows who still holds the previous version."));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
+    Format format = Format.of(parsed);
+    return client -> {
+      Rotation rotation = require(client, path);
+      RotationHoldersResponse holders = rotation.oldestValidVersion() == 0 ? null : holders(client, path, console);
+      Fields document = RotationList.document(rotation);
+      if (holders != null)
+        document.add("holders", holders.holders().stream().map(holder -> new Fields().add("actor", holder.actor())
+            .add("version", holder.version()).add("readAt", holder.readAt())).toList());
+      new Renderer(console.out(), format).print(document, () -> print(console.out(), rotation, holders));
+      return ExitCode.OK;
+    };
+  }
+
+  private static @Nullable RotationHoldersResponse holders(SpikeClient client, String path, Console console) {
+    try {
+      RotationHoldersResponse holders = client.rotations().holders(path);
+      if (holders.incomplete())
+        console.notice("warning: holders may be missing; see 'spike audit who-read " + ShellWord.of(path) + "'");
+      return holders;
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.DENIED)
+        throw e;
+      console.notice("only an administrator or auditor can see who holds the previous version");
+      return null;
+    }
+  }
+
+  private static void print(PrintStream out, Rotation rotation, @Nullable RotationHoldersResponse holders) {
+    RotationRule rule = rotation.rule();
+    out.println("State:         " + rotation.state().wire());
+    out.println("Target:        " + RotationList.target(rule));
+    out.println("Keys:          " + String.join(", ", rule.keys()) + " (" + rule.length() + " characters)");
+    out.println("Every:         " + RotationList.interval(rule.everySeconds()));
+    out.println("Last rotation: " + RotationList.time(rotation.rotatedAt())
+        + (rotation.version() == 0 ? "" : " (version " + rotation.version() + ")"));
+    out.println("Next attempt:  " + RotationList.time(rotation.nextAttempt()));
+    if (rotation.failures() > 0)
+      out.println("Error:         " + rotation.error() + " (failed attempts: " + rotation.failures() + ")");
+    if (rotation.oldestValidVersion() != 0) {
+      out.println("Still valid:   from version " + rotation.oldestValidVersion());
+      out.println("Maximum wait:  " + RotationList.interval(rule.maxWaitSeconds()));
+    }
+    if (holders != null && holders.holders().isEmpty())
+      out.println("Held by:       nobody");
+    if (holders != null)
+      holders.holders().forEach(holder -> out.println("Held by:       " + EscapedIds.toReadable(holder.actor())
+          + " (read version " + holder.version() + " at " + RotationList.time(holder.readAt()) + ")"));
+  }
+}

@@ -1,0 +1,86 @@
+package io.spike.cli.secret;
+
+import io.spike.api.GoDuration;
+import io.spike.api.ListRotationsResponse;
+import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Fields;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code spike secret rotation list} command. */
+public final class RotationList extends ClusterVerb {
+
+  private static final String CHECK = "--check";
+  private static final long DAY_SECONDS = Duration.ofDays(1).toSeconds();
+
+  public RotationList() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Format.addTo(Command
+        .named("list", "[prefix]", "List rotation rules and their status.",
+            "Exits with 9 if a sealed or suspended tenant's rules are missing.")
+        .with(Flag.toggle("exit with 10 if a rule has failed or is overdue", CHECK)));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String prefix = String.join("", parsed.arguments(0, 1));
+    Format format = Format.of(parsed);
+    return client -> {
+      ListRotationsResponse found = client.rotations().list(prefix);
+      Table table = new Table("PATH", "STATE", "TARGET", "EVERY", "ROTATED", "NEXT", "ERROR");
+      found.rotations().forEach(each -> table.row(each.path(), each.state().wire(), target(each.rule()),
+          interval(each.rule().everySeconds()), time(each.rotatedAt()), time(each.nextAttempt()), each.error()));
+      new Renderer(console.out(), format).print(found.rotations().stream().map(RotationList::document).toList(),
+          () -> table.print(console.out()));
+      if (!found.skippedTenants().isEmpty()) {
+        console.notice("the rules of these tenants are missing: " + String.join(", ", found.skippedTenants()));
+        return ExitCode.INCOMPLETE;
+      }
+      return parsed.has(CHECK) && found.rotations().stream()
+          .anyMatch(each -> each.state() == Rotation.State.FAILED || each.state() == Rotation.State.OVERDUE)
+              ? ExitCode.CHANGES
+              : ExitCode.OK;
+    };
+  }
+
+  static Fields document(Rotation rotation) {
+    RotationRule rule = rotation.rule();
+    return new Fields().add("path", rotation.path()).add("state", rotation.state().wire()).add("target", rule.target())
+        .add("keys", rule.keys()).add("userKey", rule.userKey()).add("length", rule.length())
+        .add("everySeconds", rule.everySeconds()).add("maxWaitSeconds", rule.maxWaitSeconds())
+        .add("rotatedAt", rotation.rotatedAt()).add("version", rotation.version())
+        .add("oldestValidVersion", rotation.oldestValidVersion()).add("nextAttempt", rotation.nextAttempt())
+        .add("failures", rotation.failures()).add("error", rotation.error());
+  }
+
+  static String target(RotationRule rule) {
+    return rule.target().isEmpty() ? "(generated)" : rule.target();
+  }
+
+  static String interval(long seconds) {
+    return seconds == 0
+        ? "-"
+        : seconds % DAY_SECONDS == 0 ? seconds / DAY_SECONDS + "d" : GoDuration.format(Duration.ofSeconds(seconds));
+  }
+
+  static String time(@Nullable Instant time) {
+    return time == null ? "-" : Renderer.text(time.truncatedTo(ChronoUnit.SECONDS));
+  }
+}

@@ -1,0 +1,114 @@
+package io.spike.cli.secret;
+
+import io.spike.api.GoDuration;
+import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
+import io.spike.api.SecretDetails;
+import io.spike.api.SetRotationRequest;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.ShellWord;
+import java.time.Duration;
+import java.util.List;
+
+/** The {@code spike secret rotation set} command. Flags that are not given keep the values of an existing rule. */
+public final class RotationSet extends ClusterVerb {
+
+  static final String FORCE = "--force";
+
+  private static final String EVERY = "--every";
+  private static final String TARGET = "--target";
+  private static final String KEY = "--key";
+  private static final String USER_KEY = "--user-key";
+  private static final String LENGTH = "--length";
+  private static final String MAX_WAIT = "--max-wait";
+  private static final Duration MAX_DURATION = Duration.ofDays(3650);
+  private static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
+      Duration.ofDays(1).toSeconds());
+
+  public RotationSet() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Command
+        .named("set", "<path>", "Add or change a secret's rotation rule.",
+            "'spike rotator' carries it out. Without --target, it only generates new values. Flags that you omit keep",
+            "the values of an existing rule.",
+            "\nExamples:\n  spike secret rotation set app/session --key signing-key --every 7d",
+            "  spike secret rotation set tenants/acme/db --target shop-db --every 30d")
+        .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)", EVERY))
+        .with(Flag.value("NAME", "a database or program from the controller's configuration", TARGET).allowingEmpty())
+        .with(Flag.value("KEY", "a key that gets a new value (default: password); repeatable", KEY).repeatable())
+        .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
+        .with(Flag.value("N", "letters and digits in a new value (default: 32)", LENGTH))
+        .with(Flag.value("DURATION",
+            "how long a scheduled rotation waits for holders of the previous version (default: 1d, or --every if shorter)",
+            MAX_WAIT))
+        .with(forceFlag());
+  }
+
+  static Flag forceFlag() {
+    return Flag.toggle("abandon a rotation in progress or a previous credential that still works", FORCE);
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
+    withFlags(DEFAULTS, parsed);
+    return client -> {
+      SecretDetails details = client.details(path);
+      Rotation old = details.rotation();
+      RotationRule rule = withFlags(old == null ? DEFAULTS : old.rule(), parsed);
+      List<String> keys = details.versions().stream().filter(each -> each.number() == details.currentVersion())
+          .flatMap(each -> each.keys().stream()).toList();
+      for (String key : rule.keys()) {
+        if (!keys.isEmpty() && !keys.contains(key))
+          throw CommandException.usage(path + " has no key '" + key + "'; name the keys to rotate with " + KEY
+              + ". It has: " + String.join(", ", keys) + ".");
+      }
+      client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE)));
+      console.out().println("OK");
+      List<String> others = keys.stream()
+          .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
+      if (!others.isEmpty())
+        console.notice("these keys get no new secret value, so a leak stays in rotation-debt: " + String.join(", ", others)
+            + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
+      if (old == null)
+        console.notice("test the rule with 'spike secret rotate " + ShellWord.of(path) + "'");
+      return ExitCode.OK;
+    };
+  }
+
+  private static RotationRule withFlags(RotationRule base, ParsedArguments parsed) throws CommandException {
+    long every = seconds(parsed, EVERY, base.everySeconds());
+    long maxWait = parsed.has(EVERY) && every > 0 ? Math.min(base.maxWaitSeconds(), every) : base.maxWaitSeconds();
+    RotationRule rule = new RotationRule(parsed.value(TARGET, base.target()),
+        parsed.has(KEY) ? parsed.values(KEY) : base.keys(), parsed.value(USER_KEY, base.userKey()),
+        parsed.has(LENGTH) ? parsed.number(LENGTH) : base.length(), every, seconds(parsed, MAX_WAIT, maxWait));
+    String invalid = rule.validationError();
+    if (invalid != null)
+      throw CommandException.usage(invalid + ".");
+    return rule;
+  }
+
+  private static long seconds(ParsedArguments parsed, String flag, long fallback) throws CommandException {
+    if (!parsed.has(flag))
+      return fallback;
+    String text = parsed.value(flag, "");
+    try {
+      // Rounds up, because 0 has a meaning of its own.
+      return text.matches("0+[smhd]?")
+          ? 0
+          : Math.max(1, GoDuration.parse(SecretArguments.daysToHours(text), MAX_DURATION).toSeconds());
+    } catch (IllegalArgumentException _) {
+      throw CommandException.usage(flag + " must be 0 or a duration such as 30d, 12h or 90m, at most 3650d.");
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.spike.cli.secret;
+
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.command.RotationWaiter;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.util.List;
+
+/** The {@code spike secret rotate} command: has the rotation controller run a secret's rule now. */
+public final class SecretRotate extends ClusterVerb {
+
+  private static final String REVOKE = "--revoke";
+
+  public SecretRotate() {
+    super(/* write= */ true);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return RotationWaiter.addTo(Command
+        .named("rotate", "<path>", "Rotate a secret now, by its rotation rule.",
+            "Needs a rule from 'spike secret rotation set', and a running 'spike rotator'.",
+            "Exits with 2 if the rotation fails or takes too long; the controller keeps trying.",
+            "\nExample:\n  spike secret rotate tenants/acme/db --revoke")
+        .with(Flag.toggle("also invalidate the previous credential, as after a leak", REVOKE)));
+  }
+
+  @Override
+  protected boolean isLongRunning(ParsedArguments parsed) {
+    return true;
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
+    RotationWaiter waiter = RotationWaiter.of(parsed);
+    return client -> {
+      RotationGet.require(client, path);
+      if (!waiter.await(client, List.of(client.rotations().rotate(path, parsed.has(REVOKE))), console))
+        return ExitCode.UNAVAILABLE;
+      console.out().println("OK");
+      return ExitCode.OK;
+    };
+  }
+}

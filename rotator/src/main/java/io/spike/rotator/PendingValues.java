@@ -1,0 +1,110 @@
+package io.spike.rotator;
+
+import java.util.regex.Pattern;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.Rotation;
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretDetails;
+import io.spike.api.SecretInfo;
+import io.spike.api.SecretType;
+import io.spike.api.WriteTypedRequest;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.wire.JsonOutput;
+import io.spike.api.wire.RawJson;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Stores a rotation's new values before any target sees them: in a secret of the same tenant that is bound to the
+ * controller's identity, so that backups, tenant moves and erasure include it.
+ */
+final class PendingValues {
+
+  private static final String FOLDER = "spike-rotator/";
+  private static final Pattern TENANT_ROOT = Pattern.compile("^(tenants/[^/]+/)?");
+
+  private final SpikeClient spike;
+  private final String ownId;
+
+  /**
+   * @param version of the secret that holds it
+   * @param replaced what the secret had before, if the target needs that to revoke it
+   */
+  record Pending(long version, Values next, Values replaced) {}
+
+  PendingValues(SpikeClient spike, String ownId) {
+    this.spike = spike;
+    this.ownId = ownId;
+  }
+
+  static String pathOf(String secret) {
+    return TENANT_ROOT.matcher(secret).replaceFirst("$0" + FOLDER);
+  }
+
+  /** Ignores a version from anyone else, who could otherwise choose the next password. */
+  Optional<Pending> find(Rotation rotation) {
+    String path = pathOf(rotation.path());
+    try {
+      SecretDetails details = spike.details(path);
+      for (SecretDetails.Version version : details.versions()) {
+        if (version.state() == SecretDetails.State.LIVE && version.writtenBy().equals(ownId)) {
+          return read(path, version.number(), rotation.id());
+        }
+      }
+      return Optional.empty();
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private Optional<Pending> read(String path, long version, String id) {
+    try (ReadJsonResponse stored = spike.readJson(path, version)) {
+      Map<String, RawJson> fields = RawJson.of(Objects.requireNonNull(stored.data())).members();
+      return Values.of(stored).get("rotation").equals(id)
+          ? Optional.of(new Pending(version, Values.of(fields.getOrDefault("new", RawJson.NULL)),
+              Values.of(fields.getOrDefault("old", RawJson.NULL))))
+          : Optional.empty();
+    }
+  }
+
+  Pending store(Rotation rotation, Values next, Values replaced) {
+    String path = pathOf(rotation.path());
+    JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id());
+    next.writeTo(json.name("new"));
+    byte[] data = replaced.writeTo(json.name("old")).endObject().finish();
+    SecretAttributes bound = new SecretAttributes(SecretType.WORKLOAD, ownId, Map.of(), Map.of(), null, null);
+    try (WriteTypedRequest request = new WriteTypedRequest(path, bound, data, revision(path), null, null)) {
+      return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced);
+    }
+  }
+
+  private String revision(String path) {
+    try {
+      return spike.readMetadata(path).secret().revision();
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND) {
+        return SecretInfo.ABSENT;
+      }
+      throw e;
+    }
+  }
+
+  /** Includes what earlier rotations left behind, but not a later rotation's values. */
+  void destroy(Rotation rotation, Pending pending) {
+    String path = pathOf(rotation.path());
+    List<Long> versions = spike.details(path).versions().stream()
+        .filter(each -> each.number() <= pending.version() && each.state() != SecretDetails.State.DESTROYED)
+        .map(SecretDetails.Version::number).toList();
+    if (!versions.isEmpty()) {
+      spike.destroy(path, versions);
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.spike.rotator;
+
+import org.slf4j.Logger;
+import io.spike.api.Printable;
+import io.spike.api.Rotation;
+import io.spike.api.RotationHoldersResponse;
+import io.spike.api.RotationReportRequest;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides whether a secret's rotation should run now, runs it, and reports a failure. Thread-safe. */
+final class Reconciler {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+  private static final Duration AFTER_CONFLICT = Duration.ofSeconds(1);
+  private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
+  private static final Duration MIN_HOLDER_CHECK = Duration.ofSeconds(10);
+  private static final Duration MAX_HOLDER_CHECK = Duration.ofMinutes(5);
+
+  private final SpikeClient spike;
+  private final Rotator rotator;
+  private final RotatorMetrics metrics;
+  private final InstantSource clock;
+
+  Reconciler(SpikeClient spike, Rotator rotator, RotatorMetrics metrics, InstantSource clock) {
+    this.spike = spike;
+    this.rotator = rotator;
+    this.metrics = metrics;
+    this.clock = clock;
+  }
+
+  /** Returns when to look at the secret again; empty to wait for a change. */
+  Optional<Instant> reconcile(String path) throws InterruptedException {
+    try {
+      Rotation rotation = spike.rotations().get(path).orElse(null);
+      metrics.setState(path, rotation == null ? null : rotation.state());
+      Instant next = rotation == null ? null : rotation.nextAttempt();
+      if (rotation == null || next == null || next.isAfter(clock.instant())) {
+        return Optional.ofNullable(next);
+      }
+      return Optional.of(clock.instant().plus(attempt(rotation)));
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.NOT_FOUND) {
+        metrics.setState(path, null);
+        return Optional.empty();
+      }
+      if (e.kind() == SpikeException.Kind.CONFLICT) {
+        return Optional.of(clock.instant().plus(AFTER_CONFLICT));
+      }
+      LOG.warn("cannot read or report the rotation of {}: {}", Printable.line(path), e.getMessage());
+      // The next listing finds the rule again if access returns.
+      return e.kind() == SpikeException.Kind.DENIED ? Optional.empty() : Optional.of(clock.instant().plus(AFTER_OUTAGE));
+    }
+  }
+
+  /** Returns the time until the next check. */
+  private Duration attempt(Rotation rotation) throws InterruptedException {
+    try {
+      Duration wait = waitForHolders(rotation);
+      if (wait.isZero()) {
+        long version = rotator.rotate(rotation);
+        metrics.attempts.labelValues("rotated").inc();
+        LOG.info("rotated {} to version {}", Printable.line(rotation.path()), version);
+      }
+      return wait;
+    } catch (RotationException.BusyException _) {
+      return AFTER_CONFLICT;
+    } catch (RotationException e) {
+      return reportFailure(rotation, String.valueOf(e.getMessage()));
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.CONFLICT) {
+        throw e;
+      }
+      return reportFailure(rotation, e.kind() == SpikeException.Kind.DENIED
+          ? "the controller needs the read, write and execute permissions on this path and on "
+              + PendingValues.pathOf(rotation.path()) + ", and neither may be bound to another workload"
+          : "a request to SPIKE failed: " + e.getMessage());
+    }
+  }
+
+  /** A scheduled rotation would invalidate the previous credential, so it waits for those who still use it. */
+  private Duration waitForHolders(Rotation rotation) {
+    Instant dueAt = rotation.dueAt();
+    if (dueAt == null || rotation.oldestValidVersion() == 0 || !rotation.id().isEmpty()
+        || rotation.requested() > rotation.completed()) {
+      return Duration.ZERO;
+    }
+    Duration left = Duration.between(clock.instant(), dueAt.plusSeconds(rotation.rule().maxWaitSeconds()));
+    if (!left.isPositive()) {
+      return Duration.ZERO;
+    }
+    RotationHoldersResponse found = spike.rotations().holders(rotation.path());
+    if (found.holders().isEmpty() && !found.incomplete()) {
+      return Duration.ZERO;
+    }
+    LOG.debug("{} waits for {} holders of its previous version", Printable.line(rotation.path()), found.holders().size());
+    long waited = Duration.between(dueAt, clock.instant()).toSeconds();
+    return Collections.min(List.of(left,
+        Duration.ofSeconds(Math.clamp(waited, MIN_HOLDER_CHECK.toSeconds(), MAX_HOLDER_CHECK.toSeconds()))));
+  }
+
+  private Duration reportFailure(Rotation seen, String error) {
+    LOG.warn("cannot rotate {}: {}", Printable.line(seen.path()), Printable.line(error));
+    metrics.attempts.labelValues("failed").inc();
+    metrics.setState(seen.path(), Rotation.State.FAILED);
+    // The attempt may have started the rotation, which gave it an ID.
+    spike.rotations().get(seen.path()).filter(now -> now.version() == seen.version())
+        .ifPresent(now -> spike.rotations().report(RotationReportRequest.fail(now, error)));
+    return AFTER_CONFLICT;
+  }
+}

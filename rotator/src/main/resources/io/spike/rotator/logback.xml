@@ -1,0 +1,10 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<configuration>
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <include resource="io/spike/server/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
+  <logger name="io.spike.rotator.RotatorMain" level="INFO"/>
+  <logger name="io.spike" level="${SPIKE_SYSTEM_LOG_LEVEL:-INFO}"/>
+  <root level="WARN">
+    <appender-ref ref="stderr"/>
+  </root>
+</configuration>
