@@ -80,6 +80,16 @@ with_moto() {
   PATH=$PATH:$directory/bin "$@"
 }
 
+# Only the nightly tests need MariaDB and MySQL. Debian has no MySQL.
+with_mysql() {
+  local directory=$root/target/tools/mysql
+  if [ "$(id -u)" = 0 ]; then
+    install_debian_packages mariadb-server-core mariadb-client-core
+    [ -x "$directory/bin/mysqld" ] || micromamba create -q -y -p "$directory" -c conda-forge mysql-server
+  fi
+  SPIKE_TEST_MYSQLD=$directory/bin/mysqld "$@"
+}
+
 # Uses the image of the previous step, if that ran.
 kubernetes() {
   if ! scripts/kube-node.sh check target/kube; then
@@ -98,7 +108,7 @@ spire() {
 step build ./spike version
 step faults with_keycloak tests chaos-tests 'io.spike.chaos.*IT,FaultHarnessIT,!SmallDiskIT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
-step long-tests with_moto mvn -B -pl store,keeper,raft,nexus,cli,sync,rotator,spring-boot-starter -am verify -Pnightly
+step long-tests with_moto with_mysql mvn -B -pl store,keeper,raft,nexus,cli,sync,rotator,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step audit-storage scripts/chaos.sh --scenario audit-storage --runs 3 --output "$work/soak"

@@ -393,3 +393,25 @@ tests:
             exp_annotations:
               summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
               description: "See the Events in their namespace, and the sync controller's log."
+  - name: rotations fail, and then the controller stops
+    interval: 1m
+    input_series:
+      - {series: 'spike_rotator_rules{instance="a", state="failed"}', values: '1x14 stale'}
+      - {series: 'spike_rotator_rules{instance="a", state="ok"}', values: '5x14 stale'}
+      - {series: 'up{instance="a", job="spike-rotator"}', values: '1x14 0x15'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: SpikeRotationFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, state: failed}
+            exp_annotations:
+              summary: "Rotation rules in the state failed: 1"
+              description: "Run 'spike secret rotation list' for the paths and causes."
+      - {eval_time: 12m, alertname: SpikeRotatorDown, exp_alerts: []}
+      - eval_time: 28m
+        alertname: SpikeRotatorDown
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "No rotation controller is working"
+              description: "See the controller's log. No secret is rotated until it can list the rules."

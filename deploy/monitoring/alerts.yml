@@ -227,3 +227,17 @@ groups:
         annotations:
           summary: "{{ $value }} Kubernetes Secrets are not being updated: {{ $labels.reason }}"
           description: "See the Events in their namespace, and the sync controller's log."
+      - alert: SpikeRotationFailing
+        expr: max without (instance, pod) (spike_rotator_rules{state=~"failed|overdue"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rotation rules in the state {{ $labels.state }}: {{ $value }}"
+          description: "Run 'spike secret rotation list' for the paths and causes."
+      - alert: SpikeRotatorDown
+        expr: max by (cluster, namespace) (up{job="spike-rotator"}) == 0 or time() - max by (cluster, namespace) (spike_rotator_last_listing_timestamp_seconds) > 900
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No rotation controller is working"
+          description: "See the controller's log. No secret is rotated until it can list the rules."

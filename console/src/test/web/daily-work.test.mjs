@@ -271,6 +271,35 @@ test("the audit page hides only the viewer's own browsing", async () => {
   await awaitRow(page, "secret metadata");
 });
 
+test("a failed rotation is shown, and the rule keeps the secret from moving", async () => {
+  const path = `${FOLDER}rotated`;
+  await put(path, '{"password":"rotated-1"}');
+  await call("secrets/rotation", { path, rule: { keys: ["password"], userKey: "username", length: 32 } });
+  await call("secrets/rotation?action=rotate", { path });
+  await call("secrets/rotation?action=report", { path, event: "fail", error: "<b>no route</b>" });
+  const { page } = admin;
+  await visit(page, "incident");
+  await awaitRow(page, "failed <b>no route</b>");
+  await link(panel(page, "Failed and overdue rotations"), path).click();
+  await button(panel(page, "Rotation"), "Rotate now").waitFor();
+  await inspect(page, "secret-rotation");
+
+  // Stands in for the controller.
+  const requested = page.waitForResponse(/action=rotate/);
+  await confirm(page, "Rotate now", "Rotate");
+  await requested;
+  const { rotation } = JSON.parse(await call("secrets/rotation?action=report", { path, event: "start", version: 1 }));
+  await put(path, '{"password":"rotated-2"}');
+  await call("secrets/rotation?action=report", { path, event: "finish", id: rotation.id, version: 2 });
+  await page.getByText("Rotated to version 2").waitFor();
+
+  await button(page, "Move").click();
+  await page.getByLabel("New path").fill(`${FOLDER}elsewhere`);
+  await button(page, "Move secret").click();
+  await page.getByText("rotation rule applies to this path").waitFor();
+  await button(page, "Cancel").click();
+});
+
 test("a reader is offered no changes, and can be blocked and unblocked", async () => {
   const { page: bob, problems } = await signIn("bob");
   await visit(bob, `secrets?prefix=${FOLDER}`);
@@ -297,6 +326,8 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await link(page, "What it knows (bob)").click();
   await link(panel(page, "Left to rotate"), `${FOLDER}shared`).waitFor();
   assert.equal(await page.getByRole("table").count(), 1);
+  await confirm(page, "Rotate exposed secrets", "Rotate");
+  await page.getByText(`Not rotated: ${FOLDER}shared: the secret has no rotation rule`).waitFor();
   await page.setViewportSize({ width: 375, height: 700 });
   await inspect(page, "incident-phone");
   const state = await page.getByText("still current").boundingBox();

@@ -16,7 +16,7 @@ metadata:
 {{- if $policy.enabled }}
 {{- $nexus := include "spike.podsOf" (list . "nexus") }}
 {{- $keeper := include "spike.podsOf" (list . "keeper") }}
-{{- $clients := include "spike.podsOf" (list . "bootstrap" "pilot" "recover" "restore" "sync" "test") }}
+{{- $clients := include "spike.podsOf" (list . "bootstrap" "pilot" "recover" "restore" "sync" "rotator" "test") }}
 {{ include "spike.networkPolicy" (list . "default-deny") }}
 spec:
   podSelector:
@@ -110,6 +110,21 @@ spec:
       ports: [{port: 8602}]
   {{- end }}
   {{- with $policy.egress.sync }}
+  egress: {{ toJson . }}
+  {{- end }}
+{{- end }}
+{{- if .Values.rotator.enabled }}
+---
+{{ include "spike.networkPolicy" (list . "rotator") }}
+spec:
+  podSelector: {{ include "spike.podsOf" (list . "rotator") }}
+  policyTypes: [Ingress, Egress]
+  {{- with $policy.monitoring }}
+  ingress:
+    - from: {{ toJson . }}
+      ports: [{port: 8603}]
+  {{- end }}
+  {{- with $policy.egress.rotator }}
   egress: {{ toJson . }}
   {{- end }}
 {{- end }}

@@ -52,6 +52,13 @@
   {{- fail "The network policy would block backups to backup.bucket.url. Add a rule for the bucket to networkPolicy.egress.nexus, such as {ports: [{port: 443}]}." }}
 {{- end }}
 
+{{- if and $v.rotator.enabled $v.networkPolicy.enabled (not $v.networkPolicy.egress.rotator) }}
+  {{- range $name, $target := $v.rotator.targets }}
+    {{- if ne $target.kind "program" }}
+      {{- fail (printf "The network policy keeps the rotation controller from reaching %s. Add the database to networkPolicy.egress.rotator." $name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{- if $v.sync.enabled }}
   {{- if not (and $v.sync.cluster (or $v.sync.bindings $v.sync.namespaceSelector)) }}
     {{- fail "The sync controller needs sync.cluster and sync.bindings or sync.namespaceSelector. Set them, for example with --set sync.cluster=prod --set sync.bindings.NAMESPACE=TENANT." }}

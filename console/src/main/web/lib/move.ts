@@ -5,7 +5,7 @@ import { ApiError } from "./http";
 import { canonical, members } from "./json";
 import { checkNewPath } from "./paths";
 
-type Metadata = Pick<Schema["ReadMetadataResponse"], "currentVersion" | "settings"> & {
+type Metadata = Pick<Schema["ReadMetadataResponse"], "currentVersion" | "settings" | "rotation"> & {
   secret: Pick<Schema["SecretInfo"], "revision" | "attributes">;
 };
 
@@ -76,6 +76,9 @@ export async function move(source: string, version: number, target: string, over
   if (!may("secret put")) throw new Error(`you may not write to ${path}`);
   const [from, to] = [await metadata(source), await metadata(path)];
   if (from.currentVersion !== version) throw changedError(source);
+  if (from.rotation) {
+    throw new Error("its rotation rule applies to this path; remove it with 'spike secret rotation delete' first");
+  }
 
   const { attributes } = from.secret;
   const old = to.secret.attributes;

@@ -14,6 +14,7 @@ import { loadUses, type Use } from "../lib/reports";
 import { href, type Params, type Route } from "../lib/route";
 import { count, number } from "../lib/text";
 import { fromInput, iso, MINUTE } from "../lib/time";
+import { FailingRotations, RotateExposed } from "./incident-rotation";
 
 type Request = Schema["SecretUsesRequest"];
 
@@ -56,6 +57,7 @@ export function IncidentPage({ route }: { route: Route }) {
       </Filters>
       {request instanceof Error && <Failure error={request} />}
       {!(request instanceof Error) && (actor ? <BlastRadius request={request} /> : <RotationDebt request={request} />)}
+      {!actor && <FailingRotations />}
     </>
   );
 }
@@ -140,6 +142,7 @@ function BlastRadius({ request }: { request: Request }) {
         <Timeline query={{ actor: request.actor }} range={{ ...range, since }} params={{ actor: request.actor }} />
       )}
       <Panel title="Left to rotate">
+        <RotateExposed uses={current} reload={load.reload} />
         <Report
           load={load}
           select={() => current}
@@ -168,6 +171,7 @@ function RotationDebt({ request }: { request: Request }) {
         Secrets whose current values are known to an identity that has lost access. Enter an identity above to see
         everything that it knows.
       </p>
+      <RotateExposed uses={load.data?.items} reload={load.reload} />
       <Report
         load={load}
         select={newestFirst}

@@ -17,6 +17,7 @@ import { ImportDialog } from "./secret-keys";
 import { Metadata } from "./secret-metadata";
 import { MoveDialog } from "./secret-move";
 import { SecretRenewal } from "./secret-renewal";
+import { SecretRotation } from "./secret-rotation";
 import { SecretValues } from "./secret-values";
 import { Versions } from "./secret-versions";
 import { Breadcrumbs } from "./secrets";
@@ -91,6 +92,7 @@ function Secret({ path, asOf }: { path: string; asOf?: string }) {
                 {invalid ? <SecretRenewal {...secret} /> : <SecretValues {...secret} version={version} />}
                 <Metadata {...secret} />
               </div>
+              {details.rotation && <SecretRotation {...secret} rotation={details.rotation} />}
               <Versions {...secret} shown={version} onSelect={setSelected} />
               {seesAudit && !asOf && <Readers path={path} version={details.currentVersion} />}
               {seesAudit && <WhoCan path={path} asOf={asOf} />}

@@ -140,9 +140,9 @@ class NodeStatusAndMetricsIT {
       Matcher names = Pattern.compile("\\b(spike|jvm|process)_[a-z_]+")
           .matcher(Files.readString(Path.of("../deploy/monitoring", file)));
       // These exist only with scheduled backups, secrets that have an expiration date (see TypedSecretsIT) or a server
-      // certificate (see ServerCertificateIT). The sync controller has its own (see SyncLifecycleIT).
+      // certificate (see ServerCertificateIT). The controllers have their own (see SyncLifecycleIT and RotatorIT).
       assertThat(names.results().map(MatchResult::group)
-          .filter(name -> !name.matches("spike_(backup|secrets?|server_certificate|sync)_.*"))
+          .filter(name -> !name.matches("spike_(backup|secrets?|server_certificate|sync|rotator)_.*"))
           .distinct())
           .as(file).isNotEmpty()
           .allMatch(name -> text.contains("\n" + name + " ") || text.contains("\n" + name + "{"));

@@ -1,6 +1,5 @@
 package io.spike.rotator;
 
-import org.slf4j.Logger;
 import io.spike.api.Printable;
 import io.spike.api.Rotation;
 import io.spike.api.RotationHoldersResponse;
@@ -87,7 +86,7 @@ final class Reconciler {
   }
 
   /** A scheduled rotation would invalidate the previous credential, so it waits for those who still use it. */
-  private Duration waitForHolders(Rotation rotation) {
+  Duration waitForHolders(Rotation rotation) {
     Instant dueAt = rotation.dueAt();
     if (dueAt == null || rotation.oldestValidVersion() == 0 || !rotation.id().isEmpty()
         || rotation.requested() > rotation.completed()) {

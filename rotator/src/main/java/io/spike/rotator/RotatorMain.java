@@ -1,5 +1,7 @@
 package io.spike.rotator;
 
+import io.spike.server.ServerSettings;
+import io.spike.server.ServerProcess;
 import org.slf4j.Logger;
 import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;

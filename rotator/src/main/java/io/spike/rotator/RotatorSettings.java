@@ -1,5 +1,7 @@
 package io.spike.rotator;
 
+import io.spike.server.ServerSetting;
+import io.spike.server.ServerSettings;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Sources;
 import io.spike.client.ClientSettings;

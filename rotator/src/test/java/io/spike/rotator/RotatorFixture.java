@@ -1,0 +1,141 @@
+package io.spike.rotator;
+
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
+import io.spike.api.SecretValues;
+import io.spike.api.SetRotationRequest;
+import io.spike.client.ClientSettings;
+import io.spike.client.SpikeClient;
+import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidSource;
+import io.spike.identity.WorkloadSvidSource;
+import io.spike.testkit.process.Spike;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+
+/** A one-node cluster with a controller's identity and policy, and a file of targets. */
+final class RotatorFixture implements AutoCloseable {
+
+  static final String ID = "spiffe://spike.ist/spike/rotator";
+
+  final ProcessCluster cluster;
+  final SpikeClient admin;
+  final SpikeClient controller;
+  final Path targets;
+
+  private final List<Runnable> cleanUps = new ArrayList<>();
+  private final Map<String, String> definitions = new TreeMap<>();
+
+  /** Unwinds an attempt as a crash would: its connections close, and nothing is reported. */
+  static final class Crash extends Error {
+    private static final long serialVersionUID = 1L;
+  }
+
+  RotatorFixture(Path directory) throws IOException, InterruptedException {
+    targets = directory.resolve("targets.yaml");
+    Files.writeString(targets, "targets: {}");
+    cluster = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
+    cleanUps.add(cluster::close);
+    ProcessCluster.Client client = cluster.client();
+    cleanUps.add(client::close);
+    admin = client.spike();
+    controller = clientOf(ID);
+    allow("rotator", ID, "^tenants/.*$", "read", "write", "execute");
+  }
+
+  SpikeClient clientOf(String id) throws IOException {
+    Process holder = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
+        "echo $SPIFFE_ENDPOINT_SOCKET; echo $SPIKE_ADDR; exec cat").start();
+    cleanUps.add(() -> {
+      holder.descendants().forEach(ProcessHandle::destroy);
+      holder.onExit().join();
+    });
+    SvidSource identity = WorkloadSvidSource.open(holder.inputReader().readLine(), Duration.ofSeconds(30), _ -> true);
+    cleanUps.add(identity::close);
+    SpiffeId nexus = new SpiffeId("spike.ist", "/spike/nexus");
+    SpikeClient client = SpikeClient.open(
+        ClientSettings.of(List.of(holder.inputReader().readLine()), identity, peer -> peer.isAtOrBelow(nexus)));
+    cleanUps.add(client::close);
+    return client;
+  }
+
+  void allow(String policy, String id, String pathPattern, String... permissions) {
+    admin.putPolicy(new PutPolicyRequest(policy, "^" + id.replace(".", "\\.") + "$", pathPattern, List.of(permissions),
+        OptionalLong.empty()));
+  }
+
+  void defineTarget(String name, String yaml) throws IOException {
+    definitions.put(name, name + ": " + yaml);
+    Files.writeString(targets, "targets: {" + String.join(", ", definitions.values()) + "}");
+  }
+
+  void put(String path, Map<String, String> values) {
+    try (SecretValues secret = SecretValues.of(values)) {
+      admin.put(path, secret);
+    }
+  }
+
+  Values read(String path) {
+    try (ReadJsonResponse secret = admin.readJson(path, 0)) {
+      return Values.of(secret);
+    }
+  }
+
+  void setRule(String path, String target, long everySeconds) {
+    admin.rotations().set(new SetRotationRequest(path,
+        new RotationRule(target, List.of("password"), "username", 32, everySeconds, 3600), false));
+  }
+
+  Rotation status(String path) {
+    return admin.rotations().get(path).orElseThrow();
+  }
+
+  Rotator rotator(Consumer<Rotator.Step> listener) {
+    return new Rotator(controller, ID, targets, Duration.ZERO, (_, step) -> listener.accept(step));
+  }
+
+  Rotator crashingAfter(Rotator.Step last) {
+    return rotator(step -> {
+      if (step == last) {
+        throw new Crash();
+      }
+    });
+  }
+
+  Reconciler reconciler(InstantSource clock) {
+    return new Reconciler(controller, rotator(_ -> {}), new RotatorMetrics(Instant::now), clock);
+  }
+
+  /** Requests a rotation, and returns the status after one attempt. */
+  Rotation rotate(String path, boolean revoke) throws InterruptedException {
+    admin.rotations().rotate(path, revoke);
+    reconciler(InstantSource.system()).reconcile(path);
+    return status(path);
+  }
+
+  /** Retries while the lock of a crashed attempt is being released. */
+  void resume(String path) {
+    Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).until(() -> {
+      reconciler(InstantSource.system()).reconcile(path);
+      return status(path).state() == Rotation.State.OK;
+    });
+  }
+
+  @Override
+  public void close() {
+    cleanUps.reversed().forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,223 @@
+package io.spike.rotator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.ReadJsonResponse;
+import io.spike.api.Rotation;
+import io.spike.api.SetRotationRequest;
+import io.spike.api.WriteJsonRequest;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import io.spike.rotator.Rotator.Step;
+import io.spike.testkit.process.Spike;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The controller with PostgreSQL, a program and generated values. */
+@Tag("clients")
+class RotatorIT extends DatabaseRotationCases {
+
+  @Override
+  TestDatabase startDatabase(Path home, int port) throws Exception {
+    return TestDatabase.postgreSql(home, port);
+  }
+
+  @Test
+  void failedLoginTestKeepsCurrentVersionWorking() throws Exception {
+    String path = create("failing", "failing");
+    database.execute("alter user failing nologin");
+
+    Rotation failed = spike.rotate(path, false);
+
+    assertThat(failed.state()).isEqualTo(Rotation.State.FAILED);
+    assertThat(failed.error()).startsWith("cannot log in with the new password");
+    assertThat(failed.nextAttempt()).isAfter(Instant.now());
+    database.execute("alter user failing login");
+    assertThat(spike.read(path).get("password")).isEqualTo("first-failing");
+    assertThat(database.accepts(spike.read(path))).isTrue();
+    assertThat(spike.rotate(path, false).failures()).isZero();
+  }
+
+  @Test
+  void ruleCannotReachAnotherSecretsUser() throws Exception {
+    Values other = spike.read(create("other", "other"));
+    String own = create("own", "own");
+    spike.put(own, Map.of("username", "other", "password", "x"));
+    assertThat(spike.rotate(own, false).error()).contains("must be one of the users");
+
+    spike.setRule(own, "other", 0);
+    assertThat(spike.rotate(own, false).error()).contains("no target 'other' that lists this secret");
+    assertThat(database.accepts(other)).isTrue();
+  }
+
+  @Test
+  void pendingValueFromAnotherWriterIsIgnored() throws Exception {
+    String path = create("forged", "forged");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    new PendingValues(spike.admin, RotatorFixture.ID).store(spike.status(path),
+        new Values(Map.of("username", "forged", "password", "chosen")), Values.NONE);
+
+    spike.resume(path);
+
+    assertThat(spike.read(path).get("password")).hasSize(32);
+    assertThat(spike.admin.readMetadata(PendingValues.pathOf(path)).currentVersion()).isZero();
+  }
+
+  @Test
+  void administratorsOwnPasswordSurvivesCrash() throws Exception {
+    String path = create("root", "root");
+    define("root", path, path, "root");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.APPLIED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    assertThat(database.accepts(spike.read(path))).isFalse();
+
+    spike.resume(path);
+
+    assertThat(database.accepts(spike.read(path))).isTrue();
+  }
+
+  @Test
+  void writeDuringRotationIsKept() throws Exception {
+    String path = create("raced", "raced");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.rotator(step -> {
+      if (step == Step.TESTED) {
+        spike.put(path, Map.of("username", "raced", "password", "first-raced", "host", "new"));
+      }
+    }).rotate(requested)).isInstanceOf(SpikeException.class);
+
+    spike.resume(path);
+
+    assertThat(spike.read(path).get("host")).isEqualTo("new");
+    assertThat(database.accepts(spike.read(path))).isTrue();
+  }
+
+  /** Runs the controller as a process, on the packaged runtime's modules, and the CLI. */
+  @Test
+  void rotateByExposureRevokesWhatARoutineRotationKept(@TempDir Path home) throws Exception {
+    String path = create("leak", "leak_a", "leak_b");
+    String manual = "tenants/leak/manual";
+    String leaver = "spiffe://spike.ist/workload/leaver";
+    spike.put(manual, Map.of("key", "manual-1"));
+    spike.cluster.spike("secret", "metadata", "put", path, "--non-secret-key", "username").orFail();
+    spike.allow("leaver", leaver, "^tenants/leak/.*$", "read");
+    SpikeClient reader = spike.clientOf(leaver);
+    List.of(path, manual).forEach(each -> reader.readJson(each, 0).close());
+    Values leaked = spike.read(path);
+
+    ProcessBuilder command = Spike.command("dev", "as", "--data", spike.cluster.directory().toString(),
+        RotatorFixture.ID, "--", Spike.root().resolve("spike").toString(), "rotator", "--targets",
+        spike.targets.toString(), "--revoke-delay", "1ms", "--log-level", "DEBUG");
+    command.command().add(command.command().indexOf("--") + 1, "SPIKE_JVM_OPTIONS=--limit-modules=" + packagedModules());
+    command.command().add(command.command().indexOf("--") + 1, "env");
+    Path log = home.resolve("rotator.log");
+    Process controller = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      spike.cluster.spike("secret", "rotate", path).orFail();
+      assertThat(database.accepts(leaked)).isTrue();
+      assertThat(spike.cluster.spike("secret", "rotation", "get", path).orFail().out())
+          .contains("Held by:       " + leaver);
+      spike.admin.deletePolicy("leaver", OptionalLong.empty());
+      assertThat(spike.cluster.spike("audit", "rotation-debt").out()).contains(path);
+
+      Spike.Result rotated = spike.cluster.spike("audit", "rotation-debt", "--rotate");
+
+      assertThat(rotated.err()).contains("rotated " + path, "did not rotate " + manual + ": ", "no rotation rule");
+      assertThat(rotated.out()).contains(manual).doesNotContain(path);
+      assertThat(rotated.status()).isEqualTo(10);
+      assertThat(database.accepts(leaked)).isFalse();
+      assertThat(database.accepts(spike.read(path))).isTrue();
+      assertThat(Files.readString(log)).doesNotContain(spike.read(path).get("password"), TestDatabase.ADMIN_PASSWORD);
+    } finally {
+      controller.descendants().forEach(ProcessHandle::destroyForcibly);
+      controller.waitFor();
+    }
+  }
+
+  private static String packagedModules() throws IOException {
+    return Files.readAllLines(Spike.root().resolve("deploy/package.sh")).stream()
+        .filter(line -> line.startsWith("modules=")).findFirst().orElseThrow().substring("modules=".length());
+  }
+
+  @Test
+  void scheduledRotationWaitsForHolders() throws Exception {
+    String path = create("held", "held_a", "held_b");
+    String app = "spiffe://spike.ist/workload/holder";
+    spike.allow("holder", app, "^" + path + "$", "read");
+    SpikeClient holder = spike.clientOf(app);
+    holder.readJson(path, 0).close();
+    spike.rotate(path, false);
+    spike.setRule(path, "held", 60);
+    Awaitility.await().until(() -> !spike.admin.rotations().holders(path).holders().isEmpty());
+    Rotation rotation = spike.status(path);
+    Instant due = Objects.requireNonNull(rotation.dueAt());
+
+    assertThat(spike.reconciler(InstantSource.fixed(due)).waitForHolders(rotation)).isPositive();
+    assertThat(spike.reconciler(InstantSource.fixed(due.plusSeconds(3600))).waitForHolders(rotation)).isZero();
+    holder.readJson(path, 0).close();
+    Awaitility.await().until(() -> spike.reconciler(InstantSource.fixed(due)).waitForHolders(rotation).isZero());
+  }
+
+  @Test
+  void programCreatesAppliesTestsAndRevokes(@TempDir Path home) throws Exception {
+    String path = "tenants/program/api";
+    Path script = Files.writeString(home.resolve("rotate.sh"), """
+        cd "$(dirname "$0")"
+        cat > "$1.json"
+        [ "$1" != create ] || echo '{"password": "issued"}'
+        [ "$1" != test ] || [ -f healthy ]
+        """);
+    spike.defineTarget("api", "{kind: program, command: [/bin/sh, '" + script + "'], secrets: [" + path + "]}");
+    spike.put(path, Map.of("password", "first"));
+    spike.setRule(path, "api", 0);
+
+    assertThat(spike.rotate(path, false).error()).startsWith("the program's 'test' step exited with 1");
+    assertThat(spike.read(path).get("password")).isEqualTo("first");
+    Files.delete(home.resolve("create.json"));
+    Files.createFile(home.resolve("healthy"));
+    assertThat(spike.rotate(path, false).failures()).isZero();
+
+    assertThat(spike.read(path).get("password")).isEqualTo("issued");
+    assertThat(home.resolve("create.json")).doesNotExist();
+    assertThat(home.resolve("revoke.json")).content()
+        .contains("\"old\":{\"password\":\"first\"},\"new\":{\"password\":\"issued\"}");
+    spike.admin.rotations().set(new SetRotationRequest(path, null, false));
+  }
+
+  @Test
+  void generatedValueKeepsOtherKeysAndTypes() throws Exception {
+    String path = "tenants/generated/session";
+    spike.admin.writeJson(new WriteJsonRequest(path, "{\"password\":\"a\",\"port\":1.10}".getBytes(UTF_8), false,
+        OptionalLong.empty()));
+    spike.setRule(path, "", 0);
+
+    assertThat(spike.rotate(path, false).state()).isEqualTo(Rotation.State.OK);
+
+    try (ReadJsonResponse secret = spike.admin.readJson(path, 0)) {
+      assertThat(secret.data()).asString(UTF_8).matches("\\{\"password\":\"\\w{32}\",\"port\":1.10}");
+    }
+  }
+
+  @Test
+  void alertsUseExistingMetrics() throws IOException {
+    String metrics = new String(new RotatorMetrics(Instant::now).scrape(), UTF_8);
+    assertThat(Pattern.compile("spike_rotator_\\w+")
+        .matcher(Files.readString(Spike.root().resolve("deploy/monitoring/alerts.yml"))).results()).isNotEmpty()
+        .allMatch(name -> metrics.contains(name.group()));
+  }
+}
