@@ -222,6 +222,8 @@ class ApplyAndExportCommandsIT {
     client.tenants().seal("tree-whole");
     try {
       assertNothingExported(spike("export"), 6, "tenants/tree-whole/", "sealed", "use --tenant");
+      assertNothingExported(spike("export /"), 6, "tenants/tree-whole/", "sealed", "narrower folder");
+      assertThat(spike("apply --prune --dry-run -f " + file("folder: /\nsecrets: {}")).status()).isEqualTo(6);
       assertThat(asReader("apply --prune -f " + file("tree-whole", "")).err()).contains("tree-whole", "sealed");
     } finally {
       client.tenants().unseal("tree-whole");
@@ -257,6 +259,72 @@ class ApplyAndExportCommandsIT {
       assertThat(stored.data()).asString().isEqualTo(json);
     }
     assertThat(spike("apply --dry-run -f " + exported).status()).isZero();
+  }
+
+  @Test
+  @Tag("packaging")
+  void folderRoundTripsAsYamlAndPruneStaysInsideIt() throws IOException {
+    String at = "tenants/tree-flat/";
+    List<String> kept = List.of(at + "spike-rotator/pending", "tenants/tree-flat-2/a");
+    kept.forEach(path -> client.put(path, null));
+    client.put(at + "old/a", null);
+    String yaml = """
+        folder: tenants/tree-flat/
+        secrets:
+          db/creds:
+            value:
+              user: "no"
+              port: 5432
+          key:
+            type: workload
+            valueJson: '{"ratio":1.10}'
+            spiffeId: spiffe://spike.ist/shop
+        """;
+
+    Spike.Result applied = spike("apply --prune -f " + file("\ufeff" + yaml.replace("\n", "\r\n"))).orFail();
+    assertThat(applied.out().replace(at, "")).isEqualTo("db/creds created\nkey created\nold/a pruned\n");
+    assertThat(applied.err()).contains("lists none: " + at + "old/;", "not pruning 1 secret in spike-rotator/");
+    assertThat(kept).allMatch(path -> client.readMetadata(path).currentVersion() == 1);
+    Path out = directory.resolve("flat.yaml");
+    assertThat(spike("export tenants/tree-flat -o " + out).orFail().err())
+        .contains("not exporting 1 secret in spike-rotator/");
+    assertThat(out).hasContent(yaml);
+
+    Spike.Result untyped = spike("apply -f " + file("folder: " + at + "\nsecrets: {key: {value: a}}"));
+    assertThat(untyped.status()).isEqualTo(1);
+    assertThat(untyped.err()).contains("has the type workload", "Nothing was changed");
+    assertNothingExported(spike("export --tenant tree-flat"), 4, "2 secrets outside", "'spike export " + at + "'");
+  }
+
+  @Test
+  @Tag("packaging")
+  void folderExportIsPartialUnlessCallerSeesAllOfIt() {
+    client.put("tenants/tree-partial/team/a", null);
+    allowReader("tree-partial");
+    String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-partial/team";
+
+    assertThat(List.of(asReader("export tenants/tree-partial"), cluster.spikeAs(pilot, "export", "tenants/tree-partial")))
+        .allSatisfy(export -> {
+          assertThat(export.orFail().out()).contains("\"partial\": true", "team/a");
+          assertThat(export.err()).contains("only the secrets that you may list");
+        });
+    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-partial/team").orFail().out()).doesNotContain("partial\"");
+  }
+
+  @Test
+  @Tag("packaging")
+  void applyWarnsAboutInvalidTlsAndRegistryData() throws IOException {
+    String typed = "{'type':'kubernetes','metadata':{'annotations':{'spike.ist/secret-type':'kubernetes.io/%s'}},'value':%s}";
+    String at = folder("tree-warning");
+
+    Spike.Result applied = spike("apply -f " + file("tree-warning",
+        "'tls':" + typed.formatted("tls", "{'tls.crt':'hunter2','tls.key':'hunter2'}") + ",'registry':"
+            + typed.formatted("dockerconfigjson", "{'.dockerconfigjson':'hunter2'}")))
+        .orFail();
+
+    assertThat(applied.out().replace(at, "")).isEqualTo("tls created\nregistry created\n");
+    assertThat(applied.err()).contains(at + "tls: this version will be copied", "does not hold a PEM certificate",
+        at + "registry: this version will not be copied").doesNotContain("hunter2");
   }
 
   private static void assertNothingExported(Spike.Result result, int status, String... reasons) {

@@ -94,6 +94,77 @@ class ApplyFileValidationTest {
             error -> assertThat(error).contains("line 7: ", "its path must be at most 500 bytes"));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      value: *hunter2                         | line 4: an alias refers to no complete anchor
+      value: &a {b: *a}                       | line 4: an alias refers to no complete anchor
+      value: &hunter2                         | line 4: a value is missing
+      value: #hunter2                         | line 4: a value is missing
+      value: !hunter2                         | line 4: a tag is not supported
+      value: !!binary hunter2                 | line 4: a tag is not supported
+      value: {{hunter2}}                      | line 4: a key must be text
+      value: @hunter2                         | line 4: invalid YAML at column 12
+      value: hunter2: x                       | line 4: invalid YAML at column 19
+      value: 'hunter2~    type: raw           | in what starts on line 4
+      value: '\\hunter2'                      | line 4: invalid YAML
+      value: '\\UFFFFFFFF hunter2'            | line 4: invalid YAML
+      value: '\\ud800 hunter2'                | line 4: a string is not well-formed
+      value: hunter2\1x                       | line 4: invalid YAML: a control character
+      value:~\t  a: hunter2                   | line 5: invalid YAML at column 1; use spaces instead of tabs
+      value: 1234                             | line 4: secrets.db.value must be a string or a mapping; quote it
+      value: {<<: hunter2}                    | line 4: '<<' must merge mappings
+      value:~      a: hunter2~      a: b      | line 6: secrets.db.value has a key that appears more than once
+      value: hunter2~  db: {value: b}         | line 5: secrets.db appears more than once
+      value: hunter2~---~folder: b            | line 6: a second YAML document starts here
+      value: a~    password: hunter2          | line 5: secrets.db.password is not a known field
+      value: a~    valueJson: '{}'            | line 4: secrets.db.value cannot be combined with valueJson
+      valueJson: '[hunter2'                   | line 4: secrets.db.valueJson must hold a JSON object
+      value: a~  spike-rotator/a: {value: b}  | line 5: secrets["spike-rotator/a"] is in spike-rotator/
+      value: a~partial: yes                   | line 5: partial must be true or false
+      """)
+  void invalidYamlErrorNamesLineAndNoValue(String lines, String message) {
+    assertThat(errors("folder: tenants/acme\nsecrets:\n  db:\n    " + lines.replace("~", "\n") + "\n"))
+        .contains(message).hasLineCount(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      secrets: {a: {value: b}}     | folder is required
+      folder: a                    | secrets is required
+      {'folder':'','secrets':{}}   | folder must not be empty
+      hunter2                      | the file must be a mapping
+      `# hunter2`                  | the file must be a mapping
+      """)
+  void invalidFolderFileIsRejected(String file, String message) {
+    assertThat(errors(file)).contains(message).hasLineCount(2);
+  }
+
+  @Test
+  void yamlThatExpandsOrNestsWithoutBoundIsRejected() {
+    StringBuilder aliases = new StringBuilder("a0: &a0 " + "x".repeat(1000) + "\n");
+    for (int i = 1; i < 10; i++) {
+      aliases.append("a" + i + ": &a" + i + " [" + ("*a" + (i - 1) + ",").repeat(50) + "]\n");
+    }
+    assertThat(errors(aliases.toString())).contains("expand to more than 64 MiB");
+    assertThat(errors("a: " + "[".repeat(5000))).contains("line 1: the nesting is too deep");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      apply --prune -f - | folder: a~partial: true~secrets: {}                | it is marked as partial
+      apply -f -         | folder: a~sops:~  mac: ENC[AES256_GCM,data:x]      | still encrypted with sops
+      export a --tenant b | ``                                                | --tenant cannot be used with FOLDER
+      export a --format csv | ``                                              | must be json or yaml
+      """)
+  void unsafeOrAmbiguousCommandFailsBeforeConnecting(String command, String input, String message) {
+    Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
+    shell.input = input.replace("~", "\n").getBytes(UTF_8);
+    Shell.Result result = shell.run(command);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(result.err()).contains(message);
+    assertThat(shell.connections).hasValue(0);
+  }
+
   @Test
   void longErrorListIsTruncated() {
     assertThat(errors("{'tenants':{" + "'a':{},".repeat(30) + "'b':{}}}")).hasLineCount(22).endsWith("and 9 more.\n");

@@ -4,8 +4,8 @@ import io.spike.api.AsOf;
 import io.spike.api.ListNamesRequest;
 import io.spike.api.SecretDetails;
 import io.spike.api.SecretInfo;
-import io.spike.api.SecretLocation;
 import io.spike.api.TenantDetails;
+import io.spike.api.WhoAmIAnswer;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.CallErrors;
 import io.spike.cli.command.Progress;
@@ -77,15 +77,11 @@ final class ExportSnapshot {
   List<SecretTree.Secret> read() throws CommandException {
     List<String> found = new ArrayList<>();
     // A list across tenants would skip the sealed ones, whereas a list within one of them fails.
-    ParallelRequests.map(tenants(), tenant -> listLiveSecrets(selection.folderOf(tenant)), found::addAll);
+    ParallelRequests.map(folders(), this::listLiveSecrets, found::addAll);
     if (selection.isEverything())
-      FolderOperations.listLiveSecrets(client, "").stream().filter(path -> !path.startsWith("tenants/"))
-          .forEach(found::add);
-    List<SecretLocation> locations = found.stream().flatMap(path -> SecretTree.locate(path).stream()).toList();
-    if (locations.size() < found.size())
-      console.notice("not exporting " + FolderOperations.formatSecretCount(found.size() - locations.size())
-          + " outside the hierarchy");
-    List<SecretLocation> selected = locations.stream().filter(selection::includes).toList();
+      found.addAll(Folders.listSystemSecrets(client));
+    List<String> paths = Folders.withoutRotatorSecrets(selection.folder(), found, "exporting", console);
+    List<String> selected = selection instanceof ExportSelection.Hierarchy hierarchy ? select(hierarchy, paths) : paths;
     List<SecretTree.Secret> secrets = new ArrayList<>();
     try (Progress progress = Progress.start(console, "exporting", "secrets", selected.size())) {
       ParallelRequests.map(selected, this::read, secret -> {
@@ -94,6 +90,30 @@ final class ExportSnapshot {
       });
     }
     return secrets;
+  }
+
+  private List<String> select(ExportSelection.Hierarchy hierarchy, List<String> paths) throws CommandException {
+    List<String> selected = paths.stream()
+        .filter(path -> SecretTree.locate(path).filter(hierarchy::includes).isPresent()).toList();
+    int outside = (int) paths.stream().filter(path -> SecretTree.locate(path).isEmpty()).count();
+    if (outside == 0)
+      return selected;
+    String command = "'spike export " + Folders.toName(hierarchy.folder()) + "'";
+    console.notice("not exporting " + FolderOperations.formatSecretCount(outside)
+        + " outside the hierarchy; to export secrets at any path, use " + command);
+    if (selected.isEmpty() && !hierarchy.isEverything())
+      throw new CommandException(ExitCode.NOT_FOUND, "No secrets in the hierarchy match; use " + command + ".");
+    return selected;
+  }
+
+  /** Whether the caller's role shows it every selected secret. A listing does not reveal what policies hide. */
+  boolean isComplete() {
+    WhoAmIAnswer caller = currentStateClient.whoAmI();
+    String folder = selection.folder();
+    if (!caller.tenant().isEmpty() && !folder.startsWith(Folders.TENANTS + caller.tenant() + "/"))
+      return false;
+    return caller.roles().stream().anyMatch(role -> role.equals("superuser")
+        || (!role.endsWith("/role/auditor") && ("scope " + folder).startsWith(role + "/")));
   }
 
   /** Expiry writes no log entry, so the latest position can still list versions that have expired by now. */
@@ -126,36 +146,28 @@ final class ExportSnapshot {
     }
   }
 
-  private List<String> tenants() throws CommandException {
-    if (!selection.tenant().isEmpty())
-      return List.of(selection.tenant());
-    List<String> names = new ArrayList<>();
-    for (TenantDetails tenant : allTenants()) {
-      if (!tenant.state().equals("erased")) {
-        names.add(tenant.name());
+  /** Folders that are each within one tenant. */
+  private List<String> folders() throws CommandException {
+    if (!Folders.spansTenants(selection.folder()))
+      return List.of(selection.folder());
+    List<String> folders = new ArrayList<>();
+    for (TenantDetails tenant : Folders.allTenants(currentStateClient, "Only a superuser can export all tenants; specify "
+        + (selection instanceof ExportSelection.Folder ? "a folder such as tenants/NAME." : "--tenant."))) {
+      if (!Folders.isErased(tenant)) {
+        folders.add(selection.folderOf(tenant.name()));
       } else if (hasExplicitAsOf) {
         console.notice("not exporting the tenant " + tenant.name() + ", which has been erased");
       }
     }
-    return names;
+    return folders;
   }
 
-  private List<TenantDetails> allTenants() throws CommandException {
-    try {
-      return currentStateClient.tenants().list();
-    } catch (SpikeException e) {
-      if (e.kind() == SpikeException.Kind.DENIED && !e.invalidToken())
-        throw new CommandException(ExitCode.DENIED, "Only a superuser can export all tenants; specify --tenant.");
-      throw e;
-    }
-  }
-
-  private SecretTree.Secret read(SecretLocation location) throws CommandException {
-    CurrentSecret secret = CurrentSecret.read(client, location.path()).orElseThrow(() -> new CommandException(
-        ExitCode.CONFLICT, location.path() + " is listed, but its value is no longer available."));
+  private SecretTree.Secret read(String path) throws CommandException {
+    CurrentSecret secret = CurrentSecret.read(client, path).orElseThrow(
+        () -> new CommandException(ExitCode.CONFLICT, path + " is listed, but its value is no longer available."));
     requireWithinLimit(totalBytes.addAndGet(secret.data().length()));
     SecretInfo info = secret.info();
-    return new SecretTree.Secret(location, info.attributes(), secret.data(), info.creationTimestamp(),
+    return new SecretTree.Secret(path, info.attributes(), /* hasType= */ true, secret.data(), info.creationTimestamp(),
         info.lastUpdated());
   }
 

@@ -7,8 +7,10 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -50,19 +52,43 @@ final class JsonWalker {
 
   private final String file;
   private final char[] text;
+  private final boolean isYaml;
   private final JsonParser parser;
   private final List<String> errorMessages = new ArrayList<>();
   private int errorCount;
 
-  JsonWalker(String file, String content) {
+  /** {@code isYaml} words the errors for a text that was converted from YAML. */
+  JsonWalker(String file, String content, boolean isYaml) {
     this.file = file;
     this.text = content.toCharArray();
-    this.parser = JsonFactory.builder().disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+    this.isYaml = isYaml;
+    this.parser = createParser(text);
+  }
+
+  private static JsonParser createParser(char[] text) {
+    return JsonFactory.builder().disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
         // Whatever fits into a stored value can be in an export.
         .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Limits.MAX_VALUE_BYTES)
             .maxNumberLength(Limits.MAX_VALUE_BYTES).build())
         .build()
         .createParser(ObjectReadContext.empty(), text, 0, text.length);
+  }
+
+  /** The top-level fields up to the first syntax error, each with its string or else an empty one. */
+  Map<String, String> peekTopLevelFields() {
+    Map<String, String> fields = new HashMap<>();
+    try (JsonParser ahead = createParser(text)) {
+      ahead.nextToken();
+      while (ahead.nextToken() == JsonToken.PROPERTY_NAME) {
+        String name = ahead.currentName();
+        fields.putIfAbsent(name, ahead.nextToken() == JsonToken.VALUE_STRING ? ahead.getString() : "");
+        ahead.skipChildren();
+      }
+      return fields;
+    } catch (JacksonException _) {
+      // readDocument reports it.
+      return fields;
+    }
   }
 
   /** Calls {@code reader} on the top-level value, then throws if there were errors. */
@@ -82,13 +108,31 @@ final class JsonWalker {
     if (errorCount > errorMessages.size())
       errorMessages.add("and " + (errorCount - errorMessages.size()) + " more.");
     if (errorCount > 0)
-      throw new CommandException(ExitCode.USAGE, "Nothing was changed: the file is invalid.", errorMessages);
+      throw invalidFileError(errorMessages);
+  }
+
+  static CommandException invalidFileError(List<String> errors) {
+    return new CommandException(ExitCode.USAGE, "Nothing was changed: the file is invalid.", errors);
+  }
+
+  static String atLine(String file, int line, String message) {
+    return file + ", line " + line + ": " + message + ".";
+  }
+
+  /** What the file's syntax calls an object. */
+  String objectTerm() {
+    return isYaml ? "a mapping" : "a JSON object";
+  }
+
+  /** What to add to an error about a number or boolean where a string belongs. */
+  String quoteAdvice() {
+    return isYaml && (parser.currentToken().isNumeric() || parser.currentToken().isBoolean()) ? "; quote it" : "";
   }
 
   /** Calls {@code reader} on each member's value, which it must consume; false if the field is not an object. */
   boolean readObject(Field field, Consumer<Field> reader) {
     if (!isAtToken(JsonToken.START_OBJECT)) {
-      reject(field, "must be a JSON object");
+      reject(field, "must be " + objectTerm());
       return false;
     }
     Set<String> names = new HashSet<>();
@@ -109,8 +153,15 @@ final class JsonWalker {
   String readString(Field field) {
     if (isAtToken(JsonToken.VALUE_STRING))
       return parser.getString();
-    reject(field, "must be a string");
+    reject(field, "must be a string" + quoteAdvice());
     return null;
+  }
+
+  /** The current boolean; false after an error. */
+  boolean readBoolean(Field field) {
+    if (!parser.currentToken().isBoolean())
+      reject(field, "must be true or false");
+    return isAtToken(JsonToken.VALUE_TRUE);
   }
 
   /** The current string or object as it is written in the file, in UTF-8. */
@@ -140,6 +191,10 @@ final class JsonWalker {
   /** Records an error and skips the current value. */
   void reject(Field field, String reason) {
     error(field, reason);
+    skip();
+  }
+
+  void skip() {
     parser.skipChildren();
   }
 
@@ -149,7 +204,7 @@ final class JsonWalker {
 
   private void error(int line, String message) {
     if (++errorCount <= MAX_REPORTED)
-      errorMessages.add(file + ", line " + line + ": " + message + ".");
+      errorMessages.add(atLine(file, line, message));
   }
 
   int errorCount() {

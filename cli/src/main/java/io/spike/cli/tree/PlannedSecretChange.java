@@ -4,6 +4,7 @@ import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
+import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.cli.command.Console;
@@ -37,20 +38,30 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
   private static final String VALUE = "value";
 
   static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired) throws CommandException {
-    String path = desired.location().path();
+    String path = desired.path();
     Optional<CurrentSecret> live = CurrentSecret.read(client, path);
     if (live.isEmpty()) {
       SecretInfo info = CurrentSecret.metadata(client, path).secret();
       if (info.version() != 0)
         throw concurrentChangeError(path);
       CurrentSecret.requireWritable(path, info);
+      requireExplicitTypeChange(info, desired);
       return new PlannedSecretChange(path, Action.CREATED, info, desired, List.of());
     }
     try (CurrentSecret current = live.get()) {
+      requireExplicitTypeChange(current.info(), desired);
       List<String> changedFields = differences(client, current, desired);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
           current.info(), desired, changedFields);
     }
+  }
+
+  /** A forgotten type would remove a workload binding, or a copy in Kubernetes. */
+  private static void requireExplicitTypeChange(SecretInfo current, SecretTree.Secret desired) throws CommandException {
+    SecretType type = current.attributes().type();
+    if (!desired.hasType() && type != SecretType.RAW)
+      throw CommandException.usage(desired.path() + " has the type " + type.wire()
+          + ", but the file gives it none; add that type to keep it, or the type raw to change it.");
   }
 
   static PlannedSecretChange prune(SpikeClient client, String path) throws CommandException {
@@ -69,7 +80,7 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     List<String> changedFields = new ArrayList<>();
     if (from.type() != to.type())
       changedFields.add("type");
-    if (!current.data().isEquivalent(desired.data()) || isNewestDeleted(client, desired.location().path()))
+    if (!current.data().isEquivalent(desired.data()) || isNewestDeleted(client, desired.path()))
       changedFields.add(VALUE);
     if (!from.labels().equals(to.labels()))
       changedFields.add("metadata.labels");

@@ -3,25 +3,24 @@ package io.spike.cli.tree;
 import io.spike.api.AttributeRules;
 import io.spike.api.Limits;
 import io.spike.api.SecretAttributes;
-import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
 import io.spike.api.Validation;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.tree.JsonWalker.Field;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 
-/** Reads and validates one secret in the JSON file of {@code spike apply}. */
+/** Reads and validates one secret in the file of {@code spike apply}. */
 final class SecretReader {
 
   private final JsonWalker json;
@@ -40,27 +39,28 @@ final class SecretReader {
   }
 
   /** Empty if it is invalid. */
-  Optional<SecretTree.Secret> read(SecretLocation location) {
+  Optional<SecretTree.Secret> read(String path, boolean requireType) {
     int errorsBefore = json.errorCount();
     if (!json.readObject(secret, this::readMember))
       return Optional.empty();
-    for (String required : List.of("type", "value")) {
-      if (!fields.containsKey(required))
-        json.error(secret.child(required), "is required");
-    }
-    String invalid = Validation.secretPath(location.path());
+    boolean hasType = fields.containsKey("type");
+    if (requireType && !hasType)
+      json.error(secret.child("type"), "is required");
+    if (fields.containsKey("value") == fields.containsKey(SecretTree.VALUE_JSON))
+      reportError(fields.containsKey("value") ? "value cannot be combined with valueJson" : "value is required");
+    String invalid = Validation.secretPath(path);
     if (invalid != null)
       json.error(secret, "is not a valid name: its " + invalid);
     if (json.errorCount() > errorsBefore)
       return Optional.empty();
     SecretAttributes attributes = new SecretAttributes(type, spiffeId, labels, annotations, times.get("notBefore"),
         times.get("expirationDate"));
-    reportError(AttributeRules.check(location.path(), attributes));
+    reportError(AttributeRules.check(path, attributes));
     // The rule's own message quotes the key, and the names inside a value can be secret too.
     if (AttributeRules.keys(type, data.members().keySet()) != null)
       reportError("value has a key that Kubernetes does not allow: use only letters, digits, '-', '_' and '.'");
     return Optional.of(
-        new SecretTree.Secret(location, attributes, data, times.get("creationTimestamp"), times.get("lastUpdated")));
+        new SecretTree.Secret(path, attributes, hasType, data, times.get("creationTimestamp"), times.get("lastUpdated")));
   }
 
   private void readMember(Field field) {
@@ -68,6 +68,7 @@ final class SecretReader {
     switch (field.name()) {
       case "type" -> readType(field);
       case "value" -> readValue(field);
+      case SecretTree.VALUE_JSON -> readValueJson(field);
       case "metadata" -> {
         if (isSet())
           json.readObject(field, this::readMetadataMember);
@@ -75,7 +76,7 @@ final class SecretReader {
       case "spiffeId" -> spiffeId = Objects.requireNonNullElse(isSet() ? json.readString(field) : null, "");
       case "expirationDate", "notBefore" -> readTime(field);
       default -> json.reject(field,
-          "is not a known field; expected type, value, metadata, spiffeId, expirationDate or notBefore");
+          "is not a known field; expected type, value, valueJson, metadata, spiffeId, expirationDate or notBefore");
     }
   }
 
@@ -108,13 +109,32 @@ final class SecretReader {
   private void readValue(Field field) {
     boolean isString = json.isAtToken(JsonToken.VALUE_STRING);
     if (!isString && !json.isAtToken(JsonToken.START_OBJECT)) {
-      json.reject(field, "must be a string or a JSON object");
+      json.reject(field, "must be a string or " + json.objectTerm() + json.quoteAdvice());
       return;
     }
+    setData(field, json.readRawValue(field), isString);
+  }
+
+  private void readValueJson(Field field) {
+    String text = json.readString(field);
+    if (text == null)
+      return;
+    try (RawJson object = RawJson.parse(text.getBytes(StandardCharsets.UTF_8))) {
+      if (!object.isObject() || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+        json.error(field, "must hold a JSON object");
+      } else if (object.conflictingName().isPresent()) {
+        json.error(field, "has a key that appears more than once");
+      } else {
+        setData(field, object.bytes(), /* isString= */ false);
+      }
+    } catch (BadMessageException _) {
+      json.error(field, "must hold a JSON object");
+    }
+  }
+
+  private void setData(Field field, byte[] value, boolean isString) {
     // A request also nests the data one level deeper, so this finds what the server cannot parse.
-    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(json.readRawValue(field))
-        .endObject()
-        .finish();
+    byte[] wrapped = new JsonOutput().beginObject().name(SecretTree.STRING_KEY).raw(value).endObject().finish();
     try {
       RawJson parsed = RawJson.parse(wrapped);
       data = isString ? parsed : parsed.members().firstEntry().getValue();

@@ -1,6 +1,5 @@
 package io.spike.cli.tree;
 
-import io.spike.api.SecretLocation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
@@ -14,15 +13,16 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The {@code spike apply} command: makes the stored secrets match a JSON file, like {@code kubectl apply}. It validates
+ * The {@code spike apply} command: makes the stored secrets match a file, like {@code kubectl apply}. It validates
  * the whole file and plans every change before the first write.
  */
 public final class TreeApply extends ClusterVerb {
@@ -37,13 +37,14 @@ public final class TreeApply extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Confirmation.addTo(Command.named("apply", "", "Create or update secrets from a JSON file.",
-        "The file is a tree of tenants, clusters, namespaces and secrets, as 'spike export' writes it.",
+    return Confirmation.addTo(Command.named("apply", "", "Create or update secrets from a JSON or YAML file.",
+        "The file has the secrets of a folder, or a tree of tenants, clusters and namespaces, as 'spike export' writes it.",
         "An invalid file changes nothing. Unchanged secrets are not rewritten, so the command is safe to run again.",
-        "\nExamples:\n  spike apply -f secrets.json\n  spike apply -f secrets.json --prune --dry-run")
+        "\nExamples:\n  spike apply -f secrets.yaml\n  spike apply -f secrets.json --prune --dry-run"
+            + "\n  sops decrypt secrets.enc.yaml | spike apply -f -")
         .with(Flag.value("FILE", "file to apply; - is standard input; required", "-f", FILE))
         .with(Flag.toggle("show what differs and change nothing; exit with 10 if anything differs", DRY_RUN))
-        .with(Flag.toggle("in the clusters that the file names, soft-delete the secrets that it does not list; "
+        .with(Flag.toggle("in the folder or the clusters that the file names, soft-delete the secrets that it does not list; "
             + "an export of one namespace prunes only that namespace", PRUNE)));
   }
 
@@ -58,8 +59,11 @@ public final class TreeApply extends ClusterVerb {
       throw CommandException.usage("specify one file with -f FILE, or -f - for standard input.");
     FolderOperations.rejectRequestId(parsed);
     String file = parsed.value(FILE, "");
-    SecretTree tree = TreeReader.read(file.equals("-") ? "standard input" : file,
+    SecretTree tree = SecretFile.read(file.equals("-") ? "standard input" : file,
         TextFile.read(file, console, SecretTree.MAX_BYTES));
+    if (parsed.has(PRUNE) && tree.pruneScope() instanceof PruneScope.Folder folder && folder.partial())
+      throw CommandException.usage(PRUNE + " would delete the secrets that this file may have left out: it is marked as "
+          + "partial. Export the folder as a superuser or its pilot, or remove the mark if the file is complete.");
     return client -> {
       List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())
@@ -91,41 +95,31 @@ public final class TreeApply extends ClusterVerb {
   private static List<String> findUnlistedSecrets(SpikeClient client, SecretTree tree, Console console)
       throws CommandException {
     List<String> paths = new ArrayList<>();
-    Set<String> comparedFolders = tree.secrets().stream().map(SecretTree.Secret::location)
-        .flatMap(location -> Stream.of(SecretLocation.clusterFolder(location.tenant(), location.cluster()),
-            namespaceFolder(location)))
+    PruneScope scope = tree.pruneScope();
+    Set<String> comparedFolders = tree.paths().stream().flatMap(path -> SecretTree.enclosingFolders(path).stream())
         .collect(Collectors.toSet());
-    ParallelRequests.map(tree.pruneFolders(),
-        folder -> Map.entry(folder, FolderOperations.listLiveSecrets(client, folder)), listing -> {
+    ParallelRequests.map(scope.folders(), folder -> Map.entry(folder, Folders.listLiveSecrets(client, folder)),
+        listing -> {
           // To a caller who has only policies, a sealed tenant looks empty. Comparing a secret there would have failed.
           if (listing.getValue().isEmpty() && !comparedFolders.contains(listing.getKey()))
-            console.notice("nothing to prune in " + listing.getKey()
+            console.notice("nothing to prune in " + Folders.toName(listing.getKey())
                 + ": no secrets that you may list were found; if you expected some, check your permissions and whether the tenant is sealed");
-          paths.addAll(listing.getValue());
+          paths.addAll(Folders.withoutRotatorSecrets(listing.getKey(), listing.getValue(), "pruning", console));
         });
     int found = paths.size();
-    if (paths.removeIf(path -> SecretTree.locate(path).isEmpty()))
+    if (paths.removeIf(path -> !scope.canDescribe(path)))
       console
           .notice("not pruning " + FolderOperations.formatSecretCount(found - paths.size()) + " outside the hierarchy");
-    paths.removeAll(tree.secrets().stream().map(secret -> secret.location().path()).collect(Collectors.toSet()));
+    paths.removeAll(new HashSet<>(tree.paths()));
     return paths;
   }
 
-  /** A file that was written for some namespaces, but is not marked as partial, would empty all others. */
   private static boolean isConfirmed(ParsedArguments parsed, Console console, SecretTree tree,
       List<PlannedSecretChange> plan)
       throws CommandException {
-    List<String> emptiedNamespaces = plan.stream().filter(change -> change.desired() == null)
-        .flatMap(change -> SecretTree.locate(change.path()).stream()).filter(location -> !location.isGlobal())
-        .map(TreeApply::namespaceFolder).filter(folder -> !tree.namespaces().contains(folder)).distinct().toList();
-    return emptiedNamespaces.isEmpty() || Confirmation.warnAndConfirm(parsed, console,
-        PRUNE + " deletes all secrets in namespaces that the file does not name: "
-            + String.join(", ", emptiedNamespaces)
-            + "; to keep them, add \"" + SecretTree.PARTIAL + "\": true to the cluster in the file");
-  }
-
-  private static String namespaceFolder(SecretLocation location) {
-    return SecretTree.namespaceFolder(location.tenant(), location.cluster(), location.namespace());
+    Optional<String> warning = tree.pruneScope().emptiedFoldersWarning(
+        plan.stream().filter(change -> change.desired() == null).map(PlannedSecretChange::path).toList(), tree.paths());
+    return warning.isEmpty() || Confirmation.warnAndConfirm(parsed, console, warning.get());
   }
 
   private static int apply(SpikeClient client, List<PlannedSecretChange> plan, Console console)

@@ -11,6 +11,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
@@ -18,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The {@code spike export} command: writes secrets as the JSON file that {@code spike apply} reads. It writes nothing
+ * The {@code spike export} command: writes secrets as the file that {@code spike apply} reads. It writes nothing
  * until it has read every secret.
  */
 public final class TreeExport extends ClusterVerb {
@@ -27,10 +28,12 @@ public final class TreeExport extends ClusterVerb {
   private static final String CLUSTER = "--cluster";
   private static final String NAMESPACE = "--namespace";
   private static final String OUT = "--out";
+  private static final String FORMAT = "--format";
   private static final String NOTHING_EXPORTED = "Nothing was exported.";
   private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT
       + ", " + CLUSTER + " or "
-      + NAMESPACE + ".";
+      + NAMESPACE + ", or name a folder: spike export FOLDER.";
+  private static final String NARROW_FOLDER_ADVICE = NOTHING_EXPORTED + " To export only a part, name a narrower folder.";
 
   public TreeExport() {
     super(/* write= */ false);
@@ -38,14 +41,19 @@ public final class TreeExport extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return ReadArguments.addTo(Command.named("export", "", "Write secrets as a JSON file that 'spike apply' reads.",
+    return ReadArguments.addTo(Command.named("export", "[FOLDER]",
+        "Write secrets as a JSON or YAML file that 'spike apply' reads.",
+        "With FOLDER, it writes every secret in that folder by its relative path; / is all secrets.",
+        "Without, it writes the hierarchy of tenants, clusters and namespaces, and no secret outside it.",
         "The output has the values in plain text, including those of expired and not yet valid secrets.",
         "If a selected secret cannot be read, the command fails and writes nothing.",
-        "\nExamples:\n  spike export --tenant acme -o acme.json"
+        "\nExamples:\n  spike export tenants/acme -o acme.yaml\n  spike export --tenant acme -o acme.json"
             + "\n  spike export --tenant acme --cluster prod --namespace web --as-of 2h")
         .with(Flag.value("NAME", "export only this tenant; required unless you are a superuser", TENANT))
         .with(Flag.value("NAME", "export only this cluster", CLUSTER))
         .with(Flag.value("NAME", "export only this namespace, without the cluster's global secrets", NAMESPACE))
+        .with(Flag.value("FORMAT", "json or yaml (default: json; yaml if a FOLDER is written to a .yaml or .yml file)",
+            FORMAT).withChoices("json", "yaml"))
         .with(Flag.value("FILE", "write the output to this file, readable only by its owner", "-o", OUT)));
   }
 
@@ -61,15 +69,11 @@ public final class TreeExport extends ClusterVerb {
 
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
-    parsed.arguments(0, 0);
-    String invalid = parsed.has(TENANT) ? Validation.tenantName(parsed.value(TENANT, "")) : null;
-    if (invalid != null)
-      throw CommandException.usage(TENANT + " " + invalid + ".");
-    ExportSelection selection = new ExportSelection(parsed.value(TENANT, ""), segment(parsed, CLUSTER),
-        segment(parsed, NAMESPACE));
+    ExportSelection selection = selection(parsed);
     String out = parsed.value(OUT, "");
+    Format format = format(parsed, selection, console);
     return client -> {
-      byte[] file = export(client, selection, console);
+      byte[] file = export(client, selection, format, console);
       try {
         OutputTarget.writeAll(out.equals("-") ? "" : out, console, file);
       } finally {
@@ -79,6 +83,43 @@ public final class TreeExport extends ClusterVerb {
     };
   }
 
+  private static ExportSelection selection(ParsedArguments parsed) throws CommandException {
+    List<String> arguments = parsed.arguments(0, 1);
+    if (arguments.isEmpty()) {
+      String invalid = parsed.has(TENANT) ? Validation.tenantName(parsed.value(TENANT, "")) : null;
+      if (invalid != null)
+        throw CommandException.usage(TENANT + " " + invalid + ".");
+      return new ExportSelection.Hierarchy(parsed.value(TENANT, ""), segment(parsed, CLUSTER),
+          segment(parsed, NAMESPACE));
+    }
+    for (String flag : List.of(TENANT, CLUSTER, NAMESPACE)) {
+      if (parsed.has(flag))
+        throw CommandException.usage(flag + " cannot be used with FOLDER; give the full path, such as tenants/acme/db.");
+    }
+    String invalid = Folders.checkName(arguments.getFirst());
+    if (invalid != null)
+      throw CommandException.usage("FOLDER " + invalid + ".");
+    return new ExportSelection.Folder(Folders.fromName(arguments.getFirst()));
+  }
+
+  private static Format format(ParsedArguments parsed, ExportSelection selection, Console console)
+      throws CommandException {
+    if (parsed.has(FORMAT)) {
+      return switch (parsed.value(FORMAT, "")) {
+        case "json", "j" -> Format.JSON;
+        case "yaml", "y" -> Format.YAML;
+        default -> throw CommandException.usage(FORMAT + " must be json or yaml.");
+      };
+    }
+    if (!parsed.value(OUT, "").matches("(?i).*\\.ya?ml"))
+      return Format.JSON;
+    if (selection instanceof ExportSelection.Folder)
+      return Format.YAML;
+    // As released, the hierarchy is JSON under any file name.
+    console.notice("writing JSON; for YAML, add " + FORMAT + " yaml");
+    return Format.JSON;
+  }
+
   private static String segment(ParsedArguments parsed, String flag) throws CommandException {
     String name = parsed.value(flag, "");
     if (parsed.has(flag) && !SecretTree.isSegment(name))
@@ -86,15 +127,24 @@ public final class TreeExport extends ClusterVerb {
     return name;
   }
 
-  private static byte[] export(SpikeClient client, ExportSelection selection, Console console) throws CommandException {
+  private static byte[] export(SpikeClient client, ExportSelection selection, Format format, Console console)
+      throws CommandException {
     List<SecretTree.Secret> secrets = List.of();
     try {
-      secrets = new ExportSnapshot(client, selection, console).read();
+      ExportSnapshot snapshot = new ExportSnapshot(client, selection, console);
+      secrets = snapshot.read();
       // To a caller who has only policies, a sealed tenant looks empty.
       if (secrets.isEmpty() && !selection.isEverything())
         throw new CommandException(ExitCode.NOT_FOUND,
             "No secrets that you may list were found; check the names, your permissions and the tenant's state.");
-      byte[] file = TreeWriter.write(secrets, !selection.namespace().isEmpty());
+      boolean complete = snapshot.isComplete();
+      if (!complete)
+        console.notice(incompleteNotice(selection));
+      byte[] file = switch (selection) {
+        case ExportSelection.Folder folder -> TreeWriter.writeFolder(folder.folder(), secrets, !complete, format);
+        case ExportSelection.Hierarchy hierarchy ->
+          TreeWriter.writeHierarchy(secrets, !hierarchy.namespace().isEmpty(), format);
+      };
       ExportSnapshot.requireWithinLimit(file.length);
       return file;
     } catch (SpikeException e) {
@@ -102,9 +152,17 @@ public final class TreeExport extends ClusterVerb {
     } catch (CommandException e) {
       throw e.withDetail(e.exitCode() == ExitCode.NOT_FOUND || e.exitCode() == ExitCode.UNAVAILABLE
           ? NOTHING_EXPORTED
-          : NARROW_SELECTION_ADVICE);
+          : selection instanceof ExportSelection.Folder ? NARROW_FOLDER_ADVICE : NARROW_SELECTION_ADVICE);
     } finally {
       secrets.forEach(secret -> secret.data().close());
     }
+  }
+
+  private static String incompleteNotice(ExportSelection selection) {
+    String folder = Folders.toName(selection.folder());
+    return "the export has only the secrets that you may list, and " + folder + " may hold more; "
+        + (selection instanceof ExportSelection.Folder
+            ? "it is marked as partial, so 'spike apply --prune' refuses it"
+            : "'spike export " + folder + "' writes a file that 'spike apply --prune' cannot take for complete");
   }
 }

@@ -2,7 +2,6 @@ package io.spike.cli.tree;
 
 import io.spike.api.SecretLocation;
 import io.spike.api.Validation;
-import io.spike.cli.io.TextFile;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.util.ArrayList;
@@ -10,9 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import tools.jackson.core.JsonToken;
 
-/** Reads and validates the JSON file of {@code spike apply}: its tenants, clusters, namespaces and secrets. */
+/** Reads and validates a file in the hierarchical format: its tenants, clusters, namespaces and secrets. */
 final class TreeReader {
 
   private final JsonWalker json;
@@ -23,24 +21,26 @@ final class TreeReader {
   /** Of the cluster that is being read. */
   private boolean partial;
 
-  private TreeReader(JsonWalker json) {
+  TreeReader(JsonWalker json) {
     this.json = json;
   }
 
-  /** Throws with all errors, calling the file {@code name}. */
-  static SecretTree read(String name, String content) throws CommandException {
-    TreeReader reader = new TreeReader(new JsonWalker(name, TextFile.requireDecrypted(name, content)));
-    reader.json.readDocument(reader::readRoot);
-    return new SecretTree(reader.pruneFolders, reader.namespaces, reader.secrets);
+  SecretTree read() throws CommandException {
+    json.readDocument(this::readRoot);
+    return new SecretTree(new PruneScope.Hierarchy(pruneFolders, namespaces), secrets);
   }
 
   private void readRoot(Field root) {
-    readSingleFieldObject(root, "tenants", tenants -> {
-      hasTenants = true;
-      json.readObject(tenants, this::readTenant);
+    json.readObject(root, field -> {
+      if (field.name().equals("tenants")) {
+        hasTenants = true;
+        json.readObject(field, this::readTenant);
+      } else {
+        json.reject(field, "is not a known field; expected tenants, or else folder and secrets");
+      }
     });
     if (!hasTenants && json.errorCount() == 0)
-      json.error(root.child("tenants"), "is required");
+      json.error(root.child("tenants"), "is required, or else folder and secrets");
   }
 
   private void readTenant(Field tenant) {
@@ -63,11 +63,7 @@ final class TreeReader {
           readSingleFieldObject(namespace, "secrets",
               all -> readSecrets(all, tenant, cluster.name(), namespace.name()));
         });
-        case SecretTree.PARTIAL -> {
-          partial = json.isAtToken(JsonToken.VALUE_TRUE);
-          if (!partial && !json.isAtToken(JsonToken.VALUE_FALSE))
-            json.reject(field, "must be true or false");
-        }
+        case SecretTree.PARTIAL -> partial = json.readBoolean(field);
         case "global_secrets" -> readSecrets(field, tenant, cluster.name(), "");
         default -> json.reject(field, "is not a known field; expected namespaces, global_secrets or partial");
       }
@@ -78,7 +74,8 @@ final class TreeReader {
 
   private void readSecrets(Field all, String tenant, String cluster, String namespace) {
     readPathSegments(all, secret -> new SecretReader(json, secret)
-        .read(new SecretLocation(tenant, cluster, namespace, secret.name())).ifPresent(secrets::add));
+        .read(new SecretLocation(tenant, cluster, namespace, secret.name()).path(), /* requireType= */ true)
+        .ifPresent(secrets::add));
   }
 
   /** An object that can have one field. */

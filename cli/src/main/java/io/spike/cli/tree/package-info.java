@@ -1,4 +1,4 @@
-/** {@code spike apply} and {@code spike export}: the secret hierarchy as one JSON document. */
+/** {@code spike apply} and {@code spike export}: a folder or the secret hierarchy as one JSON or YAML document. */
 @NullMarked
 package io.spike.cli.tree;
 

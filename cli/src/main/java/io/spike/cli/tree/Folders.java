@@ -1,0 +1,94 @@
+package io.spike.cli.tree;
+
+import io.spike.api.TenantDetails;
+import io.spike.api.Validation;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.secret.FolderOperations;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What a folder holds for {@code export} and {@code apply}. A folder is a path prefix that ends with a slash or is empty. */
+final class Folders {
+
+  static final String TENANTS = "tenants/";
+
+  private static final String ROOT_NAME = "/";
+  private static final Pattern ROTATOR_FOLDER = Pattern.compile("(?:tenants/[^/]+/)?spike-rotator/");
+
+  private Folders() {}
+
+  /** Why a user's name for a folder is invalid, as a clause; null if it is valid. */
+  static @Nullable String checkName(String name) {
+    // An empty name may be an unset variable.
+    if (name.isEmpty())
+      return "must not be empty; use " + ROOT_NAME + " for all secrets";
+    String invalid = Validation.secretPath(name);
+    return invalid == null ? null : "is not valid: a " + invalid;
+  }
+
+  static String fromName(String name) {
+    return name.equals(ROOT_NAME) ? "" : name.endsWith("/") ? name : name + "/";
+  }
+
+  static String toName(String folder) {
+    return folder.isEmpty() ? ROOT_NAME : folder;
+  }
+
+  static boolean spansTenants(String folder) {
+    return folder.isEmpty() || folder.equals(TENANTS);
+  }
+
+  /** Whether the path is in the rotation controller's folder, and {@code folder} encloses that one. */
+  static boolean isReservedForRotator(String folder, String path) {
+    Matcher reserved = ROTATOR_FOLDER.matcher(path);
+    return reserved.lookingAt() && folder.length() < reserved.end();
+  }
+
+  /** Removes what the rotation controller is working on; {@code action} is for the notice, such as "exporting". */
+  static List<String> withoutRotatorSecrets(String folder, List<String> paths, String action, Console console) {
+    List<String> kept = paths.stream().filter(path -> !isReservedForRotator(folder, path)).toList();
+    if (kept.size() < paths.size())
+      console.notice("not " + action + " " + FolderOperations.formatSecretCount(paths.size() - kept.size())
+          + " in spike-rotator/, where the rotation controller keeps pending values");
+    return kept;
+  }
+
+  /** The live secrets that the caller may see. Fails at a sealed tenant, which a single list across tenants would skip. */
+  static List<String> listLiveSecrets(SpikeClient client, String folder) throws CommandException {
+    if (!spansTenants(folder))
+      return FolderOperations.listLiveSecrets(client, folder);
+    List<String> paths = new ArrayList<>();
+    for (TenantDetails tenant : allTenants(client, "Only a superuser can prune all tenants; use one file for each.")) {
+      if (!isErased(tenant))
+        paths.addAll(FolderOperations.listLiveSecrets(client, TENANTS + tenant.name() + "/"));
+    }
+    if (folder.isEmpty())
+      paths.addAll(listSystemSecrets(client));
+    return paths;
+  }
+
+  static List<String> listSystemSecrets(SpikeClient client) throws CommandException {
+    return FolderOperations.listLiveSecrets(client, "").stream().filter(path -> !path.startsWith(TENANTS)).toList();
+  }
+
+  static boolean isErased(TenantDetails tenant) {
+    return tenant.state().equals("erased");
+  }
+
+  static List<TenantDetails> allTenants(SpikeClient client, String deniedMessage) throws CommandException {
+    try {
+      return client.tenants().list();
+    } catch (SpikeException e) {
+      if (e.kind() == SpikeException.Kind.DENIED && !e.invalidToken())
+        throw new CommandException(ExitCode.DENIED, deniedMessage);
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.spike.cli.tree;
+
+import io.spike.cli.io.TextFile;
+import io.spike.cli.line.CommandException;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads the file of {@code spike apply}. Its content tells JSON from YAML, and a folder from the hierarchy. */
+final class SecretFile {
+
+  private static final Pattern JSON_START = Pattern.compile("\\s*+(?:[{\\[]|\\z)");
+
+  private SecretFile() {}
+
+  /** Throws with the errors, calling the file {@code name}. */
+  static SecretTree read(String name, String content) throws CommandException {
+    boolean isYaml = !JSON_START.matcher(content).lookingAt();
+    // Checked as JSON, in which a value that is itself a sops file cannot be taken for this file's metadata.
+    String text = TextFile.requireDecrypted(name, isYaml ? YamlToJson.convert(name, content) : content);
+    JsonWalker json = new JsonWalker(name, text, isYaml);
+    Map<String, String> fields = json.peekTopLevelFields();
+    boolean isFolder = !fields.containsKey("tenants")
+        && (fields.containsKey(SecretTree.FOLDER) || fields.containsKey(SecretTree.SECRETS));
+    return isFolder
+        ? new FolderReader(json, fields.getOrDefault(SecretTree.FOLDER, "")).read()
+        : new TreeReader(json).read();
+  }
+}
