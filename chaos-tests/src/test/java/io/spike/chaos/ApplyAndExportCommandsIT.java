@@ -303,12 +303,14 @@ class ApplyAndExportCommandsIT {
     allowReader("tree-partial");
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-partial/team";
 
-    assertThat(List.of(asReader("export tenants/tree-partial"), cluster.spikeAs(pilot, "export", "tenants/tree-partial")))
+    assertThat(
+        List.of(asReader("export tenants/tree-partial"), cluster.spikeAs(pilot, "export", "tenants/tree-partial")))
         .allSatisfy(export -> {
           assertThat(export.orFail().out()).contains("\"partial\": true", "team/a");
           assertThat(export.err()).contains("only the secrets that you may list");
         });
-    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-partial/team").orFail().out()).doesNotContain("partial\"");
+    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-partial/team").orFail().out())
+        .doesNotContain("partial\"");
   }
 
   @Test

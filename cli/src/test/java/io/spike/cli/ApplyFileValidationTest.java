@@ -111,6 +111,7 @@ class ApplyFileValidationTest {
       value: '\\ud800 hunter2'                | line 4: a string is not well-formed
       value: hunter2\1x                       | line 4: invalid YAML: a control character
       value:~\t  a: hunter2                   | line 5: invalid YAML at column 1; use spaces instead of tabs
+      value: hunter2\u2028x                    | line 4: YAML versions disagree
       value: 1234                             | line 4: secrets.db.value must be a string or a mapping; quote it
       value: {<<: hunter2}                    | line 4: '<<' must merge mappings
       value:~      a: hunter2~      a: b      | line 6: secrets.db.value has a key that appears more than once

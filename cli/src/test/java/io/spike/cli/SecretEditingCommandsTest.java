@@ -384,7 +384,8 @@ class SecretEditingCommandsTest {
   void rollbackAndDeleteWarnOfExposedValues() {
     nexus.respond(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{}}")
         .respond("/v1/acl/whoami", 200, "{'method':'token','roles':['superuser']}")
-        .respond("/v1/audit/uses", 200, "{'copies':true,'uses':[{'path':'a/x','actor':'spiffe://a/b','state':'current'}]}");
+        .respond("/v1/audit/uses", 200,
+            "{'copies':true,'uses':[{'path':'a/x','actor':'spiffe://a/b','state':'current'}]}");
     assertThat(shell.run("secret rollback a/x -v 1").err()).contains("exposed to 1 identity without access");
 
     nexus.respond(Routes.SECRETS_DELETE, 200, "{'currentVersion':1}");

@@ -80,7 +80,8 @@ public final class PolicyExplain extends ClusterVerb {
       response.credentials()
           .forEach(each -> out.println("  with "
               + (each.issuer().isEmpty() ? "an SVID" : "a login through " + each.issuer())
-              + (each.seen() ? "" : " (none seen)") + (each.granted() ? ": has the permission: " : ": denied: ") + each.reason()));
+              + (each.seen() ? "" : " (none seen)") + (each.granted() ? ": has the permission: " : ": denied: ")
+              + each.reason()));
       response.roles().forEach(role -> out.println("  login role: " + RoleGrants.describe(role)));
     });
   }

@@ -62,7 +62,8 @@ final class ExposureWarnings {
           : Optional.of("the check for exposed values is incomplete (" + String.join(", ", gaps) + "); see "
               + reportCommand(path));
     } catch (SpikeException e) {
-      return Optional.of(values + " were not checked for exposure (" + e.getMessage() + "); run " + reportCommand(path));
+      return Optional
+          .of(values + " were not checked for exposure (" + e.getMessage() + "); run " + reportCommand(path));
     }
   }
 

@@ -106,7 +106,8 @@ public final class SecretVersions extends ClusterVerb {
           : "the current version is now " + current);
       if (current != 0 && isHeldInKubernetes(client, path))
         console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
-            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v " + current
+            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v "
+            + current
             + "'. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
       return ExitCode.OK;
     };
@@ -136,7 +137,8 @@ public final class SecretVersions extends ClusterVerb {
     try {
       return client.undelete(request).currentVersion();
     } catch (SpikeException e) {
-      if (e.kind() != SpikeException.Kind.NOT_FOUND || request.all() || request.versions().stream().anyMatch(v -> v != 0))
+      if (e.kind() != SpikeException.Kind.NOT_FOUND || request.all()
+          || request.versions().stream().anyMatch(v -> v != 0))
         throw e;
       throw new CommandException(ExitCode.NOT_FOUND, "Resource not found. Without -v, undelete restores only a secret "
           + "that has no live version; 'spike secret metadata get' lists the versions.");

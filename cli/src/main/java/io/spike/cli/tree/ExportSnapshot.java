@@ -151,8 +151,9 @@ final class ExportSnapshot {
     if (!Folders.spansTenants(selection.folder()))
       return List.of(selection.folder());
     List<String> folders = new ArrayList<>();
-    for (TenantDetails tenant : Folders.allTenants(currentStateClient, "Only a superuser can export all tenants; specify "
-        + (selection instanceof ExportSelection.Folder ? "a folder such as tenants/NAME." : "--tenant."))) {
+    for (TenantDetails tenant : Folders.allTenants(currentStateClient,
+        "Only a superuser can export all tenants; specify "
+            + (selection instanceof ExportSelection.Folder ? "a folder such as tenants/NAME." : "--tenant."))) {
       if (!Folders.isErased(tenant)) {
         folders.add(selection.folderOf(tenant.name()));
       } else if (hasExplicitAsOf) {

@@ -25,6 +25,9 @@ final class PortableValue {
   private static final Pattern STABLE_NUMBER = Pattern
       .compile("0|-?[1-9][0-9]{0,14}|-?(?:0|[1-9][0-9]{0,5})\\.[0-9]{0,3}[1-9]");
 
+  /** Text that sops corrupts in YAML: multi-line text that starts with white space, and YAML 1.1's additional line breaks. */
+  private static final Pattern UNSTABLE_TEXT = Pattern.compile("\\A(?:\\n|[ \\t][^\\n]*+\\n)|[\\x85\\u2028\\u2029]");
+
   private PortableValue() {}
 
   static boolean isPortable(RawJson data) {
@@ -56,6 +59,7 @@ final class PortableValue {
 
   /** A stored sops ciphertext would make the file look encrypted. */
   private static boolean isPortableText(String text) {
-    return UTF_8.newEncoder().canEncode(text) && !text.startsWith("ENC[AES256_GCM,");
+    return UTF_8.newEncoder().canEncode(text) && !UNSTABLE_TEXT.matcher(text).find()
+        && !text.startsWith("ENC[AES256_GCM,");
   }
 }

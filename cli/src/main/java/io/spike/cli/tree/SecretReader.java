@@ -60,7 +60,8 @@ final class SecretReader {
     if (AttributeRules.keys(type, data.members().keySet()) != null)
       reportError("value has a key that Kubernetes does not allow: use only letters, digits, '-', '_' and '.'");
     return Optional.of(
-        new SecretTree.Secret(path, attributes, hasType, data, times.get("creationTimestamp"), times.get("lastUpdated")));
+        new SecretTree.Secret(path, attributes, hasType, data, times.get("creationTimestamp"),
+            times.get("lastUpdated")));
   }
 
   private void readMember(Field field) {

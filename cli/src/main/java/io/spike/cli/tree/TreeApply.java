@@ -44,8 +44,9 @@ public final class TreeApply extends ClusterVerb {
             + "\n  sops decrypt secrets.enc.yaml | spike apply -f -")
         .with(Flag.value("FILE", "file to apply; - is standard input; required", "-f", FILE))
         .with(Flag.toggle("show what differs and change nothing; exit with 10 if anything differs", DRY_RUN))
-        .with(Flag.toggle("in the folder or the clusters that the file names, soft-delete the secrets that it does not list; "
-            + "an export of one namespace prunes only that namespace", PRUNE)));
+        .with(Flag
+            .toggle("in the folder or the clusters that the file names, soft-delete the secrets that it does not list; "
+                + "an export of one namespace prunes only that namespace", PRUNE)));
   }
 
   @Override
@@ -62,8 +63,9 @@ public final class TreeApply extends ClusterVerb {
     SecretTree tree = SecretFile.read(file.equals("-") ? "standard input" : file,
         TextFile.read(file, console, SecretTree.MAX_BYTES));
     if (parsed.has(PRUNE) && tree.pruneScope() instanceof PruneScope.Folder folder && folder.partial())
-      throw CommandException.usage(PRUNE + " would delete the secrets that this file may have left out: it is marked as "
-          + "partial. Export the folder as a superuser or its pilot, or remove the mark if the file is complete.");
+      throw CommandException
+          .usage(PRUNE + " would delete the secrets that this file may have left out: it is marked as "
+              + "partial. Export the folder as a superuser or its pilot, or remove the mark if the file is complete.");
     return client -> {
       List<PlannedSecretChange> plan = plan(client, tree, parsed.has(PRUNE), console);
       if (plan.isEmpty())

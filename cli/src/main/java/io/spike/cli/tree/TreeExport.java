@@ -33,7 +33,8 @@ public final class TreeExport extends ClusterVerb {
   private static final String NARROW_SELECTION_ADVICE = NOTHING_EXPORTED + " To export only a part, use " + TENANT
       + ", " + CLUSTER + " or "
       + NAMESPACE + ", or name a folder: spike export FOLDER.";
-  private static final String NARROW_FOLDER_ADVICE = NOTHING_EXPORTED + " To export only a part, name a narrower folder.";
+  private static final String NARROW_FOLDER_ADVICE = NOTHING_EXPORTED
+      + " To export only a part, name a narrower folder.";
 
   public TreeExport() {
     super(/* write= */ false);
@@ -94,7 +95,8 @@ public final class TreeExport extends ClusterVerb {
     }
     for (String flag : List.of(TENANT, CLUSTER, NAMESPACE)) {
       if (parsed.has(flag))
-        throw CommandException.usage(flag + " cannot be used with FOLDER; give the full path, such as tenants/acme/db.");
+        throw CommandException
+            .usage(flag + " cannot be used with FOLDER; give the full path, such as tenants/acme/db.");
     }
     String invalid = Folders.checkName(arguments.getFirst());
     if (invalid != null)

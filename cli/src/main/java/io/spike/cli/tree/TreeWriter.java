@@ -1,5 +1,6 @@
 package io.spike.cli.tree;
 
+import io.spike.api.Printable;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretLocation;
 import io.spike.api.SecretType;
@@ -110,7 +111,7 @@ final class TreeWriter {
     if (PortableValue.isPortable(data)) {
       fields.add("value", value(data));
     } else {
-      fields.add(SecretTree.VALUE_JSON, data.text());
+      fields.add(SecretTree.VALUE_JSON, Printable.line(data.text()));
     }
   }
 

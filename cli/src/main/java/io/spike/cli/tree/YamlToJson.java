@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -38,6 +39,11 @@ final class YamlToJson {
   /** The library copies the scalar that it is scanning each time it refills its buffer. */
   private static final int MAX_BUFFER_CHARS = 1 << 20;
   private static final String STANDARD_TAG = "tag:yaml.org,2002:";
+  /** Go programs write the string {@code <<} with the merge tag. */
+  private static final Set<String> STRING_TAGS = Set.of(STANDARD_TAG + "str", STANDARD_TAG + "timestamp",
+      STANDARD_TAG + "merge");
+  /** Line breaks in YAML 1.1, which sops writes, but text in YAML 1.2. */
+  private static final Pattern AMBIGUOUS_BREAK = Pattern.compile("[\\x85\\u2028\\u2029]");
   private static final String QUOTE_ADVICE = "quote text that starts with ";
   private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9][0-9]*+)(?:\\.[0-9]++)?(?:[eE][-+]?[0-9]++)?");
 
@@ -65,6 +71,10 @@ final class YamlToJson {
   }
 
   private String convertStream() throws CommandException {
+    Matcher ambiguous = AMBIGUOUS_BREAK.matcher(text);
+    if (ambiguous.find())
+      throw errorAt(ambiguous.start(),
+          "YAML versions disagree on a Unicode line separator; write it as an escape in double quotes, or use JSON");
     try {
       while (events.hasNext()) {
         if (next() instanceof DocumentStartEvent)
@@ -74,8 +84,8 @@ final class YamlToJson {
     } catch (MarkedYamlEngineException e) {
       throw syntaxError(e);
     } catch (ReaderException e) {
-      line = (int) text.substring(0, text.indexOf(e.getCodePoint()) + 1).lines().count();
-      throw error("invalid YAML: a control character must be written as an escape in double quotes");
+      throw errorAt(text.indexOf(e.getCodePoint()),
+          "invalid YAML: a control character must be written as an escape in double quotes");
     } catch (YamlEngineException | IllegalArgumentException _) {
       throw error("invalid YAML on this line or the next");
     }
@@ -212,7 +222,7 @@ final class YamlToJson {
     String value = scalar.getValue();
     String type = scalar.isPlain() || scalar.getTag().isPresent() ? typeOf(value) : "str";
     String tag = scalar.getTag().orElse(STANDARD_TAG + type);
-    if (tag.equals(STANDARD_TAG + "str") || tag.equals(STANDARD_TAG + "timestamp")) {
+    if (STRING_TAGS.contains(tag)) {
       writeString(value);
     } else if (tag.equals(STANDARD_TAG + type) || (type.equals("float") && tag.equals(STANDARD_TAG + "int"))) {
       json.append(switch (type) {
@@ -273,7 +283,14 @@ final class YamlToJson {
         .map(first -> ", in what starts on line " + first).orElse("");
     boolean hasTab = text.lines().skip(line - 1L).findFirst().orElse("").contains("\t");
     return error("invalid YAML at column " + column + start
-        + (hasTab ? "; use spaces instead of tabs" : "; check the indentation, and quote text with special characters"));
+        + (hasTab
+            ? "; use spaces instead of tabs"
+            : "; check the indentation, and quote text with special characters"));
+  }
+
+  private CommandException errorAt(int position, String message) {
+    line = (int) text.substring(0, position + 1).lines().count();
+    return error(message);
   }
 
   private CommandException error(String message) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of {@code spike export} and {@code spike apply} keep every value, in JSON and YAML. */
 class SecretFileTest {
@@ -41,7 +42,8 @@ class SecretFileTest {
   }
 
   private static String text(Random random, boolean withControls) {
-    return random.ints(random.nextInt(5)).mapToObj(_ -> withControls && random.nextInt(3) == 0 ? CONTROL_PIECES : NAME_PIECES)
+    return random.ints(random.nextInt(5))
+        .mapToObj(_ -> withControls && random.nextInt(3) == 0 ? CONTROL_PIECES : NAME_PIECES)
         .map(pieces -> pieces.get(random.nextInt(pieces.size()))).collect(Collectors.joining());
   }
 
@@ -73,6 +75,14 @@ class SecretFileTest {
         assertSameSecret(read(file), located, file);
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.10", "1.0", "1e3", "0.00001", "1234567890123456789", "{\"<<\":{}}", "[\"\\na\"]",
+      "\"\\ta\\nb\"", "\"\\u2028\""})
+  void valueThatSopsWouldAlterIsWrittenAsJsonText(String value) {
+    List<SecretTree.Secret> secrets = List.of(secret("a", SecretAttributes.NONE, "{\"k\":" + value + "}"));
+    assertThat(TreeWriter.writeFolder("", secrets, false, Format.JSON)).asString(UTF_8).contains("\"valueJson\"");
   }
 
   @Test
@@ -114,6 +124,7 @@ class SecretFileTest {
       2026-01-02           | "2026-01-02"
       True                 | true
       ~                    | null
+      !!merge <<           | "<<"
       !!str 5              | "5"
       !!int "5"            | 5
       """)
