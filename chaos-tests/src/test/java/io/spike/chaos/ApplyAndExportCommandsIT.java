@@ -298,19 +298,27 @@ class ApplyAndExportCommandsIT {
 
   @Test
   @Tag("packaging")
-  void folderExportIsPartialUnlessCallerSeesAllOfIt() {
-    client.put("tenants/tree-partial/team/a", null);
-    allowReader("tree-partial");
-    String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-partial/team";
+  void folderExportThroughPoliciesIsPartial() {
+    client.put("tenants/tree-policy/team/a", null);
+    allowReader("tree-policy");
 
-    assertThat(
-        List.of(asReader("export tenants/tree-partial"), cluster.spikeAs(pilot, "export", "tenants/tree-partial")))
-        .allSatisfy(export -> {
-          assertThat(export.orFail().out()).contains("\"partial\": true", "team/a");
-          assertThat(export.err()).contains("only the secrets that you may list");
-        });
-    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-partial/team").orFail().out())
-        .doesNotContain("partial\"");
+    assertPartial(asReader("export tenants/tree-policy"));
+  }
+
+  @Test
+  @Tag("packaging")
+  @Tag("nightly")
+  void pilotExportIsPartialOnlyBeyondItsScope() {
+    client.put("tenants/tree-scope/team/a", null);
+    String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/tree-scope/team";
+
+    assertPartial(cluster.spikeAs(pilot, "export", "tenants/tree-scope"));
+    assertThat(cluster.spikeAs(pilot, "export", "tenants/tree-scope/team").orFail().out()).doesNotContain("partial");
+  }
+
+  private static void assertPartial(Spike.Result export) {
+    assertThat(export.orFail().out()).contains("\"partial\": true", "team/a");
+    assertThat(export.err()).contains("only the secrets that you may list");
   }
 
   @Test

@@ -157,8 +157,9 @@ final class SecretReader {
     if (text == null)
       return;
     try {
-      // Python's utcnow().isoformat(), for one, leaves out the offset.
-      Instant time = OffsetDateTime.parse(text.matches(".*T[0-9:.]+") ? text + "Z" : text).toInstant();
+      // PyYAML puts a space before the time, and Python's utcnow().isoformat(), for one, leaves out the offset.
+      String iso = text.replaceFirst(" ", "T");
+      Instant time = OffsetDateTime.parse(iso.matches(".*T[0-9:.]+") ? iso + "Z" : iso).toInstant();
       times.put(field.name(), time);
       reportError(AttributeRules.time(field.name(), time));
     } catch (DateTimeException _) {

@@ -138,7 +138,8 @@ public final class TreeExport extends ClusterVerb {
       // To a caller who has only policies, a sealed tenant looks empty.
       if (secrets.isEmpty() && !selection.isEverything())
         throw new CommandException(ExitCode.NOT_FOUND,
-            "No secrets that you may list were found; check the names, your permissions and the tenant's state.");
+            "No secrets that you may list were found; check the names, your permissions and the tenant's state."
+                + (selection instanceof ExportSelection.Folder ? " FOLDER must be a folder, not a secret." : ""));
       boolean complete = snapshot.isComplete();
       if (!complete)
         console.notice(incompleteNotice(selection));

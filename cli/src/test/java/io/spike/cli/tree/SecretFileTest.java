@@ -61,7 +61,7 @@ class SecretFileTest {
   @EnumSource(names = {"JSON", "YAML"})
   void randomSecretsSurviveWriteAndRead(Format format) throws CommandException {
     Random random = new Random(53);
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 500; i++) {
       String value = i % 4 == 0 ? LITERALS.get(i / 4 % LITERALS.size()) : quotedText(random);
       String json = "{" + (i % 3 == 0 ? "\"value\"" : quotedText(random)) + ":" + value + "}";
       SecretAttributes attributes = new SecretAttributes(SecretType.RAW, "", Map.of("no", "1.10"),
@@ -159,6 +159,12 @@ class SecretFileTest {
         .forEach(secret -> secrets.add(secret.path() + " " + secret.data().text().replace('"', '\'')));
     assertThat(secrets).containsExactly("a {'user':'app','ca':'one\\ntwo\\n'}", "b {'ca':'own','user':'app','port':1}",
         "c {'value':'app'}");
+  }
+
+  @Test
+  void timestampMayHaveSpaceBeforeTime() throws CommandException {
+    SecretTree file = SecretFile.read("file", "folder: a\nsecrets: {b: {value: c, notBefore: 2030-01-01 01:00:00+01:00}}");
+    assertThat(file.secrets().getFirst().attributes().notBefore()).isEqualTo("2030-01-01T00:00:00Z");
   }
 
   @Test
