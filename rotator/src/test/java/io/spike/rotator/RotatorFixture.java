@@ -11,6 +11,7 @@ import io.spike.client.SpikeClient;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
+import io.spike.testkit.process.ProcessCluster;
 import io.spike.testkit.process.Spike;
 import java.io.IOException;
 import java.nio.file.Files;

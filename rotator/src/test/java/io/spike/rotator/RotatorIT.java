@@ -214,6 +214,23 @@ class RotatorIT extends DatabaseRotationCases {
   }
 
   @Test
+  void applyKeepsRotatedKeysAndMoveIsRefused(@TempDir Path home) throws Exception {
+    String path = "tenants/applied/session";
+    String file = home.resolve("secrets.yaml").toString();
+    spike.put(path, Map.of("password", "first", "host", "old"));
+    spike.cluster.spike("export", "tenants/applied", "--format", "yaml", "-o", file).orFail();
+    Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace(": old", ": new"));
+    spike.setRule(path, "", 0);
+    spike.rotate(path, false);
+    Values rotated = spike.read(path);
+
+    assertThat(spike.cluster.spike("apply", "-f", file).orFail().err()).contains("its rotation rule manages");
+
+    assertThat(spike.read(path)).isEqualTo(rotated.with(Map.of("host", "new")));
+    assertThat(spike.cluster.spike("secret", "move", path, path + "2").err()).contains("has a rotation rule");
+  }
+
+  @Test
   void alertsUseExistingMetrics() throws IOException {
     String metrics = new String(new RotatorMetrics(Instant::now).scrape(), UTF_8);
     assertThat(Pattern.compile("spike_rotator_\\w+")

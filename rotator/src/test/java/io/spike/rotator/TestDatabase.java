@@ -3,6 +3,8 @@ package io.spike.rotator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.testkit.Prerequisites;
+import io.spike.testkit.process.ExternalServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,14 @@ package io.spike.cli.tree;
 
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.RemoveVersionsRequest;
+import io.spike.api.Rotation;
+import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
 import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -14,9 +17,12 @@ import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import io.spike.store.secret.Secret;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,7 +43,7 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
 
   private static final String VALUE = "value";
 
-  static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired) throws CommandException {
+  static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired, Console console) throws CommandException {
     String path = desired.path();
     Optional<CurrentSecret> live = CurrentSecret.read(client, path);
     if (live.isEmpty()) {
@@ -50,10 +56,31 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
     }
     try (CurrentSecret current = live.get()) {
       requireExplicitTypeChange(current.info(), desired);
-      List<String> changedFields = differences(client, current, desired);
+      SecretTree.Secret kept = keepRotatedKeys(client, current, desired, console);
+      List<String> changedFields = differences(client, current, kept);
       return new PlannedSecretChange(path, changedFields.isEmpty() ? Action.UNCHANGED : Action.CONFIGURED,
-          current.info(), desired, changedFields);
+          current.info(), kept, changedFields);
     }
+  }
+
+  /** A file that predates a rotation would otherwise replace a working credential with a revoked one. */
+  private static SecretTree.Secret keepRotatedKeys(SpikeClient client, CurrentSecret current, SecretTree.Secret desired,
+      Console console) throws CommandException {
+    Rotation rotation = current.data().isEquivalent(desired.data())
+        ? null
+        : CurrentSecret.metadata(client, desired.path()).rotation();
+    if (rotation == null || !current.data().isObject())
+      return desired;
+    RotationRule rule = rotation.rule();
+    Map<String, RawJson> values = new LinkedHashMap<>(desired.data().isObject() ? desired.data().members() : Map.of());
+    current.data().members().forEach((key, value) -> {
+      if (rule.keys().contains(key) || (!rule.target().isEmpty() && key.equals(rule.userKey())))
+        values.put(key, value);
+    });
+    SecretTree.Secret kept = desired.withData(RawJson.of(RawJson.object(values)));
+    if (!kept.data().isEquivalent(desired.data()))
+      console.notice(desired.path() + ": keeping the current values of the keys that its rotation rule manages");
+    return kept;
   }
 
   /** A forgotten type would remove a workload binding, or a copy in Kubernetes. */

@@ -37,7 +37,12 @@ record SecretTree(PruneScope pruneScope, List<Secret> secrets) {
    * @param data the object of its keys
    */
   record Secret(String path, SecretAttributes attributes, boolean hasType, RawJson data,
-      @Nullable Instant creationTimestamp, @Nullable Instant lastUpdated) {}
+      @Nullable Instant creationTimestamp, @Nullable Instant lastUpdated) {
+
+    Secret withData(RawJson next) {
+      return new Secret(path, attributes, hasType, next, creationTimestamp, lastUpdated);
+    }
+  }
 
   List<String> paths() {
     return secrets.stream().map(Secret::path).toList();

@@ -81,7 +81,7 @@ public final class TreeApply extends ClusterVerb {
       throws CommandException {
     List<PlannedSecretChange> plan = new ArrayList<>();
     try (Progress progress = Progress.start(console, "comparing", "secrets", tree.secrets().size())) {
-      ParallelRequests.map(tree.secrets(), secret -> PlannedSecretChange.plan(client, secret), change -> {
+      ParallelRequests.map(tree.secrets(), secret -> PlannedSecretChange.plan(client, secret, console), change -> {
         plan.add(change);
         progress.advance(1);
       });

@@ -137,7 +137,7 @@ class AuthorizerTest {
     }
     boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
-        ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN
+        ? EnumSet.of(Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.ROTATION_HOLDERS).contains(operation)
         : requiredPermission(operation) != null);
   }
 
@@ -149,7 +149,8 @@ class AuthorizerTest {
     if (role == Role.AUDITOR) {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
-              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN)
+              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN,
+                  Operation.ROTATION_HOLDERS)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {
