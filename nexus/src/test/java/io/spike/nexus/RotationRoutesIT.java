@@ -52,6 +52,21 @@ class RotationRoutesIT {
   }
 
   @Test
+  void removedVersionLeavesDebtOnceAllSecretKeysAreRotated(TestCluster cluster) throws Exception {
+    ExposureTenant tenant = ExposureTenant.create(cluster, "rotation-pruned");
+    tenant.leak("db", "{'password':'leaked and pruned'}");
+    tenant.put("db", "{'password':'typed by hand'}");
+    tenant.destroy("db");
+    tenant.pilot().ok(SET, at(tenant) + RULE);
+    assertThat(tenant.pilot().uses("{}").uses()).as("assumed").hasSize(1);
+
+    rotate(tenant, 3, false);
+    assertThat(tenant.pilot().uses("{}").uses()).isEmpty();
+    tenant.put("db", "{'password':'leaked and pruned'}");
+    assertThat(tenant.pilot().uses("{}").uses()).as("assumed again").hasSize(1);
+  }
+
+  @Test
   void writerCannotHideAWorkingCredential(TestCluster cluster) throws Exception {
     ExposureTenant tenant = ExposureTenant.create(cluster, "rotation-writer");
     tenant.put("db", "{'password':'first of the writer'}");

@@ -96,7 +96,7 @@ abstract class DatabaseRotationCases {
   @Test
   void userNamesStayData() throws Exception {
     database.createUser("victim", "victim-password");
-    String path = create("hostile", "a\" password 'x'; -- \\", "victim'#\\' é");
+    String path = create("hostile", "a\" password 'x'; -- \\", "victim'#\\' \"");
 
     for (int round = 0; round < 2; round++) {
       assertThat(spike.rotate(path, true).error()).isEmpty();

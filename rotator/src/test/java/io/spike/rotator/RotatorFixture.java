@@ -73,6 +73,10 @@ final class RotatorFixture implements AutoCloseable {
     return client;
   }
 
+  Spike.Result cli(String... arguments) {
+    return Spike.run(cluster.environment(), arguments);
+  }
+
   void allow(String policy, String id, String pathPattern, String... permissions) {
     admin.putPolicy(new PutPolicyRequest(policy, "^" + id.replace(".", "\\.") + "$", pathPattern, List.of(permissions),
         OptionalLong.empty()));

@@ -114,7 +114,7 @@ class RotatorIT extends DatabaseRotationCases {
     String manual = "tenants/leak/manual";
     String leaver = "spiffe://spike.ist/workload/leaver";
     spike.put(manual, Map.of("key", "manual-1"));
-    spike.cluster.spike("secret", "metadata", "put", path, "--non-secret-key", "username").orFail();
+    spike.cli("secret", "metadata", "put", path, "--non-secret-key", "username").orFail();
     spike.allow("leaver", leaver, "^tenants/leak/.*$", "read");
     SpikeClient reader = spike.clientOf(leaver);
     List.of(path, manual).forEach(each -> reader.readJson(each, 0).close());
@@ -128,14 +128,14 @@ class RotatorIT extends DatabaseRotationCases {
     Path log = home.resolve("rotator.log");
     Process controller = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      spike.cluster.spike("secret", "rotate", path).orFail();
+      spike.cli("secret", "rotate", path).orFail();
       assertThat(database.accepts(leaked)).isTrue();
-      assertThat(spike.cluster.spike("secret", "rotation", "get", path).orFail().out())
+      assertThat(spike.cli("secret", "rotation", "get", path).orFail().out())
           .contains("Held by:       " + leaver);
       spike.admin.deletePolicy("leaver", OptionalLong.empty());
-      assertThat(spike.cluster.spike("audit", "rotation-debt").out()).contains(path);
+      assertThat(spike.cli("audit", "rotation-debt").out()).contains(path);
 
-      Spike.Result rotated = spike.cluster.spike("audit", "rotation-debt", "--rotate");
+      Spike.Result rotated = spike.cli("audit", "rotation-debt", "--rotate");
 
       assertThat(rotated.err()).contains("rotated " + path, "did not rotate " + manual + ": ", "no rotation rule");
       assertThat(rotated.out()).contains(manual).doesNotContain(path);
@@ -218,16 +218,16 @@ class RotatorIT extends DatabaseRotationCases {
     String path = "tenants/applied/session";
     String file = home.resolve("secrets.yaml").toString();
     spike.put(path, Map.of("password", "first", "host", "old"));
-    spike.cluster.spike("export", "tenants/applied", "--format", "yaml", "-o", file).orFail();
+    spike.cli("export", "tenants/applied", "--format", "yaml", "-o", file).orFail();
     Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace(": old", ": new"));
     spike.setRule(path, "", 0);
     spike.rotate(path, false);
     Values rotated = spike.read(path);
 
-    assertThat(spike.cluster.spike("apply", "-f", file).orFail().err()).contains("its rotation rule manages");
+    assertThat(spike.cli("apply", "-f", file).orFail().err()).contains("its rotation rule manages");
 
     assertThat(spike.read(path)).isEqualTo(rotated.with(Map.of("host", "new")));
-    assertThat(spike.cluster.spike("secret", "move", path, path + "2").err()).contains("has a rotation rule");
+    assertThat(spike.cli("secret", "move", path, path + "2").err()).contains("has a rotation rule");
   }
 
   @Test

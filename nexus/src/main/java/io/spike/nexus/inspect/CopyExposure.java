@@ -31,6 +31,7 @@ final class CopyExposure {
 
   private final EventStore store;
   private final SecretLookup secrets;
+  private final ValueExposureCheck exposure;
   private final MoveFinder moves;
   private final Function<CopyGaps, CopyFinder> finderFactory;
   private final Function<String, List<SecretUseSummary>> usesOfPath;
@@ -52,10 +53,11 @@ final class CopyExposure {
    *
    * @param usesOfPath the uses of a secret in the query's time range
    */
-  CopyExposure(EventStore store, SecretLookup secrets, MoveFinder moves, Function<CopyGaps, CopyFinder> finderFactory,
+  CopyExposure(EventStore store, SecretLookup secrets, ValueExposureCheck exposure, MoveFinder moves, Function<CopyGaps, CopyFinder> finderFactory,
       Function<String, List<SecretUseSummary>> usesOfPath) {
     this.store = store;
     this.secrets = secrets;
+    this.exposure = exposure;
     this.moves = moves;
     this.finderFactory = finderFactory;
     this.usesOfPath = usesOfPath;
@@ -106,7 +108,8 @@ final class CopyExposure {
     Optional<VersionAt> next = moves.findDestination(removed).map(secrets::writtenAt);
     while (next.isPresent() && !hasValue(next.get())) {
       VersionAt moved = next.get();
-      currentOf(moved.path()).ifPresent(current -> copies.add(new CopyFinder.Copy(current, Set.of(), Set.of())));
+      currentOf(moved.path()).filter(_ -> !exposure.isReplacedByRotation(moved))
+          .ifPresent(current -> copies.add(new CopyFinder.Copy(current, Set.of(), Set.of())));
       next = moves.findDestination(moved).map(secrets::writtenAt);
     }
     next.ifPresent(moved -> copies.addAll(copiesOf(moved)));

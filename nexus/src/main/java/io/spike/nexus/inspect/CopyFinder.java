@@ -160,7 +160,7 @@ final class CopyFinder {
         verified = candidates.stream()
             .map(each -> each.sequence() == loaded.sequence() ? loaded : secrets.writtenAt(each.sequence()))
             .filter(each -> onlyCurrent
-                ? each.secret().current() == each.number()
+                ? each.secret().current() == each.number() || secrets.mayStillWork(each.path(), each.number())
                 : each.secret().version(each.number()).isPresent())
             .filter(each -> keysByValue(each).containsKey(digest)).limit(MAX_COPIES + 1).toList();
       }

@@ -5,6 +5,7 @@ import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.util.HashSet;
@@ -41,9 +42,12 @@ final class SecretLookup {
 
   /** Whether a rotation has replaced this version but left its credential working, so that it counts as current. */
   boolean mayStillWork(String path, long version) {
+    return rotation(path).filter(rotation -> rotation.mayStillWork(version)).isPresent();
+  }
+
+  Optional<StoredRotation> rotation(String path) {
     TenantPath at = TenantPath.parse(path);
-    return tenantOf(at).flatMap(tenant -> metadata.secretWithoutVersions(tenant, at.path()).metadata().rotation())
-        .filter(rotation -> rotation.mayStillWork(version)).isPresent();
+    return tenantOf(at).flatMap(tenant -> metadata.secretWithoutVersions(tenant, at.path()).metadata().rotation());
   }
 
   VersionAt writtenAt(long sequence) {

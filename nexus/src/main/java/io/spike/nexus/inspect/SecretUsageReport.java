@@ -135,7 +135,7 @@ public final class SecretUsageReport {
       this.blockedUses = new BlockedUseFinder(indexReader, tenant, since, until, callers);
       this.secrets = new SecretLookup(store, metadata, request);
       this.exposure = new ValueExposureCheck(store, values, secrets);
-      this.copies = new CopyExposure(store, secrets, new MoveFinder(store, indexReader, tenant),
+      this.copies = new CopyExposure(store, secrets, exposure, new MoveFinder(store, indexReader, tenant),
           gaps -> new CopyFinder(store, valueIndexes.get(tenant, isFirst),
               new ComparisonRules(store, rules.authorizer(), access, call.principal()), secrets, gaps,
               request.path().isEmpty()),

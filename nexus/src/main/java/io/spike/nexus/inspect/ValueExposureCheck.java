@@ -3,6 +3,7 @@ package io.spike.nexus.inspect;
 import io.spike.api.SecretUse.Carried;
 import io.spike.api.SecretUse.State;
 import io.spike.store.EventStore;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.VersionEntries;
 import java.nio.ByteBuffer;
@@ -59,6 +60,23 @@ final class ValueExposureCheck {
     return found;
   }
 
+  /**
+   * Whether the current version has a fresh value under every secret key, so that it shares none with a removed one.
+   * Otherwise regular rotations, which prune old versions, would leave a secret in debt forever.
+   */
+  boolean isReplacedByRotation(SecretLookup.VersionAt removed) {
+    StoredRotation rotation = secrets.rotation(removed.path()).orElse(null);
+    if (rotation == null || rotation.mayStillWork(removed.number())) {
+      return false;
+    }
+    Set<String> accountedFor = secrets.ignoredKeys(removed.path());
+    accountedFor.addAll(rotation.rule().keys());
+    return secrets.current(removed.secret())
+        .filter(current -> current.number() == rotation.publishedVersion() && current.number() > removed.number())
+        .flatMap(current -> digests(current.sequence()))
+        .filter(values -> accountedFor.containsAll(values.byKey.keySet())).isPresent();
+  }
+
   /** The live versions of one secret, each decrypted at most once. */
   private final class LiveVersions {
 
@@ -78,7 +96,7 @@ final class ValueExposureCheck {
       }
       Optional<ValueDigests> exposedDigests = digests(entry);
       if (exposedDigests.isEmpty()) {
-        return assumeStillCurrent();
+        return isReplacedByRotation(new SecretLookup.VersionAt(path, secret, version, entry)) ? GONE : assumeStillCurrent();
       }
       Set<ByteBuffer> known = new HashSet<>();
       exposedDigests.get().byKey.values().forEach(known::addAll);

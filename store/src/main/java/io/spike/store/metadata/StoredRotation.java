@@ -42,9 +42,9 @@ public final class StoredRotation {
         .setMaxWaitSeconds(rule.maxWaitSeconds()));
   }
 
-  /** Forgets the rotation in progress and the earlier credentials. */
+  /** Forgets the rotation in progress and the earlier credentials, for a rule with another target or other keys. */
   public StoredRotation abandoned() {
-    return new StoredRotation(message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion());
+    return new StoredRotation(message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion());
   }
 
   /** Ends a backoff, so that the requester gets a new result. */
@@ -109,6 +109,11 @@ public final class StoredRotation {
   public boolean mayStillWork(long version) {
     return hasOtherValidCredentials() && version >= message.getOldestValidVersion()
         && (isRunning() || version < message.getVersion());
+  }
+
+  /** The version that the last rotation published under the rule's present keys; 0 if there is none. */
+  public long publishedVersion() {
+    return message.getVersion();
   }
 
   public long rotatedAt() {
