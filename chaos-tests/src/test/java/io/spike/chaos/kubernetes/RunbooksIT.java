@@ -183,6 +183,11 @@ class RunbooksIT {
     assertThat(runbook("Restore a backup")).contains("kubectl spike -n spike2 --release spike restore").doesNotContain("SAVE");
 
     writer.verify("spike2", beforeBackup);
+    eventually().untilAsserted(
+        () -> assertThat(pods.run("kubectl -n web get secrets -o name -l spike.ist/owner=spike2.spike-sync"))
+            .isEqualTo("secret/db\n"));
+    assertThat(pods.run("kubectl -n web get deployment/storefront -o jsonpath='{.metadata.generation}'"))
+        .as("the takeover restarts no pod").isEqualTo("1");
     pods.run("kubectl spike -n spike2 secret put " + DB + " password=after-restore");
     pods.awaitPassword("after-restore");
     assertThat(secretId()).isEqualTo(secretId);

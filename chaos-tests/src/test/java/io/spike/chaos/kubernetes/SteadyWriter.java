@@ -79,6 +79,7 @@ final class SteadyWriter {
     Shell.Script check = PodProgram.start(pods, "-n " + namespace + " deploy/spike-pilot", Program.class, "verify");
     check.send(String.join(" ", paths));
     assertThat(check.finish()).contains("verified " + paths.size() + "\n");
+    System.out.printf("kubernetes: %d writes read back%n", paths.size());
   }
 
   /** Runs in the pod. */
