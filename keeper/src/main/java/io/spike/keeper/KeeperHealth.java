@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The probe routes of a Keeper, the server that holds one shard of the root key. {@code GET /health} always returns 200
- * and reports whether it holds a shard. {@code GET /ready} returns 503 unless it holds the current shard and, with a sealer, has saved
+ * and reports whether it holds a shard. {@code GET /ready} returns 503 unless it has a usable SVID, holds the current shard and, with a sealer, has saved
  * a shard since it started, which stops a rolling update to a broken sealer at the first Keeper. The mTLS port
  * serves regardless, so that it can receive one. {@code GET /metrics} reports whether the shard is saved, its identity's expiry and dropped audit
  * stream lines in Prometheus format.
@@ -52,7 +52,7 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
       Response.writeError(request, response, callback, HttpStatus.METHOD_NOT_ALLOWED_405);
       return true;
     }
-    if (READY.equals(path) && (!shards.isCurrent() || (encrypted != null && !encrypted.hasSaved()))) {
+    if (READY.equals(path) && !isReady()) {
       response.setStatus(HttpStatus.SERVICE_UNAVAILABLE_503);
     }
     String body = metrics ? metrics() + storageMetrics() : health();
@@ -60,6 +60,10 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
         .put(HttpHeader.CACHE_CONTROL, "no-store");
     response.write(true, ByteBuffer.wrap(body.getBytes(StandardCharsets.US_ASCII)), callback);
     return true;
+  }
+
+  private boolean isReady() {
+    return shards.isCurrent() && (encrypted == null || encrypted.hasSaved()) && identity.current().problem().isEmpty();
   }
 
   private String health() {

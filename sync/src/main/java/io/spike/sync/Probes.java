@@ -1,6 +1,7 @@
 package io.spike.sync;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.spike.identity.SvidSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +22,10 @@ final class Probes extends Handler.Abstract.NonBlocking {
 
   private final Leadership leadership;
   private final SyncMetrics metrics;
+  private final SvidSource identity;
 
-  Probes(Leadership leadership, SyncMetrics metrics) {
+  Probes(Leadership leadership, SyncMetrics metrics, SvidSource identity) {
+    this.identity = identity;
     this.leadership = leadership;
     this.metrics = metrics;
   }
@@ -37,9 +40,10 @@ final class Probes extends Handler.Abstract.NonBlocking {
     } else if (path.equals(METRICS)) {
       write(response, PrometheusTextFormatWriter.CONTENT_TYPE, metrics.scrape(), callback);
     } else {
-      boolean ready = leadership.isReady();
+      boolean started = leadership.isReady();
+      boolean ready = started && identity.current().problem().isEmpty();
       response.setStatus(ready || !path.equals(READY) ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503);
-      String state = !ready ? "starting" : metrics.leader.get() > 0 ? "leader" : "standby";
+      String state = !started ? "starting" : metrics.leader.get() > 0 ? "leader" : "standby";
       write(response, "application/json", ("{\"state\":\"" + state + "\"}").getBytes(StandardCharsets.US_ASCII),
           callback);
     }

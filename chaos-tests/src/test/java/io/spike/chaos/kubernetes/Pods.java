@@ -48,7 +48,12 @@ final class Pods implements AutoCloseable {
     // A previous test's namespaces may still be terminating.
     assertThat(run("kubectl get namespace --ignore-not-found -o jsonpath='{..phase}' " + NAMESPACES))
         .as("the namespaces that the tests create and delete must not exist yet: " + NAMESPACES).doesNotContain("Active");
-    eventually().until(() -> run("kubectl get namespace --ignore-not-found -o name " + NAMESPACES).isEmpty());
+    // Because of Nexus's long grace period, Kubernetes would check again only after five minutes, unless the namespace changes.
+    eventually().until(() -> run("""
+        for namespace in $(kubectl get namespace --ignore-not-found -o name %s); do
+          kubectl annotate --overwrite $namespace retry=$RANDOM || true
+        done
+        """.formatted(NAMESPACES)).isEmpty());
   }
 
   String run(String script) {
