@@ -81,7 +81,8 @@ final class Controller implements AutoCloseable {
 
   private void startFeed(String tenant) {
     SearchHistory history = new SearchHistory();
-    TenantFeed feed = new TenantFeed(spike, tenant, settings, metrics, path -> bindings.targets(path).forEach(queue::add),
+    TenantFeed feed = new TenantFeed(spike, tenant, settings, metrics,
+        path -> bindings.targets(path).forEach(queue::add),
         found -> resync(tenant, found, history),
         () -> queue.retryNow(target -> tenant.equals(bindings.tenantByNamespace().get(target.namespace()))));
     feeds.put(tenant, feed);

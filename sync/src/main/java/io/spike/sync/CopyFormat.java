@@ -92,7 +92,8 @@ final class CopyFormat {
     Secret result = new SecretBuilder(copy).build();
     Map<String, String> annotations = result.getMetadata().getAnnotations();
     annotations.remove(CLAIM);
-    List<String> keys = split(annotations.remove(COPIED_ANNOTATIONS)).stream().filter(key -> !key.equals(CLAIM)).toList();
+    List<String> keys = split(annotations.remove(COPIED_ANNOTATIONS)).stream().filter(key -> !key.equals(CLAIM))
+        .toList();
     if (!keys.isEmpty()) {
       annotations.put(COPIED_ANNOTATIONS, String.join(",", keys));
     }
@@ -155,7 +156,8 @@ final class CopyFormat {
    *
    * @param store the store's cluster ID; empty if its version does not report one
    */
-  Secret buildCopy(SecretRef target, SecretInfo source, String store, Map<String, String> data, @Nullable Secret existing) {
+  Secret buildCopy(SecretRef target, SecretInfo source, String store, Map<String, String> data,
+      @Nullable Secret existing) {
     ObjectMeta metadata = (existing == null ? new ObjectMetaBuilder() : new ObjectMetaBuilder(existing.getMetadata()))
         .withNamespace(target.namespace()).withName(target.name()).build();
     Map<String, String> labels = new TreeMap<>(metadata.getLabels());

@@ -20,7 +20,8 @@ final class NamespaceInformer implements AutoCloseable {
   private volatile String lastError = "";
 
   /** @param onChange receives a namespace and its tenant, which is empty if it is no longer selected */
-  NamespaceInformer(KubernetesClient kubernetes, String selector, String ownNamespace, BiConsumer<String, String> onChange) {
+  NamespaceInformer(KubernetesClient kubernetes, String selector, String ownNamespace,
+      BiConsumer<String, String> onChange) {
     this.ownNamespace = ownNamespace;
     informer = kubernetes.namespaces().withLabelSelector(selector).runnableInformer(0)
         .exceptionHandler((_, error) -> logAndRetry(error));

@@ -239,7 +239,9 @@ final class Reconciler {
       }
       try {
         Source source = sources.describe(path);
-        return !source.isLive() || CopyFormat.listedNamespaces(source.secret()).contains(target.namespace()) ? source : null;
+        return !source.isLive() || CopyFormat.listedNamespaces(source.secret()).contains(target.namespace())
+            ? source
+            : null;
       } catch (SpikeException e) {
         if (e.kind() == SpikeException.Kind.NOT_FOUND) {
           return null;
@@ -252,8 +254,9 @@ final class Reconciler {
     private @Nullable Source findValidSource(String path, boolean isCopiedPath) {
       Source source = describe(path);
       if (source == null && isCopiedPath) {
-        throw new SyncException(Reason.SOURCE_NOT_BOUND, "no global secret of this name lists the namespace in its annotation "
-            + CopyFormat.NAMESPACES + ", so the Secret is no longer updated; list it there, or delete the Secret");
+        throw new SyncException(Reason.SOURCE_NOT_BOUND,
+            "no global secret of this name lists the namespace in its annotation "
+                + CopyFormat.NAMESPACES + ", so the Secret is no longer updated; list it there, or delete the Secret");
       }
       if (source == null || !source.isLive()) {
         return null;
@@ -281,7 +284,8 @@ final class Reconciler {
       if (source.isRetired() && (copied == null || !copied.hasSameVersion(source.revision()))) {
         throw new SyncException(Reason.VERSION_DELETED, "version " + source.newestVersion() + " of " + path
             + " was deleted, and the Secret is not " + (copied == null ? "created from" : "set back to") + " version "
-            + source.secret().version() + "; write a new version, or run 'spike secret rollback' or 'spike secret delete --all'");
+            + source.secret().version()
+            + "; write a new version, or run 'spike secret rollback' or 'spike secret delete --all'");
       }
       if (copied != null && copied.hasNewerVersion(source.revision())) {
         throw new SyncException(Reason.SOURCE_OLDER, "the Secret has a later version of " + path

@@ -24,7 +24,8 @@ record Revision(String path, String id) {
   /** Whether this has a version of the same secret that was written later. */
   boolean hasNewerVersion(Revision other) {
     return path.equals(other.path)
-        && versionTime().flatMap(time -> other.versionTime().map(otherTime -> time.compareTo(otherTime) > 0)).orElse(false);
+        && versionTime().flatMap(time -> other.versionTime().map(otherTime -> time.compareTo(otherTime) > 0))
+            .orElse(false);
   }
 
   /** Empty if someone has edited the annotation that this came from. */

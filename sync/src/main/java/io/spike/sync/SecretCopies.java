@@ -89,8 +89,10 @@ final class SecretCopies {
   /** Whether the namespace exists and the controller may create Secrets in it. Changes nothing. */
   boolean canCreate(String namespace, Map<String, String> labels) {
     try {
-      kubernetes.secrets().inNamespace(namespace).resource(new SecretBuilder().withNewMetadata().withNamespace(namespace)
-          .withGenerateName(CopyFormat.FIELD_MANAGER + "-").withLabels(labels).endMetadata().build()).dryRun().create();
+      kubernetes.secrets().inNamespace(namespace)
+          .resource(new SecretBuilder().withNewMetadata().withNamespace(namespace)
+              .withGenerateName(CopyFormat.FIELD_MANAGER + "-").withLabels(labels).endMetadata().build())
+          .dryRun().create();
       return true;
     } catch (KubernetesClientException _) {
       return false;

@@ -67,7 +67,9 @@ public final class SyncMain extends ServerProcess<SyncSettings> {
     Leadership leadership = new Leadership(kubernetes, settings, metrics,
         () -> new Controller(settings, spike, kubernetes, metrics));
     InetSocketAddress health = settings.health();
-    PlainServer probes = health == null ? null : PlainServer.start("health", health, new Probes(leadership, metrics, identity));
+    PlainServer probes = health == null
+        ? null
+        : PlainServer.start("health", health, new Probes(leadership, metrics, identity));
     leadership.start();
     return new RunningService(() -> {
       leadership.close();

@@ -36,8 +36,10 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
   private static final ServerSetting ADDRESSES = new ServerSetting("SPIKE_ADDR", "--addr", null);
   private static final ServerSetting CLUSTER = new ServerSetting("SPIKE_SYNC_CLUSTER", "--cluster", null);
   private static final ServerSetting BINDINGS = new ServerSetting("SPIKE_SYNC_BINDINGS", "--bindings", null);
-  private static final ServerSetting SELECTOR = new ServerSetting("SPIKE_SYNC_NAMESPACE_SELECTOR", "--namespace-selector", null);
-  private static final ServerSetting TAKEOVER_DELAY = new ServerSetting("SPIKE_SYNC_TAKEOVER_DELAY", "--takeover-delay", "1m");
+  private static final ServerSetting SELECTOR = new ServerSetting("SPIKE_SYNC_NAMESPACE_SELECTOR",
+      "--namespace-selector", null);
+  private static final ServerSetting TAKEOVER_DELAY = new ServerSetting("SPIKE_SYNC_TAKEOVER_DELAY", "--takeover-delay",
+      "1m");
   private static final ServerSetting ROLLOUT = new ServerSetting("SPIKE_SYNC_ROLLOUT", "--rollout", "false");
   private static final ServerSetting METADATA_KEYS = new ServerSetting("SPIKE_SYNC_METADATA_KEYS", "--metadata-keys",
       "*");
@@ -49,7 +51,8 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
   private static final ServerSetting IDENTITY = new ServerSetting("SPIKE_SYNC_IDENTITY", "--identity", null);
 
   static final Sources.Known KNOWN = new Sources.Known(
-      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, SELECTOR, TAKEOVER_DELAY, ROLLOUT, METADATA_KEYS, RESYNC, HEALTH, NAMESPACE,
+      ServerSetting.withCommonSettings(ADDRESSES, CLUSTER, BINDINGS, SELECTOR, TAKEOVER_DELAY, ROLLOUT, METADATA_KEYS,
+          RESYNC, HEALTH, NAMESPACE,
           LEASE,
           IDENTITY),
       "SPIKE_SYNC_", List.of());
@@ -58,7 +61,8 @@ record SyncSettings(ServerSettings common, List<String> addresses, NamespaceBind
     Sources sources = Sources.of(KNOWN, arguments, environment);
     String identity = sources.get(IDENTITY);
     String selector = Objects.requireNonNullElse(sources.get(SELECTOR), "").strip();
-    SyncSettings settings = new SyncSettings(ServerSettings.read(sources), addresses(sources), bindings(sources, selector),
+    SyncSettings settings = new SyncSettings(ServerSettings.read(sources), addresses(sources),
+        bindings(sources, selector),
         selector, atLeastOneSecond(sources, TAKEOVER_DELAY),
         sources.isTrue(ROLLOUT), metadataKeys(sources),
         atLeastOneSecond(sources, RESYNC), ServerSettings.plainAddress(sources, HEALTH),

@@ -27,7 +27,8 @@ class ChartSettingsIT {
     ProcessBuilder command = new ProcessBuilder("helm", "template", "store", "../deploy/helm/spike",
         "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod,sync.rollout=true",
         "--values", "../deploy/helm/spike/profiles/kaas.yaml", "--set",
-        "sync.bindings.web=acme,sync.bindings.shop=globex,sync.namespaceSelector=sync in (a)").redirectError(errors.toFile());
+        "sync.bindings.web=acme,sync.bindings.shop=globex,sync.namespaceSelector=sync in (a)")
+        .redirectError(errors.toFile());
     command.environment().put("KUBECONFIG", directory.resolve("no-kubeconfig").toString());
     Process helm = Prerequisites.start(command);
     String manifests = new String(helm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -61,6 +62,7 @@ class ChartSettingsIT {
   private static <T> T find(String manifests, String name, Class<T> kind) {
     return new KubernetesSerialization().unmarshal(List.of(manifests.split("(?m)^---$", -1)).stream()
         .filter(manifest -> manifest.contains("\nkind: " + kind.getSimpleName() + "\n")
-            && manifest.contains("\n  name: " + name + "\n")).findFirst().orElseThrow(), kind);
+            && manifest.contains("\n  name: " + name + "\n"))
+        .findFirst().orElseThrow(), kind);
   }
 }

@@ -137,7 +137,8 @@ final class SyncFixture {
   /** Runs a Helm command for the release "spike" with the controller enabled, and returns its output. */
   String helm(String verb, String namespace, String values, String... options) throws Exception {
     Path errors = directory.resolve("helm.log");
-    ProcessBuilder command = new ProcessBuilder("helm", verb, "spike", Spike.root().resolve("deploy/helm/spike").toString(),
+    ProcessBuilder command = new ProcessBuilder("helm", verb, "spike",
+        Spike.root().resolve("deploy/helm/spike").toString(),
         "--namespace", namespace, "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod," + values)
         .redirectError(errors.toFile());
     command.command().addAll(List.of(options));
@@ -150,7 +151,8 @@ final class SyncFixture {
   }
 
   Replica startReplica(String name, String bindings) throws IOException {
-    return startReplica(name, store, serviceAccount, "--namespace", "spike", "--bindings", bindings, "--resync-interval", "3s");
+    return startReplica(name, store, serviceAccount, "--namespace", "spike", "--bindings", bindings,
+        "--resync-interval", "3s");
   }
 
   /** Starts the controller of the release that is installed in this namespace, with its service account. */

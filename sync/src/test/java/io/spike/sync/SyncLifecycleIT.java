@@ -113,7 +113,8 @@ class SyncLifecycleIT {
     awaitValue("intruder", "marker", "1");
     NamespaceBindings bindings = NamespaceBindings.none("prod").withLabeled("intruder", "globex");
     for (String name : List.of("db", "private", "unlisted", "listed")) {
-      assertThat(reconciler(fixture.store, "old").reconcile(new SecretRef("intruder", name), bindings).retry()).isFalse();
+      assertThat(reconciler(fixture.store, "old").reconcile(new SecretRef("intruder", name), bindings).retry())
+          .isFalse();
       assertThat(secret("intruder", name).get()).isNull();
     }
     // A forged copy neither gets the value nor reveals which names exist.

@@ -47,7 +47,8 @@ final class Pods implements AutoCloseable {
         commands("runbooks.md", "Kubernetes runbooks") + "spike() { kubectl spike -n spike \"$@\"; }");
     // A previous test's namespaces may still be terminating.
     assertThat(run("kubectl get namespace --ignore-not-found -o jsonpath='{..phase}' " + NAMESPACES))
-        .as("the namespaces that the tests create and delete must not exist yet: " + NAMESPACES).doesNotContain("Active");
+        .as("the namespaces that the tests create and delete must not exist yet: " + NAMESPACES)
+        .doesNotContain("Active");
     // Because of Nexus's long grace period, Kubernetes would check again only after five minutes, unless the namespace changes.
     eventually().until(() -> run("""
         for namespace in $(kubectl get namespace --ignore-not-found -o name %s); do
@@ -74,7 +75,8 @@ final class Pods implements AutoCloseable {
   }
 
   List<String> ids(String selector) {
-    return List.of(run("kubectl -n spike get pods -l '" + selector + "' -o jsonpath='{.items[*].metadata.uid}'").split(" "));
+    return List
+        .of(run("kubectl -n spike get pods -l '" + selector + "' -o jsonpath='{.items[*].metadata.uid}'").split(" "));
   }
 
   /** Waits until exactly {@code count} Nexus pods exist, and are in this seal state. */

@@ -97,7 +97,8 @@ class RunbooksIT {
     assertThat(runningContainers()).containsExactlyInAnyOrderElementsOf(others);
     writer.stopAndVerify();
     assertThat(writer.failures()).isEmpty();
-    assertThat(pods.run("spike operator log --kind MemberChanged")).contains("spike-nexus-3 joins", "spike-nexus-4 joins",
+    assertThat(pods.run("spike operator log --kind MemberChanged")).contains("spike-nexus-3 joins",
+        "spike-nexus-4 joins",
         "spike-nexus-3 leaves", "spike-nexus-4 leaves");
     // The command fails if a removed node took access records with it.
     pods.run("spike audit who-read steady/0");
@@ -153,7 +154,8 @@ class RunbooksIT {
     awaitNoNexusPods();
 
     // The worst order: the empty pods elect a leader before the survivor starts.
-    pods.run("kubectl -n spike delete pvc data-spike-nexus-{0,1}; kubectl -n spike scale statefulset/spike-nexus --replicas=2");
+    pods.run(
+        "kubectl -n spike delete pvc data-spike-nexus-{0,1}; kubectl -n spike scale statefulset/spike-nexus --replicas=2");
     eventually().untilAsserted(() -> assertThat(pods.run("kubectl -n spike logs spike-nexus-0")).contains("leader is"));
     pods.run("kubectl -n spike scale statefulset/spike-nexus --replicas=3");
     awaitStatus("no quorum can form");
@@ -174,13 +176,15 @@ class RunbooksIT {
     runbook("Save the recovery shards");
     pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
     String secretId = secretId();
-    pods.run("kubectl delete namespace later; helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait");
+    pods.run(
+        "kubectl delete namespace later; helm upgrade spike deploy/helm/spike -n spike --reset-then-reuse-values --wait");
     SteadyWriter writer = SteadyWriter.start(pods);
     List<String> beforeBackup = writer.acknowledged();
     runbook("Save a backup");
     writer.stop();
 
-    assertThat(runbook("Restore a backup")).contains("kubectl spike -n spike2 --release spike restore").doesNotContain("SAVE");
+    assertThat(runbook("Restore a backup")).contains("kubectl spike -n spike2 --release spike restore")
+        .doesNotContain("SAVE");
 
     writer.verify("spike2", beforeBackup);
     eventually().untilAsserted(
@@ -328,7 +332,8 @@ class RunbooksIT {
   }
 
   private void awaitStatus(String text) {
-    eventually().untilAsserted(() -> assertThat(pods.run("spike status || true").replaceAll("\\s+", " ")).contains(text));
+    eventually()
+        .untilAsserted(() -> assertThat(pods.run("spike status || true").replaceAll("\\s+", " ")).contains(text));
   }
 
   private void awaitNoNexusPods() {
@@ -336,7 +341,9 @@ class RunbooksIT {
   }
 
   private List<String> runningContainers() {
-    return List.of(pods.run("kubectl -n spike get pods -l '" + RELEASE + ",!job-name' -o jsonpath='{..containerStatuses[0].containerID}'")
+    return List.of(pods
+        .run("kubectl -n spike get pods -l '" + RELEASE
+            + ",!job-name' -o jsonpath='{..containerStatuses[0].containerID}'")
         .split(" "));
   }
 

@@ -30,11 +30,12 @@ final class SteadyWriter {
 
   /** Returns once writes succeed. */
   static SteadyWriter start(Pods pods) throws Exception {
-    pods.run("""
-        spec=$(kubectl -n spike get deploy/spike-pilot -o jsonpath='{.spec.template.spec}')
-        kubectl -n spike create -f - <<< '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "writer"}, "spec": '"$spec}"
-        kubectl -n spike wait pod/writer --for=condition=Ready --timeout=5m
-        """);
+    pods.run(
+        """
+            spec=$(kubectl -n spike get deploy/spike-pilot -o jsonpath='{.spec.template.spec}')
+            kubectl -n spike create -f - <<< '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "writer"}, "spec": '"$spec}"
+            kubectl -n spike wait pod/writer --for=condition=Ready --timeout=5m
+            """);
     SteadyWriter writer = new SteadyWriter(pods,
         PodProgram.start(pods, "-n spike writer -c pilot", Program.class, "write"));
     writer.awaitProgress();
@@ -58,7 +59,8 @@ final class SteadyWriter {
 
   void awaitProgress() {
     int before = acknowledged().size();
-    Pods.eventually().untilAsserted(() -> assertThat(acknowledged().size()).as(script::output).isGreaterThan(before + 5));
+    Pods.eventually()
+        .untilAsserted(() -> assertThat(acknowledged().size()).as(script::output).isGreaterThan(before + 5));
   }
 
   void stop() {

@@ -35,7 +35,8 @@ final class MemberAddition {
   static OperatorMembers.Action prepare(ParsedArguments parsed, Console console) throws CommandException {
     String wait = parsed.value(WAIT_NAME, "");
     try {
-      return new MemberAddition(console, wait.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(wait, MAX_WAIT))::add;
+      return new MemberAddition(console,
+          wait.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(wait, MAX_WAIT))::add;
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(WAIT_NAME + ": " + e.getMessage() + ".");
     }
@@ -49,7 +50,8 @@ final class MemberAddition {
     if (isVoter(members, node))
       return new MembersAnswer(members, null);
     // The node may not have announced its admission yet.
-    return new MembersAnswer(members.stream().map(member -> member.name().equals(node) ? asJoining(member) : member).toList(),
+    return new MembersAnswer(
+        members.stream().map(member -> member.name().equals(node) ? asJoining(member) : member).toList(),
         "node " + node + " was admitted, and becomes a voter once it has caught up", null);
   }
 
@@ -72,7 +74,8 @@ final class MemberAddition {
   }
 
   private static boolean isVoter(List<MemberDetails> members, String node) {
-    return members.stream().anyMatch(member -> member.name().equals(node) && member.state().equals(MemberDetails.VOTER));
+    return members.stream()
+        .anyMatch(member -> member.name().equals(node) && member.state().equals(MemberDetails.VOTER));
   }
 
   private static MemberDetails asJoining(MemberDetails member) {

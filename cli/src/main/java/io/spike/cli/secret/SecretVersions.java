@@ -105,7 +105,8 @@ public final class SecretVersions extends ClusterVerb {
           : "the current version is now " + current);
       if (current != 0 && isHeldInKubernetes(client, path))
         console.notice("Kubernetes Secrets keep their values, because the sync controller does not go back to an older "
-            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v " + current
+            + "version. To deploy version " + current + ", run 'spike secret rollback " + ShellWord.of(path) + " -v "
+            + current
             + "'. To delete the Secrets, run 'spike secret delete " + ShellWord.of(path) + " --all'.");
       return ExitCode.OK;
     };

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  */
 record NamespaceManifests(String tenant, String namespace, TenantProfile profile, List<String> admins,
     List<String> viewers,
-    Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, String dnsNamespace, boolean soleTenant) {
+    Map<String, String> quota, List<String> priorityClasses, String spikeNamespace, String dnsNamespace,
+    boolean soleTenant) {
 
   private static final String RBAC = "rbac.authorization.k8s.io";
   private static final String READ = "get, list, watch";
@@ -77,33 +78,36 @@ record NamespaceManifests(String tenant, String namespace, TenantProfile profile
 
   /** Policies see a pod's port, not its Service's, and OpenShift's DNS pods listen on 5353. */
   private String networkPolicies() {
-    return networkPolicy("default-deny", "policyTypes: [Ingress, Egress]") + networkPolicy("allow-dns", """
-        policyTypes: [Egress]
-        egress:
-          - to:
-              - namespaceSelector:
-                  matchLabels: {kubernetes.io/metadata.name: %s}
-            ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
-        """.formatted(quoted(dnsNamespace))) + networkPolicy("allow-same-tenant", """
-        policyTypes: [Ingress, Egress]
-        ingress:
-          - from:
-              - namespaceSelector:
-                  matchLabels: {spike.ist/tenant: %1$s}
-        egress:
-          - to:
-              - namespaceSelector:
-                  matchLabels: {spike.ist/tenant: %1$s}
-        """.formatted(quoted(tenant))) + networkPolicy("allow-nexus", """
-        policyTypes: [Egress]
-        egress:
-          - to:
-              - namespaceSelector:
-                  matchLabels: {kubernetes.io/metadata.name: %s}
-                podSelector:
-                  matchLabels: {app.kubernetes.io/name: spike, app.kubernetes.io/component: nexus}
-            ports: [{port: 8553, protocol: TCP}, {port: 8200, protocol: TCP}]
-        """.formatted(quoted(spikeNamespace)));
+    return networkPolicy("default-deny", "policyTypes: [Ingress, Egress]") + networkPolicy("allow-dns",
+        """
+            policyTypes: [Egress]
+            egress:
+              - to:
+                  - namespaceSelector:
+                      matchLabels: {kubernetes.io/metadata.name: %s}
+                ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}, {port: 5353, protocol: UDP}, {port: 5353, protocol: TCP}]
+            """
+            .formatted(quoted(dnsNamespace)))
+        + networkPolicy("allow-same-tenant", """
+            policyTypes: [Ingress, Egress]
+            ingress:
+              - from:
+                  - namespaceSelector:
+                      matchLabels: {spike.ist/tenant: %1$s}
+            egress:
+              - to:
+                  - namespaceSelector:
+                      matchLabels: {spike.ist/tenant: %1$s}
+            """.formatted(quoted(tenant))) + networkPolicy("allow-nexus", """
+            policyTypes: [Egress]
+            egress:
+              - to:
+                  - namespaceSelector:
+                      matchLabels: {kubernetes.io/metadata.name: %s}
+                    podSelector:
+                      matchLabels: {app.kubernetes.io/name: spike, app.kubernetes.io/component: nexus}
+                ports: [{port: 8553, protocol: TCP}, {port: 8200, protocol: TCP}]
+            """.formatted(quoted(spikeNamespace)));
   }
 
   private String networkPolicy(String name, String rules) {

@@ -281,7 +281,8 @@ class HelmChartIT {
   @Test
   void emptyNetworkPolicyPeerListDoesNotAllowAllTraffic() throws Exception {
     List<Manifest> manifests = render(MINIMAL);
-    assertThat(ofKind(manifests, "NetworkPolicy")).filteredOn(policy -> !policy.text("metadata.name").endsWith("-api-server"))
+    assertThat(ofKind(manifests, "NetworkPolicy"))
+        .filteredOn(policy -> !policy.text("metadata.name").endsWith("-api-server"))
         .flatMap(
             policy -> Stream.concat(policy.all("spec.ingress").stream(), policy.all("spec.egress").stream()).toList())
         .isNotEmpty().allMatch(rule -> rule.all("from.podSelector").size() + rule.all("to.podSelector").size() == 1);
@@ -308,7 +309,8 @@ class HelmChartIT {
     List<Manifest> cluster = render(SYNC + "--set sync.rbac=cluster");
     assertThat(rules(cluster)).isEqualTo(rules(manual));
     assertThat(named(cluster, "ClusterRoleBinding", "spike.spike-sync").text("subjects.name")).isEqualTo("spike-sync");
-    assertThat(rules(render(SYNC + "--set sync.rbac=null"))).as("an earlier chart's values").isEqualTo(rules(render(MINIMAL)));
+    assertThat(rules(render(SYNC + "--set sync.rbac=null"))).as("an earlier chart's values")
+        .isEqualTo(rules(render(MINIMAL)));
   }
 
   @Test
@@ -323,19 +325,21 @@ class HelmChartIT {
 
   @Test
   void eksPodIdentityOpensOnlyAgentPort() throws Exception {
-    Manifest policy = named(render("--set networkPolicy.eksPodIdentity={keeper}"), "NetworkPolicy", "spike-eks-pod-identity");
+    Manifest policy = named(render("--set networkPolicy.eksPodIdentity={keeper}"), "NetworkPolicy",
+        "spike-eks-pod-identity");
     assertThat(policy.text("spec.podSelector.matchExpressions.values")).isEqualTo("keeper");
     assertThat(policy.texts("spec.egress.to.ipBlock.cidr")).containsExactly("169.254.170.23/32", "fd00:ec2::23/128");
     assertThat(policy.text("spec.egress.ports.port")).isEqualTo("80");
   }
 
   private static void requiresSpireClassWhereAllObjectsHaveOne(KubeApiServer server, Helm helm) throws Exception {
-    server.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", """
-        {"metadata": {"name": "clusterspiffeids.spire.spiffe.io"},
-         "spec": {"group": "spire.spiffe.io", "scope": "Cluster", "names": {"plural": "clusterspiffeids", "kind": "ClusterSPIFFEID"},
-           "versions": [{"name": "v1alpha1", "served": true, "storage": true,
-             "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
-        """);
+    server.create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+        """
+            {"metadata": {"name": "clusterspiffeids.spire.spiffe.io"},
+             "spec": {"group": "spire.spiffe.io", "scope": "Cluster", "names": {"plural": "clusterspiffeids", "kind": "ClusterSPIFFEID"},
+               "versions": [{"name": "v1alpha1", "served": true, "storage": true,
+                 "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
+            """);
     helm.run("kubectl --kubeconfig " + helm.kubeconfig()
         + " wait --for=condition=Established crd/clusterspiffeids.spire.spiffe.io").succeeded();
     server.create("/apis/spire.spiffe.io/v1alpha1/clusterspiffeids", """
@@ -344,7 +348,8 @@ class HelmChartIT {
         """);
     String spire = "--create-namespace --set identity.mode=spire";
     assertThat(helm.release("install", "classless", spire).failed()).contains("Classes in use: spire-server-spire.");
-    assertThat(helm.release("install", "classless", spire + ",identity.spire.clusterSPIFFEIDs.classless=true").succeeded())
+    assertThat(
+        helm.release("install", "classless", spire + ",identity.spire.clusterSPIFFEIDs.classless=true").succeeded())
         .doesNotContain("className");
     assertThat(helm.release("upgrade", "classless", spire).succeeded()).contains("className is not set");
     assertThat(helm.release("install", "classless2", spire).succeeded()).as("beside objects without a class")
