@@ -381,6 +381,8 @@ def operation_of(kind, facts, path):
         return "tenant " + SETTINGS.get(setting, ("update", "update"))[value != 0]
     if kind == 27:
         return "tenant hold-key" if facts[5] else "tenant return-key"
+    if kind == 39 and path.startswith("spike/system/transit/"):
+        return "transit list change" if path == "spike/system/transit/list" else "transit key change"
     if kind == 39:
         return {"secrets": "tenant terms", "mounts": "mount change"}.get(path, "secret terms" if path.startswith("secret/") else "token change")
     return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
@@ -405,7 +407,7 @@ def records_of(one):
             yield Record((sequence, 0), tenant, target(tenant, operation, path), actor, operation, path, True, policy, "denied",
                          facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter, login)
             return
-        operation, inner = operation_of(kind, facts, path), subject in (3, 5)
+        operation, inner = operation_of(kind, facts, path), subject in (3, 5) or kind == 39 and path.startswith("spike/system/transit/")
         if operation in ("tenant terms", "secret terms"):
             path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
         yield Record((sequence, 0), tenant, path if subject == 2 else "", actor, operation, path, inner, policy, "", "", None,

@@ -47,6 +47,7 @@ fi
 install_conda_package go go-nocgo
 install_conda_package gofmt go-nocgo
 install_conda_package vault vault=2.0.1
+install_conda_package sops go-sops
 install_conda_package minio minio-server
 install_conda_package etcd etcd
 install_conda_package kube-apiserver kubernetes-server=1.34.3

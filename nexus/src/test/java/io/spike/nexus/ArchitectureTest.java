@@ -125,7 +125,7 @@ class ArchitectureTest {
       .resideInAnyPackage("io.spike.nexus.secret..", "io.spike.nexus.policy..", "io.spike.nexus.cipher..",
           "io.spike.nexus.tenant..", "io.spike.nexus.move..", "io.spike.nexus.inspect..", "io.spike.nexus.proof..",
           "io.spike.nexus.cluster..", "io.spike.nexus.token..", "io.spike.nexus.watch..",
-          "io.spike.nexus.backup..", "io.spike.nexus.mount..",
+          "io.spike.nexus.backup..", "io.spike.nexus.mount..", "io.spike.nexus.transit..",
           "io.spike.nexus.seal..", "io.spike.nexus.log..", "io.spike.nexus.call..", "io.spike.nexus.access..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP)
       .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));

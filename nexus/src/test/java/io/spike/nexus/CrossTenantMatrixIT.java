@@ -8,6 +8,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.store.transit.TransitAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -65,6 +66,8 @@ class CrossTenantMatrixIT {
       vault(Operation.SECRET_DESTROY, "DELETE metadata/FOLDERdb"));
 
   private RawHttps superuser;
+  /** A transit ciphertext of each closed tenant. */
+  private final Map<String, String> ciphertexts = new TreeMap<>();
 
   /** A request that can be sent to any tenant. */
   private record Query(Operation operation, String text, Sender sender) {
@@ -100,6 +103,22 @@ class CrossTenantMatrixIT {
         "X-Vault-Namespace: " + tenant));
   }
 
+  /** Transit requests, whose responses name or reveal the canary. */
+  private List<Query> transit() {
+    return Stream.of("ENCRYPT POST encrypt/KEY", "DECRYPT POST decrypt/KEY", "REWRAP POST rewrap/KEY",
+        "PLAINTEXT_DATA_KEY POST datakey/plaintext/KEY", "READ GET keys/KEY", "LIST LIST keys",
+        "MANAGE POST keys/KEY/rotate").map(text -> {
+          String[] request = text.replace("/KEY", "/" + CANARY).split(" ");
+          return new Query(Operation.of(TransitAction.valueOf(request[0])), text,
+              (tenant, _, client) -> client.text(request[1], "/v1/transit/" + request[2],
+                  request[1].equals("POST")
+                      ? "{\"batch_input\":[{\"plaintext\":\"\",\"ciphertext\":\"" + ciphertexts.get(tenant)
+                          + "\",\"reference\":\"" + CANARY + "\"}],\"" + CANARY + "\":1}"
+                      : "",
+                  "X-Vault-Namespace: " + tenant));
+        }).toList();
+  }
+
   private static String root(String tenant) {
     return tenant.isEmpty() ? "matrix/" : "tenants/" + tenant + "/";
   }
@@ -124,7 +143,7 @@ class CrossTenantMatrixIT {
     }
     ok(cluster.client(0, SCOPES + "matrix-closed").post(POLICIES, policy(CANARY, "^nothing-there$")));
     ok(superuser.post(SECRETS, "{\"path\":\"" + root(OPEN) + "db\",\"values\":{\"v\":\"open\"}}"));
-    ok(cluster.client(0, SCOPES + OPEN).post(POLICIES, policy("open", ".*")));
+    ok(cluster.client(0, SCOPES + OPEN).post(POLICIES, policy("open", ".*(spike/system/transit/)?.*")));
   }
 
   /** Otherwise the identities of other tests would see its secrets. */
@@ -185,6 +204,10 @@ class CrossTenantMatrixIT {
             "{\"path\":\"" + root(tenant) + name + "\"}")).body());
       }
     }
+    for (String tenant : CLOSED) {
+      state.put(tenant + " transit", VaultCalls
+          .text(new TransitCaller(superuser, tenant).call(200, "GET keys/" + CANARY, ""), "data"));
+    }
     state.put("tenant", ok(superuser.post("/v1/tenants?action=get", "{\"name\":\"matrix-closed\"}")).body());
     state.put("cluster", String.valueOf(superuser.get("/health").status()));
     return state;
@@ -194,9 +217,16 @@ class CrossTenantMatrixIT {
   void noCallerAccessesAnotherTenant(TestCluster cluster) throws Exception {
     String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
         .header("X-Spike-Position").substring(2);
+    for (String tenant : CLOSED) {
+      ciphertexts.put(tenant, new TransitCaller(superuser, tenant).encrypt(CANARY, CANARY));
+      for (Query query : transit()) {
+        assertThat(query.leak(tenant, sequence, superuser)).as("an allowed request shows the canary").isPresent();
+      }
+    }
     Map<String, String> before = state();
     List<Query> queries = Stream.concat(cluster.node(0).spikeApi().routes().stream()
-        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
+        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike),
+        Stream.concat(VAULT.stream(), transit().stream()))
         .toList();
     Map<String, RawHttps> withTokens = new TreeMap<>();
     for (Map.Entry<String, String> token : tokens(cluster).entrySet()) {

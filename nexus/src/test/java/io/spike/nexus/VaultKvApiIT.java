@@ -365,7 +365,7 @@ class VaultKvApiIT {
     assertThat(text(rejected, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
     assertThat(outsider.text("GET", "/v1/kv/data/x", "").status()).isEqualTo(403);
     assertThat(call(404, "GET", "kv/data/x", "").body()).contains("no handler for route \\\"kv/data/x\\\"");
-    assertThat(call(404, "POST", "transit/encrypt/x", "{}").body()).contains("KV version 2 at secret/");
+    assertThat(call(404, "POST", "pki/issue/x", "{}").body()).contains("KV version 2 at secret/");
     assertThat(call(404, "GET", "secret/x", "").body()).contains("Invalid path for a versioned K/V secrets engine");
     assertThat(text(outsider.text("POST", "/v1/sys/capabilities-self", "{\"paths\":[\"secret/data/x\"]}"), "data",
         "capabilities")).isEqualTo("[\"deny\"]");

@@ -10,6 +10,9 @@ import java.util.Map;
  */
 final class EntryOperations {
 
+  /** The start of the names of the metadata records that hold transit keys. */
+  static final String TRANSIT_PREFIX = "spike/system/transit/";
+
   private static final int TENANT_CHANGED = 22;
   private static final int TENANT_KEYS_MOVED = 27;
   private static final int METADATA_WRITTEN = 39;
@@ -35,7 +38,10 @@ final class EntryOperations {
       case METADATA_WRITTEN -> switch (path) {
         case "secrets" -> "tenant terms";
         case "mounts" -> "mount change";
-        default -> path.startsWith("secret/") ? "secret terms" : "token change";
+        case TRANSIT_PREFIX + "list" -> "transit list change";
+        default -> path.startsWith("secret/")
+            ? "secret terms"
+            : path.startsWith(TRANSIT_PREFIX) ? "transit key change" : "token change";
       };
       default -> BY_KIND.getOrDefault(entry.kind(),
           EntryKinds.names().getOrDefault(entry.kind(), "").replaceAll("\\B([A-Z])", " $1").toLowerCase(Locale.ROOT));

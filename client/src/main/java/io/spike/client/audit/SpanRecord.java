@@ -99,6 +99,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
       isTenantRelative = true;
       path = path.equals("secrets") ? "spike/system/secret" : path.substring("secret/".length());
     }
+    isTenantRelative |= stored.subject() == METADATA_SUBJECT
+        && descriptor.path().startsWith(EntryOperations.TRANSIT_PREFIX);
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
         stored.subject() == TENANT_SUBJECT ? path : "",
         descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, isTenantRelative, descriptor.policy(),

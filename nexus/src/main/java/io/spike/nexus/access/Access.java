@@ -14,7 +14,7 @@ public record Access(Principal principal, Operation operation, String resource) 
    * system tenant. The tenant may not exist.
    */
   public String tenant() {
-    if (operation.targetsOneSecret()) {
+    if (operation.targetsOnePath()) {
       return TenantPath.find(resource).map(TenantPath::tenant).orElse("");
     }
     return operation == Operation.SECRET_LIST

@@ -198,7 +198,7 @@ public final class Authorizer {
     };
     boolean listsSecretPath = operation == Operation.SECRET_LIST && !resource.equals(ReservedPaths.SECRETS);
     return entitled && (!scope.isNested() || operation.allowsNestedScopes())
-        && (operation.targetsOneSecret() || listsSecretPath || resource.startsWith(TENANT_PATH_PREFIX)
+        && (operation.targetsOnePath() || listsSecretPath || resource.startsWith(TENANT_PATH_PREFIX)
             ? scope.covers(resource)
             : scope.hasValidTenant());
   }

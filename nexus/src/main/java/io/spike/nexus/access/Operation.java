@@ -7,6 +7,7 @@ import static io.spike.nexus.access.Operation.ScopedRoles.PILOT_AND_AUDITOR;
 import static io.spike.nexus.access.Operation.Trait.AS_OF;
 import static io.spike.nexus.access.Operation.Trait.NESTED_SCOPES;
 import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
+import static io.spike.nexus.access.Operation.Trait.TRANSIT;
 import static io.spike.nexus.access.Operation.Trait.UNRECORDED;
 import static io.spike.nexus.access.Operation.Trait.VALUES;
 import static io.spike.nexus.access.RequiredPermissions.policy;
@@ -14,6 +15,7 @@ import static io.spike.nexus.access.RequiredPermissions.role;
 
 import io.spike.identity.Role;
 import io.spike.store.policy.Permission;
+import io.spike.store.transit.TransitAction;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +74,20 @@ public enum Operation {
   CIPHER_DECRYPT("cipher decrypt", policy(Permission.EXECUTE), AS_OTHERS),
   /** Import another deployment's key into a tenant's cipher, for decryption. */
   CIPHER_KEY_IMPORT("cipher key import", role(Role.SUPERUSER), NOBODY),
+  /** Encrypt with a transit key. */
+  TRANSIT_ENCRYPT("transit encrypt", policy(Permission.EXECUTE), PILOT, TRANSIT),
+  /** Decrypt with a transit key. */
+  TRANSIT_DECRYPT("transit decrypt", policy(Permission.EXECUTE), PILOT, TRANSIT),
+  /** Re-encrypt a ciphertext with another version of its transit key, without seeing the plaintext. */
+  TRANSIT_REWRAP("transit rewrap", policy(Permission.EXECUTE), PILOT, TRANSIT),
+  /** Generate a data key and encrypt it with a transit key. */
+  TRANSIT_DATA_KEY("transit datakey", policy(Permission.EXECUTE), PILOT, TRANSIT),
+  /** Read a transit key's settings and version numbers. */
+  TRANSIT_KEY_GET("transit key get", policy(Permission.EXECUTE, Role.AUDITOR), PILOT_AND_AUDITOR, TRANSIT),
+  /** List the names of transit keys. */
+  TRANSIT_KEY_LIST("transit key list", policy(Permission.EXECUTE, Role.AUDITOR), PILOT_AND_AUDITOR, TRANSIT),
+  /** Create, rotate, configure, trim or delete a transit key. */
+  TRANSIT_KEY_CHANGE("transit key change", policy(Permission.EXECUTE), PILOT, TRANSIT),
   /** Prove that the cluster holds a root key, and so initialize it. */
   BOOTSTRAP_VERIFY("bootstrap verify", role(Role.BOOTSTRAP), NOBODY),
   /** Make all nodes wipe their keys. */
@@ -191,6 +207,8 @@ public enum Operation {
      * {@code ONE_SECRET}.
      */
     NESTED_SCOPES,
+    /** The resource is the full path of a {@link TransitAction}, which selects the tenant. */
+    TRANSIT,
     /** Can be requested as of an earlier time. */
     AS_OF,
     /**
@@ -209,6 +227,7 @@ public enum Operation {
   private final RequiredPermissions requiredPermissions;
   private final ScopedRoles scopedRoles;
   private final boolean targetsOneSecret;
+  private final boolean isTransit;
   private final boolean allowsNestedScopes;
   private final boolean supportsAsOf;
   private final boolean recorded;
@@ -221,6 +240,7 @@ public enum Operation {
     Set<Trait> all = Set.of(traits);
     this.targetsOneSecret = all.contains(ONE_SECRET);
     this.allowsNestedScopes = targetsOneSecret || all.contains(NESTED_SCOPES);
+    this.isTransit = all.contains(TRANSIT);
     this.supportsAsOf = all.contains(AS_OF);
     this.recorded = !all.contains(UNRECORDED);
     this.accessesValues = all.contains(VALUES);
@@ -239,6 +259,18 @@ public enum Operation {
   /** Finds an operation by its name in endpoint declarations and audit records. */
   public static Optional<Operation> findByAuditName(String auditName) {
     return Arrays.stream(values()).filter(operation -> operation.auditName.equals(auditName)).findFirst();
+  }
+
+  public static Operation of(TransitAction action) {
+    return switch (action) {
+      case ENCRYPT -> TRANSIT_ENCRYPT;
+      case DECRYPT -> TRANSIT_DECRYPT;
+      case REWRAP -> TRANSIT_REWRAP;
+      case PLAINTEXT_DATA_KEY, WRAPPED_DATA_KEY -> TRANSIT_DATA_KEY;
+      case READ -> TRANSIT_KEY_GET;
+      case LIST -> TRANSIT_KEY_LIST;
+      case MANAGE -> TRANSIT_KEY_CHANGE;
+    };
   }
 
   RequiredPermissions requiredPermissions() {
@@ -269,23 +301,28 @@ public enum Operation {
       case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
           TENANT_IMPORT, TENANT_RESTORE ->
         true;
-      default -> targetsOneSecret;
+      default -> targetsOneSecret || isTransit;
     };
   }
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
     return usesFairQueue() && requiredPermissions.permission() != Permission.WRITE
-        && requiredPermissions.permission() != Permission.PUT;
+        && requiredPermissions.permission() != Permission.PUT && this != TRANSIT_KEY_CHANGE;
   }
 
   boolean targetsOneSecret() {
     return targetsOneSecret;
   }
 
-  /** Whether its resource is a path among a tenant's secrets. */
+  /** Whether its resource is a full path that selects the tenant, even if that is the system tenant. */
+  boolean targetsOnePath() {
+    return targetsOneSecret || isTransit;
+  }
+
+  /** Whether its resource is a path among a tenant's secrets or transit actions. */
   boolean targetsSecretPath() {
-    return targetsOneSecret || this == SECRET_LIST || this == TENANT_DEFAULTS_UPDATE;
+    return targetsOnePath() || this == SECRET_LIST || this == TENANT_DEFAULTS_UPDATE;
   }
 
   /** Whether a superuser needs a grant for it in a tenant that is closed to operators. */

@@ -2,16 +2,25 @@ package io.spike.nexus.feature;
 
 import io.spike.nexus.api.spike.CipherRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
+import io.spike.nexus.api.vault.TransitApi;
 import io.spike.nexus.cipher.CipherKeyImport;
 import io.spike.nexus.cipher.TenantCipher;
 import io.spike.nexus.seal.TenantRotations;
+import io.spike.nexus.transit.TransitCipher;
+import io.spike.nexus.transit.TransitKeys;
 import java.io.IOException;
 import java.util.List;
 
-/** Creates the services and HTTP routes for encryption as a service, which is like Vault's transit engine. */
+/** Creates the services and HTTP routes for encryption as a service: the cipher, and Vault's transit engine. */
 public final class CipherFeature {
 
   private CipherFeature() {}
+
+  public static TransitApi transit(NodeContext node) {
+    return new TransitApi(new TransitKeys(node.store(), node.tenants(), node.reader(), node.writer(), node.clock()),
+        new TransitCipher(node.store(), node.tenants(), node.reader(), node.writer(), node.clock(),
+            TenantRotations.MAX_ENTRIES, node.id()));
+  }
 
   public static List<SpikeRoute<?>> routes(NodeContext node, TenantRotations rotations) throws IOException {
     return CipherRoutes.of(

@@ -4,6 +4,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ record AccessRequest(Operation operation, String path, Permission permission) {
       };
       case ReservedPaths.SECRETS -> permission == Permission.LIST ? Operation.SECRET_LIST : null;
       case ReservedPaths.CIPHER -> permission == Permission.EXECUTE ? Operation.CIPHER_ENCRYPT : null;
-      default -> null;
+      default -> permission == Permission.EXECUTE ? TransitAction.ofFullPath(path).map(Operation::of).orElse(null) : null;
     };
   }
 

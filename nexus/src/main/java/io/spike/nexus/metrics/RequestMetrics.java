@@ -32,14 +32,15 @@ final class RequestMetrics {
         .labelNames("operation", "outcome").classicOnly().classicUpperBounds(LATENCY_BUCKETS).withoutExemplars()
         .register(registry);
     this.byTenant = Counter.builder().name("spike_tenant_requests")
-        .help("Secret and cipher requests per tenant.")
+        .help("Secret, cipher and transit requests per tenant.")
         .labelNames("tenant", "outcome").withoutExemplars().register(registry);
   }
 
   void record(AuditLine line) {
     String outcome = outcome(line.status());
     durations.labelValues(line.action(), outcome).observe(line.took().toNanos() / NANOS_PER_SECOND);
-    if (!line.tenant().equals(SYSTEM) && (line.action().startsWith("secret ") || line.action().startsWith("cipher "))) {
+    if (!line.tenant().equals(SYSTEM) && (line.action().startsWith("secret ") || line.action().startsWith("cipher ")
+        || line.action().startsWith("transit "))) {
       byTenant.labelValues(tenantLabel(line.tenant(), line.status()), outcome).inc();
     }
   }

@@ -14,6 +14,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
 import io.spike.store.StoredMetadata;
+import io.spike.store.StoredTransitKeys;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
@@ -25,6 +26,7 @@ import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
+import io.spike.store.move.MovedTransitKey;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.projection.DecryptedDescriptor;
@@ -34,6 +36,7 @@ import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
+import io.spike.store.transit.TransitKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -47,7 +50,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Exports a tenant's secrets, policies and history (its log entries, with proofs) as of one point in time, in chunks
+ * Exports a tenant's secrets, transit keys, policies and history (its log entries, with proofs) as of one point in time, in chunks
  * encrypted for another cluster. Plaintext exists only in this node's memory, a little at a time. Thread-safe.
  */
 public final class TenantExport {
@@ -107,7 +110,7 @@ public final class TenantExport {
         builder.secrets,
         builder.policies, next.isEmpty() ? exportedSettings(record) : TenantSettings.NONE,
         next.isEmpty() ? ScopeLimits.limitsByFolder(store.scopes().list(number)) : Collections.emptySortedMap(),
-        builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
+        builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys)) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
               builder.secretCount, builder.versions,
@@ -149,7 +152,7 @@ public final class TenantExport {
 
   /** Secrets come first, so that no policy grants access to something not yet imported; the history comes last. */
   private enum Stage {
-    SECRETS, POLICIES, HISTORY
+    SECRETS, KEYS, POLICIES, HISTORY
   }
 
   /**
@@ -157,14 +160,14 @@ public final class TenantExport {
    *
    * @param sequence the entry as of which all chunks are taken
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
-   * @param name the secret's full path or the policy's name reached; empty for none; for the history,
+   * @param name the secret's full path or the name of the transit key or policy reached; empty for none; for the history,
    *     {@link #HISTORY_REMOVED} once a page had removed entries
    */
   private record Cursor(byte[] exportId, long chunkNumber, long sequence, Stage stage, long version, String name) {
 
     private static final Pattern TEXT = Pattern
         .compile(
-            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|POLICIES|HISTORY)\\.([0-9]{1,18})\\.(.*)",
+            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|KEYS|POLICIES|HISTORY)\\.([0-9]{1,18})\\.(.*)",
             Pattern.DOTALL);
 
     static Cursor parse(String text) throws Failure {
@@ -198,6 +201,7 @@ public final class TenantExport {
     private final PointInTimeView past;
     private final List<MovedSecret> secrets = new ArrayList<>();
     private final List<MovedPolicy> policies = new ArrayList<>();
+    private final List<MovedTransitKey> transitKeys = new ArrayList<>();
     private byte[] history = {};
     private boolean lacksHistory;
     private long secretCount;
@@ -236,6 +240,22 @@ public final class TenantExport {
         }
         last = "";
       }
+      if (cursor.stage != Stage.POLICIES) {
+        // In their current state, so that a rotation during the export is included.
+        StoredTransitKeys keys = new StoredTransitKeys(store.metadata());
+        for (String name : keys.list(tenant).names().tailSet(last, false)) {
+          if (isFull()) {
+            return nextCursor(Stage.KEYS, 0, last);
+          }
+          last = name;
+          TransitKey key = keys.find(tenant, name).key();
+          if (key != null) {
+            transitKeys.add(new MovedTransitKey(name, key));
+            bytes += name.length() + key.encoded().length;
+          }
+        }
+        last = "";
+      }
       for (ActivePolicy policy : past.policies(tenant)) {
         if (policy.name().compareTo(last) > 0) {
           if (isFull()) {
@@ -259,7 +279,7 @@ public final class TenantExport {
     }
 
     private boolean isFull() {
-      return bytes >= MAX_CHUNK_BYTES || versions >= MAX_VERSIONS;
+      return bytes >= MAX_CHUNK_BYTES || versions + transitKeys.size() >= MAX_VERSIONS;
     }
 
     /** Adds at least one version after {@code from}. Returns the last one added if more remain, otherwise 0. */

@@ -24,6 +24,7 @@ import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
+import io.spike.nexus.transit.TransitKeyImport;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionState;
@@ -36,6 +37,7 @@ import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
+import io.spike.store.move.MovedTransitKey;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
@@ -79,6 +81,7 @@ public final class TenantImport {
   private final LogReader reader;
   private final LogWriter writer;
   private final SecretImport secretImport;
+  private final TransitKeyImport transitImport;
   private final Policies policies;
   private final TenantLifecycle tenants;
   private final Predicate<byte[]> isValidValuesJson;
@@ -96,6 +99,7 @@ public final class TenantImport {
     this.reader = reader;
     this.writer = writer;
     this.secretImport = secretImport;
+    this.transitImport = new TransitKeyImport(store, writer);
     this.policies = policies;
     this.tenants = tenants;
     this.isValidValuesJson = isValidValuesJson;
@@ -213,6 +217,11 @@ public final class TenantImport {
       importMetadata(tenantNumber, MetadataFields.TENANT_DEFAULTS, chunk.metadata(), "tenant-wide secret settings");
       for (MovedSecret secret : chunk.secrets()) {
         importSecret(tenantNumber, secret);
+      }
+      for (MovedTransitKey key : chunk.transitKeys()) {
+        transitImport.importKey(call, stepRequestId("transit/" + key.name()), tenantNumber, key, dryRun)
+            .ifPresent(reason -> losses.add(new Loss("transit key " + key.name(), reason)));
+        lastWritePosition = store.state().position();
       }
       for (MovedPolicy policy : chunk.policies()) {
         importPolicy(tenantNumber, policy);

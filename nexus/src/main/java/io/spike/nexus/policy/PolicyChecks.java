@@ -9,14 +9,19 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.StoredTransitKeys;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
+import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -105,9 +110,29 @@ public final class PolicyChecks {
         return true;
       }
       int strippedPrefixLength = policy.text().form() == PatternForm.FULL ? 0 : tenantPrefix.length();
+      if (policy.text().grantsTransit() && matchesTransitKey(policy, strippedPrefixLength)) {
+        return true;
+      }
       String prefix = tenantPrefix.substring(0, strippedPrefixLength) + policy.pathPrefix();
       boolean matchedOrGaveUp = store.secrets().hasMatchingPath(prefix.startsWith(tenantPrefix) ? prefix : tenantPrefix,
           path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(strippedPrefixLength)));
+      uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
+      return matchedOrGaveUp;
+    }
+
+    /** Also true for a system policy that can reach other tenants, whose keys may be sealed. */
+    private boolean matchesTransitKey(ActivePolicy policy, int strippedPrefixLength) {
+      String tenant = TenantPath.tenantOfPrefix(tenantPrefix.isEmpty() ? policy.pathPrefix() : tenantPrefix);
+      if (tenant.isEmpty() && ("tenants/".startsWith(policy.pathPrefix()) || policy.pathPrefix().startsWith("tenants/"))) {
+        return true;
+      }
+      Optional<Integer> number = store.tenants().number(tenant);
+      if (number.isEmpty() || !store.keys().isTenantLoaded(number.get())) {
+        return number.isPresent();
+      }
+      boolean matchedOrGaveUp = new StoredTransitKeys(store.metadata()).list(number.get()).names().stream()
+          .flatMap(key -> Arrays.stream(TransitAction.values()).map(action -> action.fullPath(tenant, key)))
+          .anyMatch(path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(strippedPrefixLength)));
       uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
       return matchedOrGaveUp;
     }

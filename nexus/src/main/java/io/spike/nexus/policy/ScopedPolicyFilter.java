@@ -21,7 +21,8 @@ public final class ScopedPolicyFilter {
   /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
   public static boolean isOwnedByCaller(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
-    return scope.isEmpty() || !scope.get().isNested() || patternReach(scope.get(), text) instanceof PatternReach.Inside;
+    return scope.isEmpty() || !scope.get().isNested() 
+        || (!text.grantsTransit() && patternReach(scope.get(), text) instanceof PatternReach.Inside);
   }
 
   static List<ActivePolicy> filterOwned(Call call, List<ActivePolicy> all) {
@@ -37,6 +38,10 @@ public final class ScopedPolicyFilter {
       return;
     }
     Scope scope = callerScope.get();
+    // Otherwise the pilot of a folder named spike could grant them.
+    if (scope.isNested() && text.grantsTransit()) {
+      throw Failure.badRequest("transit keys belong to the whole tenant: only its pilot can grant access to them");
+    }
     switch (patternReach(scope, text)) {
       case PatternReach.Inside _ -> {
       }

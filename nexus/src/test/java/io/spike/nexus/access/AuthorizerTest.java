@@ -13,6 +13,7 @@ import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -46,6 +47,9 @@ class AuthorizerTest {
       case SECRET_GET, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
       case SECRET_LIST, POLICY_LIST -> Permission.LIST;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> Permission.EXECUTE;
+      case TRANSIT_ENCRYPT, TRANSIT_DECRYPT, TRANSIT_REWRAP, TRANSIT_DATA_KEY, TRANSIT_KEY_GET, TRANSIT_KEY_LIST,
+          TRANSIT_KEY_CHANGE ->
+        Permission.EXECUTE;
       case SECRET_IMPORT, POLICY_LINT, CIPHER_KEY_IMPORT, BOOTSTRAP_VERIFY, OPERATOR_SEAL, OPERATOR_UNSEAL,
           OPERATOR_ROTATE,
           OPERATOR_RECOVER,
@@ -70,7 +74,22 @@ class AuthorizerTest {
         .contains(operation);
   }
 
+  private static Optional<TransitAction> transitAction(Operation operation) {
+    return Arrays.stream(TransitAction.values()).filter(action -> Operation.of(action) == operation).findFirst();
+  }
+
+  /** No policy of the truth table names the transit paths, so none allows them. */
+  private static boolean expectedForTransit(Subject subject, Operation operation, String tenant) {
+    boolean isMetadata = operation == Operation.TRANSIT_KEY_GET || operation == Operation.TRANSIT_KEY_LIST;
+    return subject.scope != null
+        ? subject.scope.tenant().equals(tenant) && (isMetadata || !subject.scope.auditor())
+        : subject.role == Role.SUPERUSER || (subject.role == Role.AUDITOR && isMetadata);
+  }
+
   private static String resource(Operation operation, String tenant) {
+    if (transitAction(operation).isPresent()) {
+      return transitAction(operation).get().fullPath(tenant, "key");
+    }
     if (targetsOneSecret(operation)) {
       return tenant.isEmpty() ? "db/creds" : "tenants/" + tenant + "/db/creds";
     }
@@ -140,6 +159,9 @@ class AuthorizerTest {
   }
 
   private static boolean expected(Subject subject, Operation operation, String tenant, Policy policy) {
+    if (transitAction(operation).isPresent()) {
+      return expectedForTransit(subject, operation, tenant);
+    }
     if (subject.scope != null) {
       return expectedInScope(subject.scope, operation, tenant, policy);
     }

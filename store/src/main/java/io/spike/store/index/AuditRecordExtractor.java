@@ -19,6 +19,7 @@ import io.spike.store.projection.UnsealedState;
 import io.spike.store.segment.Section;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -156,7 +157,9 @@ public final class AuditRecordExtractor {
       // Tenant-wide metadata is authorized, and denied, by the reserved path that represents all secrets.
       case NOTE -> recordedPath.equals(MetadataFields.TENANT_DEFAULTS)
           ? Optional.of(ReservedPaths.SECRETS)
-          : MetadataFields.secretPath(recordedPath);
+          : recordedPath.startsWith(TransitAction.PREFIX)
+              ? Optional.of(recordedPath)
+              : MetadataFields.secretPath(recordedPath);
       default -> denied ? Optional.of(recordedPath) : Optional.empty();
     };
     return relativePath

@@ -10,6 +10,7 @@ import io.spike.store.metadata.PruningProgress;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
+import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -25,6 +26,9 @@ public final class OperationNames {
 
   /** A token was renewed or revoked. */
   static final String TOKEN_CHANGE = "token change";
+  private static final String TRANSIT_KEY_CHANGE = "transit key change";
+  /** Accompanies the creation or deletion of a transit key. */
+  private static final String TRANSIT_LIST_CHANGE = "transit list change";
 
   private OperationNames() {}
 
@@ -41,7 +45,7 @@ public final class OperationNames {
   public static Set<String> all() {
     Set<String> names = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", TOKEN_CHANGE,
-        "mount change"));
+        "mount change", TRANSIT_KEY_CHANGE, TRANSIT_LIST_CHANGE));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && kind != EntryKind.ACCESS_BATCH
         && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
@@ -66,6 +70,9 @@ public final class OperationNames {
   }
 
   private static String ofMetadataRecord(String name) {
+    if (name.startsWith(TransitAction.PREFIX)) {
+      return name.equals(TransitAction.LIST.path("")) ? TRANSIT_LIST_CHANGE : TRANSIT_KEY_CHANGE;
+    }
     return switch (name) {
       case PruningProgress.RECORD_NAME -> PruningProgress.OPERATION;
       case MetadataFields.TENANT_DEFAULTS -> "tenant terms";

@@ -13,6 +13,7 @@ import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantSettings;
+import io.spike.store.transit.TransitKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,15 @@ import java.util.TreeMap;
 public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,
     byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
-    SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
+    SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls,
+    List<MovedTransitKey> transitKeys) implements AutoCloseable {
+
+  public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
+      List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
+      SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) {
+    this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, controls,
+        List.of());
+  }
 
   public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
@@ -48,6 +57,7 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
   @Override
   public void close() {
     secrets.forEach(MovedSecret::wipe);
+    transitKeys.forEach(moved -> moved.key().close());
   }
 
   /** Protobuf, for the caller to wipe. */
@@ -68,6 +78,12 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
     });
     policies.forEach(policy -> out.addPoliciesBuilder().setName(policy.name())
         .setText(ByteString.copyFrom(policy.text().encode())));
+    transitKeys.forEach(moved -> out.addTransitKeysBuilder().setName(moved.name())
+        .setKey(UnsafeByteOperations.unsafeWrap(moved.key().encoded())));
+    if (!transitKeys.isEmpty()) {
+      // Older versions would drop the keys without a report, but they reject a chunk with an empty secret.
+      out.addSecretsBuilder();
+    }
     out.addAllSettings(settings.toProto());
     scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.toProto()));
     out.setAnswerRetentionDays(controls.accessDays()).setDenialRetentionDays(controls.denialDays())
@@ -81,12 +97,18 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
    */
   public static TenantChunk decode(byte[] content) throws DecryptionException {
     List<MovedSecret> secrets = new ArrayList<>();
+    List<MovedTransitKey> transitKeys = new ArrayList<>();
     try {
       CodedInputStream stream = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
       stream.enableAliasing(true);
       var in = io.spike.store.proto.TenantPart.parseFrom(stream);
       for (var secret : in.getSecretsList()) {
-        secrets.add(secret(secret));
+        if (in.getTransitKeysCount() == 0 || secret.getSerializedSize() > 0) {
+          secrets.add(secret(secret));
+        }
+      }
+      for (var moved : in.getTransitKeysList()) {
+        transitKeys.add(new MovedTransitKey(moved.getName(), TransitKey.decode(moved.getKey().toByteArray())));
       }
       List<MovedPolicy> policies = new ArrayList<>();
       for (var policy : in.getPoliciesList()) {
@@ -106,9 +128,11 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
           in.getNumber(), in.getLast(), TenantDescription.decode(in.getDescription().toByteArray()),
           metadata(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
           TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
-          new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()));
+          new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()),
+          List.copyOf(transitKeys));
     } catch (IOException | IllegalArgumentException | DecryptionException e) {
       secrets.forEach(MovedSecret::wipe);
+      transitKeys.forEach(moved -> moved.key().close());
       throw new DecryptionException("not a tenant export chunk that this version can read: " + e.getMessage());
     }
   }

@@ -1,6 +1,7 @@
 package io.spike.store.policy;
 
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class ActivePolicy {
   private final PolicyPattern path;
   private final @Nullable CallerSegments callerSegments;
   private final Set<String> reservedPaths;
+  private final boolean grantsTransit;
 
   /**
    * Compiles a policy.
@@ -44,6 +46,7 @@ public final class ActivePolicy {
     this.text = text;
     this.permissions = EnumSet.allOf(Permission.class);
     this.permissions.removeIf(permission -> !text.permits(permission));
+    this.grantsTransit = text.grantsTransit();
     this.spiffeId = text.isForGroup()
         ? PolicyPattern.literal(text.spiffeIdPattern())
         : PolicyPattern.of(text.spiffeIdPattern());
@@ -67,6 +70,7 @@ public final class ActivePolicy {
     this.path = original.path;
     this.callerSegments = original.callerSegments;
     this.reservedPaths = original.reservedPaths;
+    this.grantsTransit = original.grantsTransit;
   }
 
   public ActivePolicy withCreated(long time) {
@@ -105,6 +109,11 @@ public final class ActivePolicy {
   /** Whether it grants this permission, ignoring caller and path. */
   boolean permits(Permission permission) {
     return permissions.contains(permission);
+  }
+
+  /** Whether the path stands for a transit action, which this policy cannot grant even if it matches. */
+  public boolean isTooBroadFor(String fullPath, Permission permission) {
+    return permission == Permission.EXECUTE && !grantsTransit && TransitAction.ofFullPath(fullPath).isPresent();
   }
 
   /**
@@ -182,6 +191,8 @@ public final class ActivePolicy {
       mismatches.add(Explanation.Mismatch.PATH);
     } else if (ReservedPaths.contains(fullPath) && !reservedPaths.contains(fullPath)) {
       mismatches.add(Explanation.Mismatch.PRECISION);
+    } else if (permits(permission) && isTooBroadFor(fullPath, permission)) {
+      mismatches.add(Explanation.Mismatch.TRANSIT);
     }
     return mismatches.size() == 1 ? mismatches.stream().findFirst() : Optional.empty();
   }
@@ -190,6 +201,7 @@ public final class ActivePolicy {
   boolean covers(ActivePolicy other) {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
+        && (grantsTransit || !other.grantsTransit)
         && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 

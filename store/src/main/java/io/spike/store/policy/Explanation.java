@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,7 +31,9 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     /** It does not match the caller. */
     CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
-    PRECISION("has patterns that are too broad for a reserved path");
+    PRECISION("has patterns that are too broad for a reserved path"),
+    /** Its path pattern does not spell out the transit paths. */
+    TRANSIT("does not grant transit access, because its path pattern does not contain " + TransitAction.PREFIX);
 
     private final String description;
 

@@ -1,5 +1,6 @@
 package io.spike.store.policy;
 
+import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -83,12 +84,22 @@ public final class PolicyLint {
             + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
       } else if (!isUsed.test(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED,
-            "pathPattern does not match any existing secret" + (CallerSegments.hasReference(path)
+            describeUnused(policy.text()) + (CallerSegments.hasReference(path)
                 ? "; {{name}} is literal text unless spiffeidPattern has (?P<name>...)"
                 : "")));
       }
     }
     return findings;
+  }
+
+  private static String describeUnused(PolicyText text) {
+    if (text.grantsTransit()) {
+      return "pathPattern does not match an action on any existing transit key, such as " + TransitAction.PREFIX
+          + "encrypt/KEY";
+    }
+    return text.namesTransit()
+        ? "pathPattern names transit paths, on which only execute has an effect; grant execute"
+        : "pathPattern does not match any existing secret";
   }
 
   private static Optional<String> checkAnchors(String field, String pattern) {

@@ -89,7 +89,8 @@ public final class PolicySet {
     }
     String relativePath = path.substring(tenantPrefix.length());
     for (ActivePolicy policy : index().candidates(caller, path)) {
-      if (policy.permits(permission) && policy.matches(caller, path, relativePath)) {
+      if (policy.permits(permission) && policy.matches(caller, path, relativePath)
+          && !policy.isTooBroadFor(path, permission)) {
         return Optional.of(policy);
       }
     }

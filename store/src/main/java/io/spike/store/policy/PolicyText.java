@@ -3,6 +3,7 @@ package io.spike.store.policy;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.transit.TransitAction;
 import java.util.List;
 
 /**
@@ -58,5 +59,17 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
   @Override
   public String toString() {
     return "PolicyText[" + form + ", " + permissions + "]";
+  }
+
+  /**
+   * Whether it can grant {@linkplain TransitAction transit actions}. The path pattern must spell out their prefix, so
+   * that a broad policy for secrets, or one written before transit keys existed, never allows decryption.
+   */
+  public boolean grantsTransit() {
+    return permits(Permission.EXECUTE) && namesTransit();
+  }
+
+  boolean namesTransit() {
+    return pathPattern.replace("\\/", "/").contains(TransitAction.PREFIX);
   }
 }

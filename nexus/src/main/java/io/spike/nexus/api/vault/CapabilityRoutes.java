@@ -71,6 +71,9 @@ final class CapabilityRoutes {
     if (call.principal().has(Role.SUPERUSER)) {
       return List.of("root");
     }
+    if (TransitApi.handlesPath(path)) {
+      return TransitApi.capabilities(call, namespace, path, node.logState());
+    }
     String[] parts = path.startsWith(MountRoutes.DEFAULT_MOUNT)
         ? path.substring(MountRoutes.DEFAULT_MOUNT.length()).split("/", 2)
         : new String[0];

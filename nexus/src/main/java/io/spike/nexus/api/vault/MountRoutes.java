@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Vault's {@code sys/mounts} routes. Every mount is KV version 2: {@code secret/}, and the namespace's aliases, which
+ * Vault's {@code sys/mounts} routes. Besides {@code transit/}, every mount is KV version 2: {@code secret/}, and the namespace's aliases, which
  * are further mount paths that each map to a folder in it.
  */
 final class MountRoutes {
@@ -29,13 +29,15 @@ final class MountRoutes {
   private static final Set<String> UNSET_VALUES = Set.of("", "false", "null", "[]", "{}");
 
   private final MountResolver aliases;
+  private final TransitApi transit;
 
-  private MountRoutes(MountResolver aliases) {
+  private MountRoutes(MountResolver aliases, TransitApi transit) {
+    this.transit = transit;
     this.aliases = aliases;
   }
 
-  static Map<String, Map<String, Route<?>>> of(MountResolver aliases) {
-    MountRoutes routes = new MountRoutes(aliases);
+  static Map<String, Map<String, Route<?>>> of(MountResolver aliases, TransitApi transit) {
+    MountRoutes routes = new MountRoutes(aliases, transit);
     Route<?> mounts = VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ,
         (call, request) -> VaultEnvelope.dataAndTopLevel(call, request, routes.visibleMounts(call, request)));
     return Map.of(
@@ -52,8 +54,14 @@ final class MountRoutes {
 
   private VaultEnvelope.FieldWriter visibleMounts(Call call, VaultRequest request) throws Exception {
     List<String> visible = aliases.visibleMounts(call.principal(), request.namespace(), call.deadline());
-    return out -> Stream.concat(Stream.of(DEFAULT_MOUNT), visible.stream())
-        .forEach(mount -> writeMountFields(out.name(mount).beginObject(), mount).endObject());
+    boolean listsTransit = !visible.contains(TransitApi.MOUNT) && transit.isListed(call, request.namespace());
+    return out -> {
+      Stream.concat(Stream.of(DEFAULT_MOUNT), visible.stream())
+          .forEach(mount -> writeMountFields(out.name(mount).beginObject(), mount).endObject());
+      if (listsTransit) {
+        writeTransitFields(out.name(TransitApi.MOUNT).beginObject()).endObject();
+      }
+    };
   }
 
   private HttpResponse listForUi(Call call, VaultRequest request) throws Exception {
@@ -98,6 +106,9 @@ final class MountRoutes {
 
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
     Optional<String> mount = findMount(call, request);
+    if (mount.isEmpty() && isMount(request, TransitApi.MOUNT)) {
+      return VaultEnvelope.dataAndTopLevel(call, request, MountRoutes::writeTransitFields);
+    }
     if (mount.isPresent() && isMount(request, mount.get())) {
       return VaultEnvelope.dataAndTopLevel(call, request, out -> writeMountFields(out, mount.get()));
     }
@@ -111,9 +122,15 @@ final class MountRoutes {
   }
 
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
+    if (request.text("type").equals(Optional.of("transit"))) {
+      // Setup scripts enable the engine, which is always there.
+      return isMount(request, TransitApi.MOUNT)
+          ? VaultEnvelope.noContent(null)
+          : badRequest("transit cannot be mounted at another path: use transit/, with a namespace for each team");
+    }
     Optional<String> mount = findMount(call, request);
     if (mount.isEmpty()) {
-      return badRequest("cannot mount another secrets engine: only KV version 2 is supported, at secret/ and at "
+      return badRequest("cannot mount another secrets engine: besides transit/, only KV version 2 is supported, at secret/ and at "
           + "aliases created with 'spike mount put'");
     }
     if (!isTune(request, mount.get())) {
@@ -127,9 +144,11 @@ final class MountRoutes {
   private HttpResponse disable(Call call, VaultRequest request) throws Exception {
     return findMount(call, request).filter(mount -> isMount(request, mount))
         .map(mount -> badRequest(mount.equals(DEFAULT_MOUNT)
-            ? "secret/ is the only secrets engine and cannot be disabled"
+            ? "secret/ cannot be disabled"
             : mount + " is a mount alias: delete it with 'spike mount delete'"))
-        .orElseGet(() -> VaultEnvelope.noContent(null));
+        .orElseGet(() -> isMount(request, TransitApi.MOUNT)
+            ? badRequest("transit/ cannot be disabled: delete its keys")
+            : VaultEnvelope.noContent(null));
   }
 
   private static HttpResponse badRequest(String message) {
@@ -151,6 +170,13 @@ final class MountRoutes {
 
   private static boolean isTune(VaultRequest request, String mount) {
     return request.path().equals(mount + "tune");
+  }
+
+  private static JsonOutput writeTransitFields(JsonOutput out) {
+    return out.name("type").string("transit").name("options").beginObject().endObject().name("accessor")
+        .string("transit_spike").name("description").string("SPIKE transit keys").name("local").bool(false)
+        .name("seal_wrap").bool(false).name("uuid").string("5b1ce000-0000-4000-8000-000000000002").name("config")
+        .beginObject().name("default_lease_ttl").number(0).name("max_lease_ttl").number(0).endObject();
   }
 
   /** The version is a string and the type is {@code kv}; clients compare both. */

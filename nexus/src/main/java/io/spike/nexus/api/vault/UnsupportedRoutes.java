@@ -30,8 +30,12 @@ enum UnsupportedRoutes {
   LOGINS("auth", UnsupportedRoutes.LOGIN_HELP),
   /** Cluster management. */
   SYSTEM("sys", "manage the cluster with the 'spike' command"),
+  /** Signing, HMACs, key export and the other transit operations. */
+  TRANSIT("transit", "this transit operation is not supported: use encrypt/KEY, decrypt/KEY, rewrap/KEY, "
+      + "datakey/plaintext/KEY, datakey/wrapped/KEY, keys, keys/KEY, or keys/KEY/rotate, /config or /trim"),
   /** Other secrets engines. */
-  ENGINES("", "the only secrets engine is KV version 2 at secret/, and at the aliases that 'spike mount list' shows");
+  ENGINES("", "the only secrets engines are transit at transit/, and KV version 2 at secret/ and at the aliases that "
+      + "'spike mount list' shows");
 
   static final String LOGIN_HELP = "log in with a certificate at auth/cert/login, with a JWT-SVID at auth/jwt/login, or at"
       + " auth/NAME/login with a JWT of an issuer that 'spike auth issuer list' shows";
@@ -53,12 +57,13 @@ enum UnsupportedRoutes {
   }
 
   private boolean matches(String path) {
-    return path.equals(root) || path.startsWith(root + "/");
+    return path.equals(root) || path.startsWith(root + "/")
+        || (this == TRANSIT && path.startsWith(TransitApi.MOUNT, path.indexOf('/') + 1));
   }
 
   /** As in Vault, only a superuser can tell from the status that the path does not exist. */
   private HttpResponse rejectionResponse(String path, boolean isSuperuser) {
-    if (this == WRAPPING || this == NAMESPACES) {
+    if (this == WRAPPING || this == NAMESPACES || this == TRANSIT) {
       // Clients hide the message of a 404: they look for a secret instead, or report that there are no namespaces.
       return VaultFailures.error(400, "api_bad_request", message);
     }

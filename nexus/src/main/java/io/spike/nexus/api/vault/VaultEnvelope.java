@@ -29,6 +29,12 @@ final class VaultEnvelope {
     return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());
   }
 
+  static HttpResponse transitData(int status, Call call, VaultRequest request, LogPosition position, FieldWriter data) {
+    JsonOutput out = begin(call).name("data").beginObject();
+    data.accept(out);
+    return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue(), "transit");
+  }
+
   /** Puts the data both at the top level and under {@code data}, for routes whose clients look in either place. */
   static HttpResponse dataAndTopLevel(Call call, VaultRequest request, FieldWriter data) {
     JsonOutput out = begin(call).name("data").beginObject();
@@ -74,6 +80,11 @@ final class VaultEnvelope {
 
   private static HttpResponse finish(int status, @Nullable LogPosition position, List<String> warnings,
       JsonOutput out) {
+    return finish(status, position, warnings, out, "kv");
+  }
+
+  private static HttpResponse finish(int status, @Nullable LogPosition position, List<String> warnings,
+      JsonOutput out, String mountType) {
     out.name("wrap_info").nullValue().name("warnings");
     if (warnings.isEmpty()) {
       out.nullValue();
@@ -82,6 +93,6 @@ final class VaultEnvelope {
       warnings.forEach(out::string);
       out.endArray();
     }
-    return new HttpResponse(status, JSON, out.name("mount_type").string("kv").endObject().finish(), position);
+    return new HttpResponse(status, JSON, out.name("mount_type").string(mountType).endObject().finish(), position);
   }
 }

@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
- * Vault's KV version 2 API, for unmodified clients. A namespace is a tenant, and every mount but {@code secret/} is an
+ * Vault's KV version 2 and transit APIs, for unmodified clients. A namespace is a tenant, and every KV mount but {@code secret/} is an
  * alias for a folder in it. Order of checks: node readiness, namespace, path, method, and then the caller, as in every
  * API.
  */
@@ -61,13 +61,15 @@ public final class VaultKvApi implements Api {
   private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> nativeApiSegments) {
+      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, TransitApi transit,
+      Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
     MetadataRoutes.of(secrets, index)
         .forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
-    all.putAll(MountRoutes.of(aliases));
+    all.putAll(transit.routes());
+    all.putAll(MountRoutes.of(aliases, transit));
     all.putAll(AuthMethodRoutes.of(issuers));
     all.putAll(StatusRoutes.of(node));
     all.putAll(CapabilityRoutes.of(node, aliases));
@@ -130,7 +132,12 @@ public final class VaultKvApi implements Api {
 
   private static boolean needsAlias(HttpRequest request, NamespacedPath address) {
     return !ExternalSecretsWebhook.handlesPath(request.path())
-        && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment(address.path));
+        && !isBuiltIn(address.path);
+  }
+
+  /** Whether a path without its namespace needs no alias. */
+  private static boolean isBuiltIn(String path) {
+    return MountRules.BUILT_IN_MOUNTS.contains(firstSegment(path)) || TransitApi.handlesPath(path);
   }
 
   private RouteMatch<?> matchAliasPath(HttpRequest request, String path) {
@@ -196,9 +203,8 @@ public final class VaultKvApi implements Api {
     String path = request.path().startsWith(ROOT) ? request.path().substring(ROOT.length()) : request.path();
     String namespace = isWebhook ? ExternalSecretsWebhook.tenant(request) : namespace(request);
     String firstSegment = firstSegment(path);
-    if (!isWebhook && !MountRules.BUILT_IN_MOUNTS.contains(firstSegment)
-        && MountRules.BUILT_IN_MOUNTS
-            .contains(firstSegment(path.substring(Math.min(path.length(), firstSegment.length() + 1))))) {
+    if (!isWebhook && !isBuiltIn(path)
+        && isBuiltIn(path.substring(Math.min(path.length(), firstSegment.length() + 1)))) {
       path = path.substring(firstSegment.length() + 1);
       namespace = namespace.isEmpty() ? firstSegment : namespace + "/" + firstSegment;
     }

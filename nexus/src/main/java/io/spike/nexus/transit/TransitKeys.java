@@ -1,0 +1,159 @@
+package io.spike.nexus.transit;
+
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.nexus.transit.KeyWriter.Change;
+import io.spike.store.EventStore;
+import io.spike.store.StoredTransitKeys;
+import io.spike.store.log.LogPosition;
+import io.spike.store.transit.TransitAction;
+import io.spike.store.transit.TransitKey;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Creates, reads and changes transit keys. No method returns key material. Thread-safe. */
+public final class TransitKeys {
+
+  private final EventStore store;
+  private final StoredTransitKeys keys;
+  private final Tenants tenants;
+  private final LogReader reader;
+  private final KeyWriter writer;
+  private final InstantSource clock;
+
+  public TransitKeys(EventStore store, Tenants tenants, LogReader reader, LogWriter writer, InstantSource clock) {
+    this.store = store;
+    this.keys = new StoredTransitKeys(store.metadata());
+    this.tenants = tenants;
+    this.reader = reader;
+    this.writer = new KeyWriter(store, writer);
+    this.clock = clock;
+  }
+
+  /**
+   * A key without its material.
+   *
+   * @param created when each version that can decrypt was created, in nanoseconds since 1970
+   * @param minAvailableVersion 0 if the key was never trimmed
+   */
+  public record Description(SortedMap<Integer, Long> created, int minAvailableVersion, TransitKey.Settings settings) {
+
+    private static Description of(TransitKey key) {
+      SortedMap<Integer, Long> created = new TreeMap<>();
+      for (int version = key.settings().minDecryptionVersion(); version <= key.latestVersion(); version++) {
+        created.put(version, key.created(version));
+      }
+      return new Description(created, key.minAvailableVersion(), key.settings());
+    }
+  }
+
+  public Result<List<String>> list(Call call, String tenant) throws Exception {
+    return reader.read(call, _ -> names(tenant));
+  }
+
+  /** Whether the tenant has keys that the caller may list, in this node's current state. */
+  public boolean hasVisibleKeys(Call call, String tenant) {
+    return call.permissions().allows(Operation.TRANSIT_KEY_LIST, TransitAction.LIST.fullPath(tenant, ""), store.state())
+        && !names(tenant).isEmpty();
+  }
+
+  private List<String> names(String tenant) {
+    return store.tenants().number(tenant).map(number -> List.copyOf(keys.list(number).names())).orElse(List.of());
+  }
+
+  public Result<Optional<Description>> read(Call call, String tenant, String name) throws Exception {
+    return reader.read(call, _ -> store.tenants().number(tenant).flatMap(number -> describe(number, name)));
+  }
+
+  private Optional<Description> describe(int tenant, String name) {
+    try (StoredTransitKeys.Slot slot = keys.find(tenant, name)) {
+      return Optional.ofNullable(slot.key()).map(Description::of);
+    }
+  }
+
+  /**
+   * Creates a key; an existing one stays unchanged.
+   *
+   * @param autoRotatePeriod nanoseconds; 0 for none
+   */
+  public Result<Description> create(Call call, String tenant, String name, long autoRotatePeriod) throws Exception {
+    TransitRules.requireValidPeriod(autoRotatePeriod);
+    tenants.getOrCreate(call, tenant);
+    return changeAndDescribe(call, tenant, name, key -> key == null
+        ? new Change.Put(TransitKey.generate(Clocks.nanos(clock), autoRotatePeriod), "create")
+        : Change.NONE);
+  }
+
+  public Result<Description> rotate(Call call, String tenant, String name) throws Exception {
+    return changeAndDescribe(call, tenant, name, found -> {
+      TransitKey key = require(found, "key not found");
+      TransitRules.require(key.versionCount() < TransitRules.MAX_VERSIONS, TransitRules.VERSION_LIMIT);
+      return new Change.Put(key.rotated(Clocks.nanos(clock)), "rotate to version " + (key.latestVersion() + 1));
+    });
+  }
+
+  public Result<Description> configure(Call call, String tenant, String name, TransitRules.SettingsChange change)
+      throws Exception {
+    return changeAndDescribe(call, tenant, name, found -> {
+      TransitKey key = require(found, "no existing key named " + name + " could be found");
+      TransitKey.Settings next = TransitRules.apply(change, key);
+      return new Change.Put(key.with(next),
+          "configure min_decryption_version=" + next.minDecryptionVersion() + " min_encryption_version="
+              + next.minEncryptionVersion() + " deletion_allowed=" + next.deletionAllowed() + " auto_rotate_period="
+              + Duration.ofNanos(next.autoRotatePeriod()).toSeconds() + "s");
+    });
+  }
+
+  /** Removes the versions before {@code first}. */
+  public Result<Description> trim(Call call, String tenant, String name, long first) throws Exception {
+    return changeAndDescribe(call, tenant, name, found -> {
+      TransitKey key = require(found, "invalid key name: there is no such key");
+      return new Change.Put(key.trimmed(TransitRules.requireTrimmable(first, key)), "trim to version " + first);
+    });
+  }
+
+  public LogPosition delete(Call call, String tenant, String name) throws Exception {
+    String error = "error deleting policy " + name + ": ";
+    change(call, tenant, name, found -> {
+      TransitRules.require(require(found, error + "could not delete key; not found").settings().deletionAllowed(),
+          error + "deletion is not allowed for this key; first set deletion_allowed=true in its config");
+      return new Change.Delete();
+    });
+    return store.state().position();
+  }
+
+  private Result<Description> changeAndDescribe(Call call, String tenant, String name, KeyWriter.Edit edit)
+      throws Exception {
+    int number = change(call, tenant, name, edit);
+    return new Result<>(
+        describe(number, name).orElseThrow(() -> Failure.badRequest("a concurrent request deleted the key")),
+        store.state().position());
+  }
+
+  /** Returns the tenant's number. */
+  private int change(Call call, String tenant, String name, KeyWriter.Edit edit) throws Exception {
+    reader.catchUp(call.deadline());
+    call.permissions().authorize(store.state());
+    int number = tenants.requireNumber(tenant);
+    writer.change(call, number, name, writer.asRequest(call, call.requestId(), number), edit);
+    return number;
+  }
+
+  private static TransitKey require(@Nullable TransitKey key, String message) throws Failure {
+    if (key == null) {
+      throw Failure.badRequest(message);
+    }
+    return key;
+  }
+}

@@ -1,0 +1,212 @@
+package io.spike.store.transit;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.proto.TransitKeyRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.stream.IntStream;
+
+/**
+ * One transit key with all its versions. It owns the only copy of its material and wipes it on close; each method that
+ * returns a key returns a new one, which the caller closes too. Immutable until closed. Times are nanoseconds since
+ * 1970.
+ */
+public final class TransitKey implements AutoCloseable {
+
+  private static final int ID_BYTES = 4;
+  /** What {@link #encrypt} adds: the version's ID, the nonce and the tag. */
+  public static final int OVERHEAD_BYTES = ID_BYTES + Crypto.NONCE_BYTES + Crypto.TAG_BYTES;
+  /** Leaves room for more versions without an overflow. */
+  private static final int MAX_FIRST_VERSION = 1 << 30;
+
+  private final byte[] content;
+  /** Its byte fields are views of {@link #content}. */
+  private final TransitKeyRecord record;
+
+  /**
+   * What a key's manager can configure.
+   *
+   * @param minEncryptionVersion 0 if not set
+   * @param autoRotatePeriod nanoseconds; 0 for none
+   */
+  public record Settings(int minDecryptionVersion, int minEncryptionVersion, boolean deletionAllowed,
+      long autoRotatePeriod) {}
+
+  private TransitKey(byte[] content) {
+    this.content = content;
+    try {
+      CodedInputStream in = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
+      in.enableAliasing(true);
+      this.record = TransitKeyRecord.parseFrom(in);
+    } catch (IOException e) {
+      Crypto.wipe(content);
+      throw new IllegalArgumentException("a transit key is malformed", e);
+    }
+  }
+
+  /**
+   * Takes ownership of a record's content.
+   *
+   * @throws IllegalArgumentException if it is not a consistent key
+   */
+  public static TransitKey decode(byte[] content) {
+    TransitKey key = new TransitKey(content);
+    if (!key.isConsistent()) {
+      key.close();
+      throw new IllegalArgumentException("a transit key is malformed");
+    }
+    return key;
+  }
+
+  private boolean isConsistent() {
+    Settings settings = settings();
+    return minAvailableVersion() >= 0 && minAvailableVersion() <= MAX_FIRST_VERSION
+        && hasVersion(settings.minDecryptionVersion) && settings.autoRotatePeriod >= 0
+        && (settings.minEncryptionVersion == 0 || hasVersion(settings.minEncryptionVersion))
+        && record.getVersionsList().stream().allMatch(version -> version.getMaterial().size() == Crypto.KEY_BYTES);
+  }
+
+  /** A new key with one version. */
+  public static TransitKey generate(long now, long autoRotatePeriod) {
+    return addVersion(TransitKeyRecord.newBuilder().setMinDecryptionVersion(1).setAutoRotatePeriod(autoRotatePeriod),
+        now);
+  }
+
+  public TransitKey rotated(long now) {
+    return addVersion(record.toBuilder(), now);
+  }
+
+  private static TransitKey addVersion(TransitKeyRecord.Builder key, long now) {
+    byte[] material = Crypto.random(Crypto.KEY_BYTES);
+    try {
+      key.addVersionsBuilder().setMaterial(UnsafeByteOperations.unsafeWrap(material))
+          .setId(ByteBuffer.wrap(Crypto.random(ID_BYTES)).getInt()).setCreated(now);
+      return of(key);
+    } finally {
+      Crypto.wipe(material);
+    }
+  }
+
+  /** Marks a version as exhausted, and adds a new one if it was the latest. */
+  public TransitKey withExhausted(int version, long now) {
+    TransitKeyRecord.Builder next = record.toBuilder();
+    next.getVersionsBuilder(version - firstVersion()).setExhausted(true);
+    return version == latestVersion() ? addVersion(next, now) : of(next);
+  }
+
+  public TransitKey with(Settings settings) {
+    return of(record.toBuilder().setMinDecryptionVersion(settings.minDecryptionVersion)
+        .setMinEncryptionVersion(settings.minEncryptionVersion).setDeletionAllowed(settings.deletionAllowed)
+        .setAutoRotatePeriod(settings.autoRotatePeriod));
+  }
+
+  /** Without the versions before {@code first}. */
+  public TransitKey trimmed(int first) {
+    return of(record.toBuilder().setMinAvailableVersion(first).clearVersions()
+        .addAllVersions(record.getVersionsList().subList(first - firstVersion(), versionCount())));
+  }
+
+  /** Whether both are copies of one key: they have a version number in common, and agree on all of those. */
+  public boolean sharesHistoryWith(TransitKey other) {
+    int from = Math.max(firstVersion(), other.firstVersion());
+    int to = Math.min(latestVersion(), other.latestVersion());
+    return from <= to && IntStream.rangeClosed(from, to).allMatch(number -> {
+      try (SecretBytes mine = material(number); SecretBytes theirs = other.material(number)) {
+        return theirs.use(mine::matches);
+      }
+    });
+  }
+
+  /** Adds the later versions of a key that {@linkplain #sharesHistoryWith shares its history}. */
+  public TransitKey withLaterVersionsOf(TransitKey other) {
+    TransitKeyRecord.Builder next = record.toBuilder();
+    IntStream.rangeClosed(latestVersion() + 1, other.latestVersion()).mapToObj(other::version)
+        .forEach(next::addVersions);
+    return of(next);
+  }
+
+  private static TransitKey of(TransitKeyRecord.Builder key) {
+    return decode(key.build().toByteArray());
+  }
+
+  /** The record's content; not copied. */
+  public byte[] encoded() {
+    return content;
+  }
+
+  public boolean hasSameContentAs(TransitKey other) {
+    return MessageDigest.isEqual(content, other.content);
+  }
+
+  public Settings settings() {
+    return new Settings(record.getMinDecryptionVersion(), record.getMinEncryptionVersion(), record.getDeletionAllowed(),
+        record.getAutoRotatePeriod());
+  }
+
+  /** 0 if the key was never trimmed. */
+  public int minAvailableVersion() {
+    return record.getMinAvailableVersion();
+  }
+
+  public int firstVersion() {
+    return Math.max(1, minAvailableVersion());
+  }
+
+  public int latestVersion() {
+    return firstVersion() + versionCount() - 1;
+  }
+
+  public int versionCount() {
+    return record.getVersionsCount();
+  }
+
+  public boolean hasVersion(long number) {
+    return number >= firstVersion() && number <= latestVersion();
+  }
+
+  public long created(int version) {
+    return version(version).getCreated();
+  }
+
+  public boolean isExhausted(int version) {
+    return version(version).getExhausted();
+  }
+
+  /** The version's ID, followed by AES-256-GCM under a random nonce: nonce, ciphertext, tag. */
+  public byte[] encrypt(int version, byte[] associatedData, byte[] plaintext) {
+    try (SecretBytes key = material(version)) {
+      return ByteBuffer.allocate(OVERHEAD_BYTES + plaintext.length).putInt(version(version).getId())
+          .put(Crypto.encrypt(key, associatedData, plaintext)).array();
+    }
+  }
+
+  /** Whether {@code encrypted}, of at least {@link #OVERHEAD_BYTES}, begins with the ID of this version. */
+  public boolean hasIdOf(int version, byte[] encrypted) {
+    return ByteBuffer.wrap(encrypted).getInt() == version(version).getId();
+  }
+
+  /** Reverses {@link #encrypt}; the caller wipes the result. */
+  public byte[] decrypt(int version, byte[] associatedData, byte[] encrypted) throws DecryptionException {
+    try (SecretBytes key = material(version)) {
+      return Crypto.decrypt(key, associatedData, encrypted, ID_BYTES);
+    }
+  }
+
+  private SecretBytes material(int version) {
+    return SecretBytes.copyAndWipe(version(version).getMaterial().toByteArray());
+  }
+
+  private TransitKeyRecord.Version version(int number) {
+    return record.getVersions(number - firstVersion());
+  }
+
+  @Override
+  public void close() {
+    Crypto.wipe(content);
+  }
+}
