@@ -93,6 +93,7 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
   /** The pod's grace period is long enough for a removal, which is too long to wait for a shutdown that hangs. */
   private static void haltIfStillRunningAfter(Duration timeout) {
     CompletableFuture.delayedExecutor(timeout.toSeconds(), TimeUnit.SECONDS).execute(
-        () -> Halt.PROCESS.exit("the shutdown did not finish in " + timeout.toSeconds() + " s", new TimeoutException()));
+        () -> Halt.PROCESS.exit("the shutdown did not finish in " + timeout.toSeconds() + " s",
+            new TimeoutException()));
   }
 }

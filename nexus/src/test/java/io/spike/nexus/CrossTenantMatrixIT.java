@@ -103,7 +103,7 @@ class CrossTenantMatrixIT {
         "X-Vault-Namespace: " + tenant));
   }
 
-  /** Transit requests, whose responses name or reveal the canary. */
+  /** Transit requests. A response contains the canary whenever the request is allowed. */
   private List<Query> transit() {
     return Stream.of("ENCRYPT POST encrypt/KEY", "DECRYPT POST decrypt/KEY", "REWRAP POST rewrap/KEY",
         "PLAINTEXT_DATA_KEY POST datakey/plaintext/KEY", "READ GET keys/KEY", "LIST LIST keys",
@@ -237,6 +237,10 @@ class CrossTenantMatrixIT {
     try (ExecutorService all = Executors.newFixedThreadPool(CONCURRENCY)) {
       for (Query query : queries) {
         for (String tenant : query.operation == Operation.TOKEN_CHANGE ? List.<String>of() : CLOSED) {
+          // Without a namespace these tokens reach their own tenant, where a transit response echoes the canary.
+          if (tenant.isEmpty() && query.operation.auditName().startsWith("transit ")) {
+            continue;
+          }
           withTokens.forEach((caller, client) -> cells.add(all.submit(
               () -> query.leak(tenant, sequence, client).map(what -> caller + " of '" + tenant + "': " + what))));
         }

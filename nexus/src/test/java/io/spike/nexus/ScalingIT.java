@@ -59,21 +59,24 @@ class ScalingIT {
   private static Map<String, String> createStatefulSet(KubeApiServer server, Path credentials) throws Exception {
     Files.writeString(credentials.resolve("token"), server.serviceAccountToken("spike", "nexus", server.url()) + "\n");
     Files.writeString(credentials.resolve("ca.crt"), server.caBundle());
-    server.create("/apis/rbac.authorization.k8s.io/v1/namespaces/spike/roles", """
-        {"metadata": {"name": "nexus"}, "rules": [{"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get"]}]}""");
+    server.create("/apis/rbac.authorization.k8s.io/v1/namespaces/spike/roles",
+        """
+            {"metadata": {"name": "nexus"}, "rules": [{"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get"]}]}""");
     server.create("/apis/rbac.authorization.k8s.io/v1/namespaces/spike/rolebindings", """
         {"metadata": {"name": "nexus"}, "roleRef": {"kind": "Role", "name": "nexus"},
          "subjects": [{"kind": "ServiceAccount", "name": "nexus", "namespace": "spike"}]}""");
-    server.create(STATEFULSETS, """
-        {"metadata": {"name": "nexus", "annotations": {"spike.ist/nexus-replicas": "4"}},
-         "spec": {"replicas": 0, "selector": {"matchLabels": {"app": "nexus"}}, "template": {
-           "metadata": {"labels": {"app": "nexus"}}, "spec": {"containers": [{"name": "nexus", "image": "spike"}]}}}}""");
+    server.create(STATEFULSETS,
+        """
+            {"metadata": {"name": "nexus", "annotations": {"spike.ist/nexus-replicas": "4"}},
+             "spec": {"replicas": 0, "selector": {"matchLabels": {"app": "nexus"}}, "template": {
+               "metadata": {"labels": {"app": "nexus"}}, "spec": {"containers": [{"name": "nexus", "image": "spike"}]}}}}""");
     return Map.of("SPIKE_NEXUS_STATEFULSET", server.url() + STATEFULSETS + "/nexus",
         "SPIKE_NEXUS_KUBERNETES_CREDENTIALS", credentials.toString());
   }
 
   private static void scale(KubeApiServer server, String replicas) throws Exception {
     assertThat(server.send("PATCH", STATEFULSETS + "/nexus", """
-        {"metadata": {"annotations": {"spike.ist/nexus-replicas": "%s"}}}""".formatted(replicas)).statusCode()).isEqualTo(200);
+        {"metadata": {"annotations": {"spike.ist/nexus-replicas": "%s"}}}""".formatted(replicas)).statusCode())
+        .isEqualTo(200);
   }
 }

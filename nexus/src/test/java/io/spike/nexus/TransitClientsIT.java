@@ -108,7 +108,8 @@ class TransitClientsIT {
         old = transit.encrypt_data("k", "aGk=")["data"]["ciphertext"]
         transit.rotate_key("k")
         new = transit.rewrap_data("k", old)["data"]["ciphertext"]
-        transit.update_key_configuration("k", min_decryption_version=2, min_encryption_version=2, deletion_allowed=True)
+        transit.update_key_configuration("k", min_decryption_version=2, deletion_allowed=True)
+        transit.update_key_configuration("k", min_encryption_version=2)
         transit.trim_key("k", 2)
         print(transit.decrypt_data("k", batch_input=[{"ciphertext": new}])["data"]["batch_results"][0]["plaintext"])
         key = transit.generate_data_key("k", "plaintext")["data"]

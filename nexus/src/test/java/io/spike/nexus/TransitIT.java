@@ -8,7 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.spike.api.AuditFindings;
 import io.spike.api.AuditRecord;
+import io.spike.api.AuditSpan;
+import io.spike.api.Routes;
+import io.spike.api.wire.AuditCodecs;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
@@ -21,12 +25,17 @@ import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.transit.OpenKey;
 import io.spike.nexus.transit.TransitCipher;
+import io.spike.store.EventStore;
+import io.spike.store.StoredMetadata;
 import io.spike.store.transit.TransitAction;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The transit engine's permissions, consistency, audit records and limits. */
 @ExtendWith(SharedCluster.class)
@@ -106,11 +116,16 @@ class TransitIT {
     assertThat(pilot.ok("/v1/acl/explain", explain).body()).contains("\"allowed\":false",
         "does not grant transit access");
 
+    assertThat(pilot.ok("/v1/acl/simulate", "{'since':'2020-01-01T00:00:00Z','policies':["
+        + policy("right", TransitAction.PREFIX + "decrypt/.*", "execute") + "]}").body())
+        .contains(TransitAction.DECRYPT.fullPath(tenant, "orders"));
+
     grant(tenant, "right", TransitAction.PREFIX + "decrypt/orders", "execute");
     grant(tenant, "typo", TransitAction.PREFIX + "decrypt/odrers", "execute");
     grant(tenant, "reader", TransitAction.PREFIX + "read/orders", "read");
     assertThat(as(APP, tenant).decrypt("orders", ciphertext)).isEqualTo("a");
     assertThat(pilot.ok("/v1/acl/explain", explain).body()).contains("\"allowed\":true");
+    assertThat(pilot.ok("/v1/audit/who-can", explain).body()).contains("right version 1").doesNotContain("broad");
     assertThat(pilot.ok("/v1/acl/lint", "{}").body())
         .contains("any existing transit key", "only execute has an effect").doesNotContain("\"right\"");
     assertThat(as(APP, tenant).client().post("/v1/store/secrets?action=get",
@@ -208,6 +223,42 @@ class TransitIT {
                 tuple("transit encrypt", paths + "encrypt/k", ""), tuple("transit key change", paths + "manage/k", ""),
                 tuple("transit decrypt", paths + "decrypt/k", "batch_partly_served"),
                 tuple("transit decrypt", paths + "decrypt/k", "denied")));
+  }
+
+  @Test
+  void bothVerifiersProveQueryForKeyChanges(@TempDir Path directory) throws Exception {
+    String tenant = "transit-proofs";
+    pilot(cluster, cluster.leader(), tenant).call(200, "POST keys/k", "");
+    String path = TransitAction.MANAGE.fullPath(tenant, "k");
+    long first = admin.query("{'path':'" + path + "'}").records().getFirst().position().sequence();
+    AuditSpan span = admin.call(Routes.AUDIT_SPAN, "{'first':" + first + ",'last':" + (first + 1) + ",'support':true}",
+        AuditCodecs.SPAN);
+    BothVerifiers verifiers = new BothVerifiers(admin.client().get(Routes.AUDIT_KEY).body(), directory);
+    String range = " --from " + first + " --to " + (first + 1);
+    verifiers.accept(new AuditFindings(AuditFindings.FORMAT_2,
+        "--path '" + path + "' --operation 'transit key change'" + range, List.of(new AuditFindings.Found(first, 0)),
+        span));
+    verifiers.accept(new AuditFindings(AuditFindings.FORMAT_2, "--operation 'transit list change'" + range,
+        List.of(new AuditFindings.Found(first + 1, 0)), span));
+  }
+
+  @Test
+  void auditApisRevealNoKeyMaterial() throws Exception {
+    String tenant = "transit-material";
+    pilot(cluster, cluster.leader(), tenant).call(200, "POST keys/k", "");
+    EventStore store = cluster.leaderStore();
+    StoredMetadata.VersionedRecord record = store.metadata()
+        .find(store.tenants().number(tenant).orElseThrow(), TransitAction.MANAGE.path("k")).orElseThrow();
+    // The material follows two field headers of two bytes each.
+    byte[] material = Arrays.copyOfRange(record.content(), 4, 36);
+    List<String> encodings = new ArrayList<>(List.of(HexFormat.of().formatHex(material)));
+    for (int offset = 0; offset < 3; offset++) {
+      encodings.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(material, offset, offset + 24)));
+    }
+    String entry = "{'from':N,'first':N,'last':N,'sequence':N}".replace("N", String.valueOf(record.sequence()));
+    for (String route : List.of(Routes.AUDIT_LOG, Routes.AUDIT_PROVE, Routes.AUDIT_SPAN)) {
+      assertThat(admin.ok(route, entry).body()).contains(TransitAction.MANAGE.path("k")).doesNotContain(encodings);
+    }
   }
 
   @Test

@@ -228,7 +228,8 @@ class TypedSecretsIT {
 
     RawHttps writer = granted("writer", "'write'");
     assertThat(call(writer, SecretEndpoints.WRITE_JSON, patch.replace("true", "false")).warning()).contains(missing);
-    assertThat(call(writer, SecretEndpoints.WRITE_JSON, patch).warning()).as("about values that it may not read").isEmpty();
+    assertThat(call(writer, SecretEndpoints.WRITE_JSON, patch).warning()).as("about values that it may not read")
+        .isEmpty();
   }
 
   @Test

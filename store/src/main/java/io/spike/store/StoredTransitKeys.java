@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,12 @@ public final class StoredTransitKeys {
         .map(stored -> new Slot(name, stored.sequence(),
             stored.content().length == 0 ? null : TransitKey.decode(stored.content())))
         .orElseGet(() -> new Slot(name, 0, null));
+  }
+
+  /** The full path of every action on the tenant's keys. */
+  public Stream<String> actionPaths(int tenant, String tenantName) {
+    return list(tenant).names().stream()
+        .flatMap(key -> Stream.of(TransitAction.values()).map(action -> action.fullPath(tenantName, key))).distinct();
   }
 
   public KeyList list(int tenant) {

@@ -141,7 +141,8 @@ public final class ScalingTask implements AutoCloseable {
           return;
         }
         if (!isSurplus) {
-          LOG.info("this pod was scaled away, and keeps running until the leader has removed {} from the cluster", self);
+          LOG.info("this pod was scaled away, and keeps running until the leader has removed {} from the cluster",
+              self);
           isSurplus = true;
         }
       } catch (IOException e) {

@@ -60,7 +60,8 @@ record AccessRequest(Operation operation, String path, Permission permission) {
       };
       case ReservedPaths.SECRETS -> permission == Permission.LIST ? Operation.SECRET_LIST : null;
       case ReservedPaths.CIPHER -> permission == Permission.EXECUTE ? Operation.CIPHER_ENCRYPT : null;
-      default -> permission == Permission.EXECUTE ? TransitAction.ofFullPath(path).map(Operation::of).orElse(null) : null;
+      default ->
+        permission == Permission.EXECUTE ? TransitAction.ofFullPath(path).map(Operation::of).orElse(null) : null;
     };
   }
 

@@ -7,6 +7,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
+import io.spike.store.StoredTransitKeys;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -74,8 +75,19 @@ final class PolicyPreview {
               .findByPolicy(role, policy, evaluator, exampleRequest(role.role().issuer().tenant()), false).stream())
           .distinct().limit(MAX_LISTED).toList();
       return new PolicyMatches(policy.name(), secretCount, secrets,
-          tenant.isEmpty() ? policy.reservedPaths().stream().sorted().toList() : List.of(), granted.size(),
+          operations(), granted.size(),
           granted.stream().limit(MAX_LISTED).toList(), grants, matches > MAX_MATCHES);
+    }
+
+    /** The matched paths that stand for operations. Transit keys are those of the tenant that the pattern starts in. */
+    private List<String> operations() {
+      String keyOwner = TenantPath.tenantOfPrefix(pathPrefix);
+      Stream<String> transit = store.tenants().number(keyOwner)
+          .filter(number -> policy.text().grantsTransit() && store.keys().isTenantLoaded(number)).stream()
+          .flatMap(number -> new StoredTransitKeys(store.metadata()).actionPaths(number, keyOwner))
+          .takeWhile(_ -> ++matches <= MAX_MATCHES).filter(policy::appliesTo);
+      return Stream.concat(tenant.isEmpty() ? policy.reservedPaths().stream().sorted() : Stream.empty(), transit)
+          .toList();
     }
 
     private void addIfMatching(String path) {

@@ -16,9 +16,7 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.tenant.TenantPath;
-import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -123,15 +121,15 @@ public final class PolicyChecks {
     /** Also true for a system policy that can reach other tenants, whose keys may be sealed. */
     private boolean matchesTransitKey(ActivePolicy policy, int strippedPrefixLength) {
       String tenant = TenantPath.tenantOfPrefix(tenantPrefix.isEmpty() ? policy.pathPrefix() : tenantPrefix);
-      if (tenant.isEmpty() && ("tenants/".startsWith(policy.pathPrefix()) || policy.pathPrefix().startsWith("tenants/"))) {
+      if (tenant.isEmpty()
+          && ("tenants/".startsWith(policy.pathPrefix()) || policy.pathPrefix().startsWith("tenants/"))) {
         return true;
       }
       Optional<Integer> number = store.tenants().number(tenant);
       if (number.isEmpty() || !store.keys().isTenantLoaded(number.get())) {
         return number.isPresent();
       }
-      boolean matchedOrGaveUp = new StoredTransitKeys(store.metadata()).list(number.get()).names().stream()
-          .flatMap(key -> Arrays.stream(TransitAction.values()).map(action -> action.fullPath(tenant, key)))
+      boolean matchedOrGaveUp = new StoredTransitKeys(store.metadata()).actionPaths(number.get(), tenant)
           .anyMatch(path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(strippedPrefixLength)));
       uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
       return matchedOrGaveUp;

@@ -21,7 +21,7 @@ public final class ScopedPolicyFilter {
   /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
   public static boolean isOwnedByCaller(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
-    return scope.isEmpty() || !scope.get().isNested() 
+    return scope.isEmpty() || !scope.get().isNested()
         || (!text.grantsTransit() && patternReach(scope.get(), text) instanceof PatternReach.Inside);
   }
 

@@ -333,7 +333,8 @@ public final class SecretService {
   }
 
   /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
-  private Result<VersionWithMetadata> writeResult(Request request, CommittedWrite committed, byte @Nullable [] sentJson) throws Exception {
+  private Result<VersionWithMetadata> writeResult(Request request, CommittedWrite committed, byte @Nullable [] sentJson)
+      throws Exception {
     LogPosition position = awaitApplied(request, committed);
     Secret.Version version = writtenVersion(committed);
     SecretState secret = metadata.latest().secretWithoutVersions(request.tenant(), request.path());
@@ -352,7 +353,8 @@ public final class SecretService {
    * @param sentJson the values of that request; null if it had none
    */
   public String kubernetesWarning(Call call, SecretState secret, byte @Nullable [] sentJson) {
-    return secret.currentVersion().map(version -> kubernetesWarning(call, secret, version.stored(), sentJson)).orElse("");
+    return secret.currentVersion().map(version -> kubernetesWarning(call, secret, version.stored(), sentJson))
+        .orElse("");
   }
 
   /**

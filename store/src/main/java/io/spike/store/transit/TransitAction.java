@@ -9,11 +9,8 @@ import java.util.Optional;
  * {@code execute}. That permission has no effect on secrets, so the paths can coexist with secrets of the same name.
  */
 public enum TransitAction {
-  ENCRYPT("encrypt/"),
-  DECRYPT("decrypt/"),
-  REWRAP("rewrap/"),
-  PLAINTEXT_DATA_KEY("datakey/plaintext/"),
-  WRAPPED_DATA_KEY("datakey/wrapped/"),
+  ENCRYPT("encrypt/"), DECRYPT("decrypt/"), REWRAP("rewrap/"), PLAINTEXT_DATA_KEY(
+      "datakey/plaintext/"), WRAPPED_DATA_KEY("datakey/wrapped/"),
   /** Read a key's settings and version numbers. */
   READ("read/"),
   /** Create, rotate, configure, trim or delete a key. Its path is also the name of the key's metadata record. */

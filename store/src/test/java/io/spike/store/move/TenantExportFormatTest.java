@@ -10,9 +10,11 @@ import io.spike.store.move.MovedSecret.State;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyText;
+import io.spike.store.proto.TenantPart;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
+import io.spike.store.transit.TransitKey;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,20 @@ class TenantExportFormatTest {
     byte[] encoded = part(2, 10).encode();
     assertThat(HexFormat.of().formatHex(encoded)).isEqualTo(STORED);
     assertThat(TenantChunk.decode(encoded).encode()).isEqualTo(encoded);
+  }
+
+  @Test
+  void transitKeysAreNeverDroppedSilently() throws Exception {
+    TenantChunk base = part(2, 10);
+    try (TransitKey key = TransitKey.generate(9, 0)) {
+      byte[] encoded = new TenantChunk(base.source(), 3, true, base.description(), new byte[0], base.secrets(),
+          List.of(), base.settings(), base.scopes(), new byte[0], MovedControls.NONE,
+          List.of(new MovedTransitKey("k", key))).encode();
+      assertThat(TenantChunk.decode(encoded).transitKeys()).singleElement()
+          .matches(moved -> moved.key().hasSameContentAs(key));
+      byte[] asOlderVersionsReadIt = TenantPart.parseFrom(encoded).toBuilder().clearTransitKeys().build().toByteArray();
+      assertThatThrownBy(() -> TenantChunk.decode(asOlderVersionsReadIt)).isInstanceOf(DecryptionException.class);
+    }
   }
 
   @Test

@@ -140,7 +140,8 @@ public final class SecretEditRoutes {
     if (written.version().number() != 1) {
       return "";
     }
-    if (written.metadata().attributes().equals(SecretAttributes.NONE) && SecretLocation.parse(path.fullPath()).isPresent()) {
+    if (written.metadata().attributes().equals(SecretAttributes.NONE)
+        && SecretLocation.parse(path.fullPath()).isPresent()) {
       return "the secret has the type raw, so it is not copied to Kubernetes; to copy it, run 'spike secret metadata put' "
           + "with --type kubernetes";
     }

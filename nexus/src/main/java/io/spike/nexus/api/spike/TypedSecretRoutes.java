@@ -81,7 +81,8 @@ public final class TypedSecretRoutes {
       return secrets.writeTyped(call, TenantPath.parse(request.path()),
           new TypedWrite(Objects.requireNonNull(request.attributes()), json, request.revision(),
               request.creationTimestamp(), request.lastUpdated()))
-          .map(secret -> new WriteTypedResponse(secret.info(request.path()), null, secrets.kubernetesWarning(call, secret, json)));
+          .map(secret -> new WriteTypedResponse(secret.info(request.path()), null,
+              secrets.kubernetesWarning(call, secret, json)));
     } finally {
       if (json != null) {
         Crypto.wipe(json);

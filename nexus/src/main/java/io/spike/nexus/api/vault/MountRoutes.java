@@ -130,8 +130,9 @@ final class MountRoutes {
     }
     Optional<String> mount = findMount(call, request);
     if (mount.isEmpty()) {
-      return badRequest("cannot mount another secrets engine: besides transit/, only KV version 2 is supported, at secret/ and at "
-          + "aliases created with 'spike mount put'");
+      return badRequest(
+          "cannot mount another secrets engine: besides transit/, only KV version 2 is supported, at secret/ and at "
+              + "aliases created with 'spike mount put'");
     }
     if (!isTune(request, mount.get())) {
       return badRequest("path is already in use at " + mount.get());

@@ -22,8 +22,9 @@ public final class TransitApi {
 
   static final String MOUNT = "transit/";
 
-  private static final Pattern PATH = Pattern.compile(MOUNT + "(?:keys/?|keys/(?<managed>[^/]+)(?<change>/rotate|/config"
-      + "|/trim)?|(?<use>encrypt|decrypt|rewrap|datakey/plaintext|datakey/wrapped)/(?<used>[^/]+))");
+  private static final Pattern PATH = Pattern
+      .compile(MOUNT + "(?:keys/?|keys/(?<managed>[^/]+)(?<change>/rotate|/config"
+          + "|/trim)?|(?<use>encrypt|decrypt|rewrap|datakey/plaintext|datakey/wrapped)/(?<used>[^/]+))");
 
   private final TransitKeys keys;
   private final TransitCipher cipher;

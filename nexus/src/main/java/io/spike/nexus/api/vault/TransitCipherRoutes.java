@@ -61,8 +61,19 @@ final class TransitCipherRoutes {
    *
    * @param partialFailureStatus the status of a batch in which some items fail
    * @param failureStatus the same if all fail
+   * @param failedItem what a failed item has besides its error
    */
-  private record Input(List<TransitItem> items, boolean isBatch, int partialFailureStatus, int failureStatus) {}
+  private record Input(List<TransitItem> items, boolean isBatch, int partialFailureStatus, int failureStatus,
+      FieldWriter failedItem) {
+
+    Input(List<TransitItem> items, boolean isBatch, int partialFailureStatus, int failureStatus) {
+      this(items, isBatch, partialFailureStatus, failureStatus, _ -> {});
+    }
+
+    Input withFailedItem(FieldWriter fields) {
+      return new Input(items, isBatch, partialFailureStatus, failureStatus, fields);
+    }
+  }
 
   private HttpResponse encrypt(Call call, VaultRequest request) throws Exception {
     TransitKeyRoutes.requireSupportedKind(request);
@@ -74,7 +85,8 @@ final class TransitCipherRoutes {
   }
 
   private HttpResponse decrypt(Call call, VaultRequest request) throws Exception {
-    Input input = input(request, "ciphertext", "decrypt", partialFailureStatus(request), 400);
+    Input input = input(request, "ciphertext", "decrypt", partialFailureStatus(request), 400)
+        .withFailedItem(out -> out.name("plaintext").string(""));
     return run(call, request, input, cipher.open(call, request.namespace(), request.path()),
         (key, item, plaintexts) -> plaintext(
             keep(key.decrypt(item.text("ciphertext"), item.associatedData()), plaintexts), plaintexts));
@@ -122,7 +134,8 @@ final class TransitCipherRoutes {
   private static int partialFailureStatus(VaultRequest request) throws Failure {
     long status = request.number("partial_failure_response_code").orElse(400);
     if (status < 200 || status > 599 || status == 204 || status == 205 || status == 304) {
-      throw Failure.badRequest("partial_failure_response_code must be an HTTP status that can have a body, such as 207");
+      throw Failure
+          .badRequest("partial_failure_response_code must be an HTTP status that can have a body, such as 207");
     }
     return (int) status;
   }
@@ -161,7 +174,8 @@ final class TransitCipherRoutes {
       items.add(item);
     }
     if (!unknown.isEmpty()) {
-      request.warn("Endpoint ignored these unrecognized parameters in batch_input: [" + String.join(" ", unknown) + "]");
+      request
+          .warn("Endpoint ignored these unrecognized parameters in batch_input: [" + String.join(" ", unknown) + "]");
     }
     return new Input(items, true, partialFailureStatus, failureStatus);
   }
@@ -182,7 +196,7 @@ final class TransitCipherRoutes {
             throw e;
           }
           failed++;
-          results.add(out -> out.name("error").string(String.valueOf(e.message())));
+          results.add(out -> input.failedItem.accept(out.name("error").string(String.valueOf(e.message()))));
         }
       }
       return input.isBatch

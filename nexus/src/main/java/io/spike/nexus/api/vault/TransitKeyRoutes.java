@@ -104,7 +104,8 @@ final class TransitKeyRoutes {
 
   private HttpResponse trim(Call call, VaultRequest request) throws Exception {
     return describe(call, request, keys.trim(call, request.namespace(), request.path(),
-        request.number("min_available_version").orElseThrow(() -> Failure.badRequest("missing min_available_version"))));
+        request.number("min_available_version")
+            .orElseThrow(() -> Failure.badRequest("missing min_available_version"))));
   }
 
   private HttpResponse delete(Call call, VaultRequest request) throws Exception {
