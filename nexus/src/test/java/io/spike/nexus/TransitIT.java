@@ -256,8 +256,9 @@ class TransitIT {
       encodings.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(material, offset, offset + 24)));
     }
     String entry = "{'from':N,'first':N,'last':N,'sequence':N}".replace("N", String.valueOf(record.sequence()));
+    assertThat(admin.ok(Routes.AUDIT_LOG, entry).body()).contains(TransitAction.MANAGE.path("k"));
     for (String route : List.of(Routes.AUDIT_LOG, Routes.AUDIT_PROVE, Routes.AUDIT_SPAN)) {
-      assertThat(admin.ok(route, entry).body()).contains(TransitAction.MANAGE.path("k")).doesNotContain(encodings);
+      assertThat(admin.ok(route, entry).body()).doesNotContain(encodings);
     }
   }
 

@@ -43,7 +43,7 @@ public final class AuditTrailRoutes {
 
   private static final SortedMap<String, Permission> ACTIONS = new TreeMap<>(
       Map.of("read", Permission.READ, "write", Permission.WRITE, "put", Permission.PUT, "list", Permission.LIST,
-          "metadata", Permission.METADATA));
+          "metadata", Permission.METADATA, "execute", Permission.EXECUTE));
 
   private static final SortedMap<String, RecordingMode> MODES = new TreeMap<>(
       Arrays.stream(RecordingMode.values()).collect(Collectors.toMap(RecordingMode::apiName, mode -> mode)));
