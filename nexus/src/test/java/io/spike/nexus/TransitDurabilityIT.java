@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transit keys across rotations of the keys above them, restarts, backups and tenant moves. */
 @ExtendWith(SharedCluster.class)
 @Tag("faults")
+@Tag("nightly")
 class TransitDurabilityIT {
 
   private static final String ROLES = "spiffe://spike.ist/spike/pilot/role/";
@@ -88,7 +89,6 @@ class TransitDurabilityIT {
   }
 
   @Test
-  @Tag("nightly")
   void moveCarriesKeysOfSeveralChunks(TestCluster source) throws Exception {
     String tenant = "transit-many";
     List<String> ciphertexts = new ArrayList<>();
@@ -105,7 +105,6 @@ class TransitDurabilityIT {
   }
 
   @Test
-  @Tag("nightly")
   void keysSurviveTenantAndRootRotationAndRestart() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       TransitCaller pilot = pilot(cluster, 0, "acme");
@@ -130,7 +129,6 @@ class TransitDurabilityIT {
   }
 
   @Test
-  @Tag("nightly")
   void versionLostInRestoreIsReportedEvenIfItsNumberIsReused() throws Exception {
     List<byte[]> chunks = new ArrayList<>();
     List<byte[]> shards;
