@@ -2,9 +2,10 @@ package io.spike.api;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Maps the JWTs of an issuer to a SPIFFE ID.
+ * Maps the JWTs or secret IDs of an issuer to a SPIFFE ID.
  *
  * @param name the name that a login requests; a login that names no role uses {@code default}
  * @param spiffeId a SPIFFE ID, or its path in the cluster's trust domain. A whole segment can be a claim in braces
@@ -14,13 +15,14 @@ import java.util.Map;
  * @param maxTtlSeconds the limit for renewals; 0 for 24 hours, or for no limit if the tokens are periodic
  * @param id set by the server. A token is valid only while its role keeps this ID
  * @param groupsClaim the claim that lists the caller's groups, by name or as a JSON pointer; empty for no groups
+ * @param appRole only for a role of an AppRole issuer, where the server supplies defaults
  */
 @Json(strict = "a role")
 public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
     @OmitEmpty @JsonField(oneOf = {
         "batch", "service", "periodic"}) String tokenType,
     @OmitEmpty @JsonField(min = 0) long ttlSeconds, @OmitEmpty @JsonField(min = 0) long maxTtlSeconds,
-    @OmitEmpty long id, @OmitEmpty String groupsClaim) {
+    @OmitEmpty long id, @OmitEmpty String groupsClaim, @OmitEmpty @Nullable AppRoleSettings appRole) {
 
   /** The role of a login that names none. */
   public static final String DEFAULT = "default";
@@ -31,7 +33,26 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
     this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, "");
   }
 
+  /** A role of an issuer of JWTs. */
+  public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
+      long ttlSeconds, long maxTtlSeconds, long id, String groupsClaim) {
+    this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, null);
+  }
+
+  /** The path of the SPIFFE ID that a role of an AppRole issuer gets unless another is requested. */
+  public static String defaultAppRoleId(String tenant, String issuer, String role) {
+    return (tenant.isEmpty() ? "" : "/tenant/" + tenant) + "/workload/" + issuer + "/" + role;
+  }
+
+  public AppRoleSettings appRoleOrDefaults() {
+    return appRole == null ? AppRoleSettings.DEFAULTS : appRole;
+  }
+
+  public IssuerRole withAppRole(AppRoleSettings other) {
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, other);
+  }
+
   public IssuerRole withId(long other) {
-    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim);
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim, appRole);
   }
 }

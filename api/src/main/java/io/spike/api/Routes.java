@@ -51,6 +51,8 @@ public final class Routes {
   public static final String POLICY_LINT = "/v1/acl/lint";
   /** Extension: put or replace ({@link #ACTION_NONE}), check, get, delete and list trusted issuers. */
   public static final String ISSUERS = "/v1/acl/issuers";
+  /** Extension: create ({@link #ACTION_NONE}), list and delete the secret IDs of AppRole logins. */
+  public static final String SECRET_IDS = "/v1/acl/secret-ids";
   /** {@code POST}, extension: exchanges a JWT for a token. */
   public static final String LOGIN = "/v1/acl/login";
   /** {@code POST}, extension: an issuer's settings for interactive login. */

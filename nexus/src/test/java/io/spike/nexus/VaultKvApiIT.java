@@ -411,8 +411,8 @@ class VaultKvApiIT {
     Map<String, String> alternatives = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),
-        Map.entry("sys/leases/revoke", "no leases"), Map.entry("sys/auth/approle", "JWT-SVID"),
-        Map.entry("auth/kubernetes/login", "auth/jwt/login"),
+        Map.entry("sys/leases/revoke", "no leases"), Map.entry("sys/auth/approle/tune", "JWT-SVID"),
+        Map.entry("auth/kubernetes/config", "auth/jwt/login"),
         Map.entry("auth/token/accessors", "with the token itself"),
         Map.entry("cubbyhole/response", "the only secrets engine"),
         Map.entry("identity/entity/id", "the only secrets engine"));

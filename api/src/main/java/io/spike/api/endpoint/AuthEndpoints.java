@@ -1,11 +1,14 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
 import io.spike.api.BlockLoginRequest;
 import io.spike.api.CapabilitiesRequest;
 import io.spike.api.CapabilitiesResponse;
 import io.spike.api.CodeLoginRequest;
+import io.spike.api.CreateSecretIdRequest;
+import io.spike.api.CreateSecretIdResponse;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.IssuerRequest;
@@ -15,6 +18,8 @@ import io.spike.api.LoginOptionsAnswer;
 import io.spike.api.LoginRequest;
 import io.spike.api.PutIssuerRequest;
 import io.spike.api.Routes;
+import io.spike.api.SecretIdsRequest;
+import io.spike.api.SecretIdsResponse;
 import io.spike.api.WhoAmIAnswer;
 
 /** Endpoints for logging in and for managing trusted issuers. */
@@ -79,6 +84,24 @@ public final class AuthEndpoints {
   /** Let a blocked login log in again. Its earlier tokens stay revoked. */
   public static final Endpoint<BlockLoginRequest, EmptyAnswer> UNBLOCK_LOGIN = Endpoint
       .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("unblock");
+
+  /** Exchange an AppRole role ID and secret ID for a token. Needs no other credential. A retry counts as another use. */
+  public static final Endpoint<AppRoleLoginRequest, LoginAnswer> APP_ROLE_LOGIN = Endpoint
+      .write(Routes.LOGIN, AppRoleLoginRequest.class, LoginAnswer.class, "login").withAction("approle");
+
+  /** Create a secret ID for a role of an AppRole issuer. A retry creates another. */
+  public static final Endpoint<CreateSecretIdRequest, CreateSecretIdResponse> CREATE_SECRET_ID = Endpoint
+      .write(Routes.SECRET_IDS, CreateSecretIdRequest.class, CreateSecretIdResponse.class, "secret-id create");
+
+  /** List the valid secret IDs of a role. */
+  public static final Endpoint<SecretIdsRequest, SecretIdsResponse> LIST_SECRET_IDS = Endpoint
+      .read(Routes.SECRET_IDS, SecretIdsRequest.class, SecretIdsResponse.class, "secret-id list")
+      .withAction(Routes.ACTION_LIST);
+
+  /** Revoke a secret ID. The tokens of its earlier logins stay valid. */
+  public static final Endpoint<SecretIdsRequest, EmptyAnswer> REVOKE_SECRET_ID = Endpoint
+      .write(Routes.SECRET_IDS, SecretIdsRequest.class, EmptyAnswer.class, "secret-id revoke")
+      .withAction(Routes.ACTION_DELETE);
 
   private AuthEndpoints() {}
 }

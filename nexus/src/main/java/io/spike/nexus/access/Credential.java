@@ -30,7 +30,9 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
   public enum Method {
     NONE, CERTIFICATE, TOKEN, JWT_SVID,
     /** A JWT of a trusted issuer, in the body of a login. */
-    ISSUER_JWT
+    ISSUER_JWT,
+    /** An AppRole secret ID, in the body of a login. */
+    SECRET_ID
   }
 
   /**

@@ -158,6 +158,12 @@ public enum Operation {
   ISSUER_LIST("issuer list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
   /** Delete a trusted issuer. */
   ISSUER_DELETE("issuer delete", role(Role.SUPERUSER), PILOT),
+  /** Create a secret ID of an AppRole role. Like the next two, it is authorized as if the role's path were a secret's. */
+  SECRET_ID_CREATE("secret-id create", policy(Permission.PUT), PILOT, ONE_SECRET),
+  /** Read a role ID, and the details of secret IDs. */
+  SECRET_ID_LIST("secret-id list", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET),
+  /** Revoke a secret ID. */
+  SECRET_ID_REVOKE("secret-id revoke", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Renew or revoke a token that the caller holds. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read what an API offers, and the caller's own capabilities. */
@@ -265,7 +271,7 @@ public enum Operation {
    */
   public boolean needsDiskSpace() {
     return switch (this) {
-      case SECRET_DELETE, SECRET_DESTROY -> false;
+      case SECRET_DELETE, SECRET_DESTROY, SECRET_ID_LIST, SECRET_ID_REVOKE -> false;
       case SECRET_LIST, SECRET_NAMES, WATCH, CIPHER_ENCRYPT, CIPHER_DECRYPT, SECRET_IMPORT, TENANT_CREATE,
           TENANT_IMPORT, TENANT_RESTORE ->
         true;

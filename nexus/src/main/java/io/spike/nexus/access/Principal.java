@@ -81,7 +81,7 @@ public final class Principal {
   }
 
   /** Whether the ID comes from a system issuer, and so was chosen by a superuser. */
-  boolean isFromSystemIssuer() {
+  public boolean isFromSystemIssuer() {
     return credential.login() != null && restrictedTenant().isEmpty();
   }
 

@@ -15,6 +15,7 @@ import io.spike.nexus.issuer.InvalidJwtException;
 import io.spike.nexus.issuer.IssuerNames;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.ProviderTrust;
+import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.token.Token;
@@ -26,7 +27,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Exchanges JWTs of trusted issuers for tokens. A successful login writes a log entry only to record groups. Thread-safe. */
+/** 
+ * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups,
+ * or to count the use of a secret ID. Thread-safe.
+ */
 public final class Logins {
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // a Failure is immutable and has no stack trace
@@ -39,20 +43,24 @@ public final class Logins {
   private final IssuerRegistry issuers;
   private final Tokens tokens;
   private final GroupDirectory groups;
+  private final SecretIds secretIds;
   private final LogReader reader;
   private final InstantSource clock;
   private final RejectedLoginAuditLimiter budget;
 
   /**
-   * A JWT that one of its issuer's roles accepts.
+   * A JWT or secret ID that one of its issuer's roles accepts.
    *
    * @param resource what the audit trail shows as the subject of the login
    * @param groups null if the role has no groups claim
+   * @param secretId null for a JWT
    */
   public record VerifiedLogin(Credential credential, IssuerRole role, String resource,
-      @Nullable ClaimedGroups groups) {}
+      @Nullable ClaimedGroups groups, SecretIds.@Nullable Accepted secretId) {}
 
-  public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, LogReader reader, InstantSource clock) {
+  public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, SecretIds secretIds, LogReader reader,
+      InstantSource clock) {
+    this.secretIds = secretIds;
     this.issuers = issuers;
     this.tokens = tokens;
     this.groups = groups;
@@ -73,6 +81,9 @@ public final class Logins {
 
   /** Whether an interactive login through the issuer needs a mix-up defense. Throws a 400 if it allows none at all. */
   public boolean needsMixUpDefense(Issuer issuer) throws Failure {
+    if (issuer.isAppRole()) {
+      throw Failure.badRequest("this is an AppRole issuer; log in with a role ID and a secret ID");
+    }
     if (issuer.clientId().isEmpty()) {
       throw Failure.badRequest("this issuer has no client ID for interactive login; log in with a JWT instead");
     }
@@ -100,25 +111,53 @@ public final class Logins {
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
           identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
               + identity.role().name(),
-          identity.groups());
+          identity.groups(), null);
     } catch (InvalidJwtException e) {
-      throw rejection(request, definition, e);
+      String reason = String.valueOf(e.getMessage());
+      throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, reason);
     }
   }
 
-  private RejectedCredentialException rejection(HttpRequest request, Issuer issuer, InvalidJwtException cause) {
+  /**
+   * Verifies an AppRole login. Its subject is the role's name.
+   *
+   * @throws RejectedCredentialException if it is rejected
+   */
+  public VerifiedLogin verifySecretId(HttpRequest request, TrustedIssuer issuer, String roleId, String secretId)
+      throws Failure, RejectedCredentialException {
+    Issuer definition = issuer.definition();
+    if (!definition.isAppRole()) {
+      throw Failure.badRequest("this is not an AppRole issuer; log in with a JWT");
+    }
+    if (roleId.isBlank() || secretId.isBlank()) {
+      throw Failure.badRequest(roleId.isBlank() ? "missing role_id" : "missing secret_id");
+    }
+    return switch (secretIds.verify(issuer, roleId.strip(), secretId.strip(), request.address())) {
+      case SecretIds.Accepted accepted -> new VerifiedLogin(
+          new Credential(accepted.id(), Credential.Method.SECRET_ID, definition.tenant(),
+              new Credential.Login(definition.name(), accepted.role().id(), accepted.role().name())),
+          accepted.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
+              + accepted.role().name() + "/secret-id-accessor/" + accepted.details().accessor(),
+          null, accepted);
+      case SecretIds.Rejected rejected -> throw rejection(request, definition, rejected.role(), rejected.isAuthentic(),
+          rejected.reason(), rejected.clientMessage());
+    };
+  }
+
+  private RejectedCredentialException rejection(HttpRequest request, Issuer issuer, String subject,
+      boolean isAuthentic, String reason, String clientMessage) {
     String resource = IssuerNames.resource(issuer.tenant(), issuer.name());
-    OptionalLong unrecordedRejections = budget.tryAcquire(resource, cause.hasValidSignature());
+    OptionalLong unrecordedRejections = budget.tryAcquire(resource, isAuthentic);
     Credential presenter = Authenticator.certificate(request).orElse(Credential.ANONYMOUS);
     RejectedCredentialException rejection = new RejectedCredentialException(
         new Credential(presenter.id(), presenter.method(), issuer.tenant(),
-            new Credential.Login(issuer.name(), 0, cause.subject())),
+            new Credential.Login(issuer.name(), 0, subject)),
         resource,
-        cause.getMessage()
+        reason
             + (unrecordedRejections.orElse(0) == 0
                 ? ""
                 : "; " + unrecordedRejections.getAsLong() + " earlier rejections were not recorded"),
-        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + cause.getMessage()));
+        Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + clientMessage));
     return unrecordedRejections.isPresent() ? rejection : rejection.unrecorded();
   }
 
@@ -127,6 +166,9 @@ public final class Logins {
     if (login.groups() != null && !groups.record(call, login.groups())) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
           REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+    }
+    if (login.secretId() != null && !secretIds.consumeUse(call, login.secretId())) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + SecretIds.INVALID);
     }
     IssuerRole role = login.role();
     Tokens.Lifetime lifetime = new Tokens.Lifetime(

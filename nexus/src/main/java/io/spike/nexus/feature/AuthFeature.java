@@ -2,6 +2,7 @@ package io.spike.nexus.feature;
 
 import io.spike.identity.SvidSource;
 import io.spike.nexus.api.spike.IssuerRoutes;
+import io.spike.nexus.api.spike.SecretIdRoutes;
 import io.spike.nexus.api.spike.SessionRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.auth.AuthenticatorChain;
@@ -14,6 +15,7 @@ import io.spike.nexus.issuer.IssuerRules;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.issuer.KnownCallers;
 import io.spike.nexus.issuer.OidcCodeFlow;
+import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.token.Tokens;
@@ -28,6 +30,7 @@ public final class AuthFeature {
 
   private final IssuerRegistry registry;
   private final Issuers issuers;
+  private final SecretIds secretIds;
   private final Tokens tokens;
   private final JwtSvids svids;
   private final Logins logins;
@@ -45,7 +48,8 @@ public final class AuthFeature {
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
     callers = new KnownCallers(registry, groups, node.config().roles(), node.clock());
-    logins = new Logins(registry, tokens, groups, node.reader(), node.clock());
+    secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
+    logins = new Logins(registry, tokens, groups, secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
     lite = node.config().isLite();
@@ -55,7 +59,8 @@ public final class AuthFeature {
   public List<SpikeRoute<?>> routes() {
     return lite
         ? List.of()
-        : Stream.concat(IssuerRoutes.of(issuers).stream(), SessionRoutes.of(logins, tokens, codeFlow).stream())
+        : Stream.of(IssuerRoutes.of(issuers), SecretIdRoutes.of(secretIds), SessionRoutes.of(logins, tokens, codeFlow))
+            .flatMap(List::stream)
             .toList();
   }
 
@@ -66,6 +71,10 @@ public final class AuthFeature {
 
   public Issuers issuers() {
     return issuers;
+  }
+
+  public SecretIds secretIds() {
+    return secretIds;
   }
 
   public Tokens tokens() {

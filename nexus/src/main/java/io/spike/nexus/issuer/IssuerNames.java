@@ -2,6 +2,8 @@ package io.spike.nexus.issuer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.tenant.TenantPath;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -32,8 +34,13 @@ public final class IssuerNames {
         && name.chars().noneMatch(Character::isISOControl);
   }
 
-  static boolean isValidRoleName(String name) {
+  public static boolean isValidRoleName(String name) {
     return ROLE.matcher(name).matches();
+  }
+
+  /** The path under which requests about the secret IDs of an AppRole role are authorized and audited. */
+  public static String secretIdsResource(String tenant, String issuer, String role) {
+    return new TenantPath(tenant, ReservedPaths.SECRET_IDS + issuer + "/" + role).fullPath();
   }
 
   /** The path under which requests about an issuer are authorized and audited. */

@@ -132,7 +132,7 @@ public final class IssuerRegistry {
         }
       };
     }
-    List<JWK> keys = PublicKeys.parseStatic(issuer.keys());
+    List<JWK> keys = issuer.isAppRole() ? List.of() : PublicKeys.parseStatic(issuer.keys());
     return () -> keys;
   }
 

@@ -1,5 +1,6 @@
 package io.spike.nexus.issuer;
 
+import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.identity.Role;
 import io.spike.identity.Roles;
@@ -119,9 +120,17 @@ final class IssuerRoleBinding {
     return Credential.TOKEN_ROLES.containsAll(privileges.roles) && Privileges.of(trustRoots, id).equals(privileges);
   }
 
-  /** Why an issuer of {@code tenant} with these bound claims cannot have the role; null if it can. */
+  /** Why the issuer cannot have the role; null if it can. */
   @Nullable
-  String validationError(String tenant, Map<String, List<String>> issuerClaims) {
+  String validationError(Issuer issuer) {
+    if (issuer.isAppRole() && template.hasClaims()) {
+      return "an AppRole login has no claims; write the whole SPIFFE ID out";
+    }
+    String error = identityError(issuer.tenant());
+    return error != null || issuer.isAppRole() ? error : boundClaimError(issuer.boundClaims());
+  }
+
+  private @Nullable String identityError(String tenant) {
     if (!Credential.TOKEN_ROLES.containsAll(privileges.roles)) {
       return "a login can never have the Nexus, Keeper, bootstrap, recover or restore role";
     }
@@ -139,6 +148,13 @@ final class IssuerRoleBinding {
     if (root != null && !template.prefix().isAtOrBelow(root)) {
       return "a tenant's issuer yields only IDs of that tenant; start the SPIFFE ID with " + root.path() + "/";
     }
+    return null;
+  }
+
+  private @Nullable String boundClaimError(Map<String, List<String>> issuerClaims) {
+    if (isPrivileged() && !excludesAnyJwt(role.boundClaims())) {
+      return "a role that grants a built-in role needs a bound claim of its own, such as a group";
+    }
     return template.hasClaims() || hasRestrictiveClaim(issuerClaims)
         ? null
         : "every JWT of the issuer would get this identity; bind a claim to a value other than '*', "
@@ -153,9 +169,7 @@ final class IssuerRoleBinding {
           ? "only a tenant's own issuer can yield its pilots and auditors; create the issuer in that tenant"
           : "a tenant's issuer yields only IDs of that tenant";
     }
-    return excludesAnyJwt(role.boundClaims())
-        ? null
-        : "a role that grants a built-in role needs a bound claim of its own, such as a group";
+    return null;
   }
 
   private static boolean excludesAnyJwt(Map<String, List<String>> claims) {

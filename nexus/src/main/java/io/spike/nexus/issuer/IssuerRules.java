@@ -40,6 +40,23 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(
         issuer.roles().size() <= MAX_ROLES && IssuerRegistry.encode(issuer.withBlocks(List.of())).length <= MAX_BYTES,
         "an issuer is limited to " + MAX_ROLES + " roles and " + MAX_BYTES + " bytes");
+    if (issuer.isAppRole()) {
+      AppRoleRules.validate(issuer);
+    } else {
+      validateJwtSettings(issuer);
+    }
+    Set<String> names = new HashSet<>();
+    for (IssuerRole role : issuer.roles()) {
+      require(IssuerNames.isValidRoleName(role.name()), "a role's name must be " + IssuerNames.NAME_RULE);
+      require(names.add(role.name()), "role '" + role.name() + "' is defined twice");
+      validate(issuer, role);
+    }
+  }
+
+  private static void validateJwtSettings(Issuer issuer) throws Failure {
+    require(issuer.type().isEmpty(), "type must be " + Issuer.APP_ROLE + ", or be omitted for an issuer of JWTs");
+    require(issuer.roles().stream().allMatch(role -> role.appRole() == null),
+        "only the roles of an AppRole issuer have a role ID and secret IDs");
     require(!issuer.issuer().isBlank(), "issuer is required: it is the 'iss' claim that JWTs must have");
     require(!issuer.audiences().isEmpty() && issuer.audiences().stream().noneMatch(String::isBlank),
         "an audience is required, so that JWTs meant for other services are rejected");
@@ -48,12 +65,6 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     validateKeys(issuer);
     validateClaims("", issuer.boundClaims());
     validateClient(issuer);
-    Set<String> names = new HashSet<>();
-    for (IssuerRole role : issuer.roles()) {
-      require(IssuerNames.isValidRoleName(role.name()), "a role's name must be " + IssuerNames.NAME_RULE);
-      require(names.add(role.name()), "role '" + role.name() + "' is defined twice");
-      validate(issuer, role);
-    }
   }
 
   private static void validateKeys(Issuer issuer) throws Failure {
@@ -101,7 +112,7 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(!role.spiffeId().isEmpty() && role.spiffeId().chars().allMatch(c -> c > ' ' && c <= '~'),
         errorPrefix + "spiffeId is required, and cannot contain spaces or non-ASCII characters");
     requireParseable(errorPrefix + "spiffeId", role.spiffeId(), _ -> new IssuerRoleBinding(role, trustRoots));
-    String error = new IssuerRoleBinding(role, trustRoots).validationError(issuer.tenant(), issuer.boundClaims());
+    String error = new IssuerRoleBinding(role, trustRoots).validationError(issuer);
     require(error == null, errorPrefix + error);
     if (!role.groupsClaim().isEmpty()) {
       validateGroups(errorPrefix, issuer, role);
@@ -133,6 +144,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    if (issuer.isAppRole()) {
+      return FeatureLevel.APP_ROLE;
+    }
     if (!issuer.blocks().isEmpty()) {
       return FeatureLevel.LOGIN_BLOCKS;
     }
@@ -195,7 +209,7 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     }
   }
 
-  private static void require(boolean condition, String message) throws Failure {
+  static void require(boolean condition, String message) throws Failure {
     if (!condition) {
       throw Failure.badRequest(message);
     }

@@ -2,6 +2,7 @@ package io.spike.nexus.issuer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.AppRoleSettings;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.store.EventStore;
@@ -25,7 +26,8 @@ public final class IssuerSummary {
       return "";
     }
     Issuer issuer = IssuerRegistry.decode(store.issuers().definition(sequence));
-    return "version " + sequence + ": " + issuer.issuer() + " for " + String.join(",", issuer.audiences())
+    return "version " + sequence + ": "
+        + (issuer.isAppRole() ? "AppRole" : issuer.issuer() + " for " + String.join(",", issuer.audiences()))
         + conditions(issuer.boundClaims())
         + labeled(", keys ", issuer.discoveryUrl() + issuer.jwksUrl() + fingerprint(issuer.keys()))
         + labeled(", CA ", fingerprint(issuer.caBundle()))
@@ -36,7 +38,13 @@ public final class IssuerSummary {
 
   private static String describe(IssuerRole role) {
     return "; role " + role.name() + " is " + role.spiffeId() + conditions(role.boundClaims())
-        + labeled(", groups from ", role.groupsClaim());
+        + labeled(", groups from ", role.groupsClaim()) + describe(role.appRoleOrDefaults());
+  }
+
+  private static String describe(AppRoleSettings role) {
+    return labeled(", from ", String.join("|", role.boundCidrs()))
+        + (role.secretIdTtlSeconds() == 0 ? "" : ", secret ID TTL " + role.secretIdTtlSeconds() + "s")
+        + (role.secretIdUses() == 0 ? "" : ", secret ID uses " + role.secretIdUses());
   }
 
   private static String conditions(Map<String, List<String>> claims) {

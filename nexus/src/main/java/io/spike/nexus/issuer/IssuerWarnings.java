@@ -14,6 +14,9 @@ final class IssuerWarnings {
   private IssuerWarnings() {}
 
   static List<IssuerWarning> ofRoles(Issuer issuer, Roles trustRoots) {
+    if (issuer.isAppRole()) {
+      return List.of();
+    }
     List<IssuerRoleBinding> bindings = issuer.roles().stream().map(role -> new IssuerRoleBinding(role, trustRoots))
         .toList();
     List<IssuerWarning> warnings = new ArrayList<>();

@@ -40,8 +40,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +102,26 @@ public final class Issuers {
     }
   }
 
+  /** Changes an issuer's definition. */
+  @FunctionalInterface
+  public interface Change {
+    Issuer applyTo(Issuer current) throws Failure;
+  }
+
+  /** Changes an existing issuer, and starts again if another writer was faster. */
+  public Result<Issuer> update(Call call, String tenant, String name, Change change) throws Exception {
+    while (true) {
+      Issuer current = get(call, tenant, name).value();
+      try {
+        return put(call, change.applyTo(current), OptionalLong.of(current.version()));
+      } catch (Failure e) {
+        if (e.currentVersion().isEmpty()) {
+          throw e;
+        }
+      }
+    }
+  }
+
   /** After an earlier attempt of this request, or another writer, the issuer may already be as requested. */
   private void awaitConcurrentChange(Call call, RefusedException refused, int tenant, String name, IssuerHead expected)
       throws Exception {
@@ -130,6 +150,11 @@ public final class Issuers {
       TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
       if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
         throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
+      }
+      if (isBlocked && current.definition().isAppRole()
+          && current.findRole(role -> role.name().equalsIgnoreCase(login.subject())).isEmpty()) {
+        throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
+            + " ID, run 'spike auth secret-id revoke'");
       }
       if (current.isBlocked(login.subject()) == isBlocked) {
         return store.state().position();
@@ -221,7 +246,8 @@ public final class Issuers {
   }
 
   /** A role keeps its ID, and so its tokens, only while it accepts the same JWTs and yields the same identities. */
-  private static Issuer withRoleIds(Issuer draft, @Nullable Issuer old) {
+  private static Issuer withRoleIds(Issuer sent, @Nullable Issuer old) throws Failure {
+    Issuer draft = sent.isAppRole() ? AppRoleRules.withRoleIds(sent, old) : sent;
     List<IssuerRole> reusableRoles = old != null && old.issuer().equals(draft.issuer())
         && Set.copyOf(draft.audiences()).containsAll(old.audiences()) && old.boundClaims().equals(draft.boundClaims())
             ? old.roles()
@@ -258,26 +284,27 @@ public final class Issuers {
   }
 
   /**
-   * The names under which logins work in a Vault namespace: those that the caller may list, and the one through which it
+   * The issuers, by name, through which logins work in a Vault namespace: those that the caller may list, and the one through which it
    * logged in.
    */
-  public SortedSet<String> visibleNames(Call call, String namespace) throws Exception {
+  public SortedMap<String, Issuer> visibleIssuers(Call call, String namespace) throws Exception {
     reader.catchUp(call.deadline());
-    SortedSet<String> names = new TreeSet<>();
+    SortedMap<String, Issuer> visible = new TreeMap<>();
     for (String tenant : List.of(namespace, "")) {
       // A tenant's administrator is authorized for the system tenant's path too, which then means its own tenant.
       if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
           && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""),
               store.state())) {
-        registry.list(requireTenantWithKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
+        registry.list(requireTenantWithKeys(tenant)).forEach(issuer -> visible.putIfAbsent(issuer.name(), ClientSecrets.redact(issuer)));
       }
     }
     Credential callerCredential = call.principal().credential();
     if (callerCredential.login() != null
         && (callerCredential.tenant().isEmpty() || callerCredential.tenant().equals(namespace))) {
-      names.add(callerCredential.login().issuer());
+      registry.find(callerCredential.tenant(), callerCredential.login().issuer()).map(TrustedIssuer::definition)
+          .ifPresent(issuer -> visible.putIfAbsent(issuer.name(), ClientSecrets.redact(issuer)));
     }
-    return names;
+    return visible;
   }
 
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
@@ -292,7 +319,7 @@ public final class Issuers {
     }
   }
 
-  private int requireTenantWithKeys(String name) throws Failure, TenantClosedException {
+  int requireTenantWithKeys(String name) throws Failure, TenantClosedException {
     int number = tenants.requireNumber(name);
     Tenant tenant = store.state().tenants().get(number);
     if (tenant != null) {
@@ -310,7 +337,7 @@ public final class Issuers {
     return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
         issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
         issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic(),
-        issuer.blocks());
+        issuer.blocks(), issuer.type());
   }
 
   private static Failure issuerNotFound() {

@@ -21,9 +21,9 @@ record KeyLocation(String issuer, String discoveryUrl, String jwksUrl, String ca
   private static final String WELL_KNOWN = "/.well-known/openid-configuration";
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  /** Empty for an issuer with static keys. */
+  /** Empty for an issuer with static keys, or without any. */
   static Optional<KeyLocation> of(Issuer issuer) {
-    return issuer.keys().isEmpty()
+    return issuer.keys().isEmpty() && !issuer.isAppRole()
         ? Optional.of(new KeyLocation(issuer.issuer(), issuer.discoveryUrl(), issuer.jwksUrl(), issuer.caBundle()))
         : Optional.empty();
   }

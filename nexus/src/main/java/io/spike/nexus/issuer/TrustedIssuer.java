@@ -10,6 +10,7 @@ import io.spike.store.policy.IdShape;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,9 @@ public final class TrustedIssuer {
 
   /** May block; throws a 503 {@link Failure} if the issuer's keys are needed and unavailable. */
   public Identity authenticate(String jwt, String role, Instant now) throws InvalidJwtException, Failure {
+    if (definition.isAppRole()) {
+      throw Failure.badRequest("this is an AppRole issuer; log in with a role ID and a secret ID");
+    }
     JWTClaimsSet signed = JwtVerifier.signedClaims(jwt, keys);
     String subject = "";
     try {
@@ -102,6 +106,10 @@ public final class TrustedIssuer {
     return enabledRoles.stream().map(EnabledRole::binding)
         .filter(binding -> binding.role().id() == role && binding.hasOnlyLiteralPrivileges(id))
         .map(IssuerRoleBinding::role).findFirst();
+  }
+
+  Optional<IssuerRoleBinding> findRole(Predicate<IssuerRole> test) {
+    return bindings.stream().filter(binding -> test.test(binding.role())).findFirst();
   }
 
   List<EnabledRole> enabledRoles() {

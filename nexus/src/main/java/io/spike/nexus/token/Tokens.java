@@ -102,7 +102,7 @@ public final class Tokens {
   public IssuedToken issue(Credential caller, Lifetime requested, long maxExpiresAt) {
     long now = Clocks.nanos(clock);
     boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
-        && caller.method() == Credential.Method.ISSUER_JWT;
+        && (caller.method() == Credential.Method.ISSUER_JWT || caller.method() == Credential.Method.SECRET_ID);
     long maxTtl = requested.maxTtl() > 0 ? Math.min(requested.maxTtl(), MAX_TTL.toNanos()) : MAX_TTL.toNanos();
     long end = unlimited ? maxExpiresAt : Math.min(maxExpiresAt, now + maxTtl);
     long expiresAt = Math.min(now + grantedTtl(requested.ttl()), end);

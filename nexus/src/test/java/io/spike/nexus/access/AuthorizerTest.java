@@ -39,6 +39,9 @@ class AuthorizerTest {
   private static @Nullable Permission requiredPermission(Operation operation) {
     return switch (operation) {
       case SECRET_PUT -> Permission.PUT;
+      case SECRET_ID_CREATE -> Permission.PUT;
+      case SECRET_ID_LIST -> Permission.READ;
+      case SECRET_ID_REVOKE -> Permission.WRITE;
       case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
@@ -66,7 +69,8 @@ class AuthorizerTest {
 
   private static boolean targetsOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
-        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS)
+        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS,
+        Operation.SECRET_ID_CREATE, Operation.SECRET_ID_LIST, Operation.SECRET_ID_REVOKE)
         .contains(operation);
   }
 
@@ -135,7 +139,7 @@ class AuthorizerTest {
     }
     boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
-        ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN
+        ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN || operation == Operation.SECRET_ID_LIST
         : requiredPermission(operation) != null);
   }
 
@@ -147,7 +151,7 @@ class AuthorizerTest {
     if (role == Role.AUDITOR) {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
-              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN)
+              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.SECRET_ID_LIST)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {

@@ -36,6 +36,9 @@ public final class FeatureLevel {
   public static final int PROVIDER_OPTIONS = 5;
   /** From this level on, an issuer can block logins. */
   public static final int LOGIN_BLOCKS = 5;
+
+  /** From this level on, an issuer can be of the type AppRole. */
+  public static final int APP_ROLE = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

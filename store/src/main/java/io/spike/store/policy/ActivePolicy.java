@@ -116,8 +116,14 @@ public final class ActivePolicy {
   boolean matches(String caller, String fullPath, String relativePath) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     return matchesCaller(caller) && path.matches(matched) && hasSegmentsOf(caller, matched)
-        && (!ReservedPaths.contains(fullPath)
-            || reservedPaths.contains(fullPath));
+        && isPreciseEnoughFor(fullPath);
+  }
+
+  /** A secret ID gives another identity, so a pattern such as {@code .*} must not grant it. */
+  private boolean isPreciseEnoughFor(String fullPath) {
+    return ReservedPaths.isSecretIds(fullPath)
+        ? ReservedPaths.isSecretIds(path.prefix())
+        : !ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath);
   }
 
   /**
@@ -149,7 +155,7 @@ public final class ActivePolicy {
   /** Whether it matches a full path, which must be within its tenant's reach, for some caller. */
   public boolean appliesTo(String fullPath) {
     return path.matches(matchedPart(fullPath))
-        && (!ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath));
+        && isPreciseEnoughFor(fullPath);
   }
 
   private String matchedPart(String fullPath) {
@@ -180,7 +186,7 @@ public final class ActivePolicy {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
       mismatches.add(Explanation.Mismatch.PATH);
-    } else if (ReservedPaths.contains(fullPath) && !reservedPaths.contains(fullPath)) {
+    } else if (!isPreciseEnoughFor(fullPath)) {
       mismatches.add(Explanation.Mismatch.PRECISION);
     }
     return mismatches.size() == 1 ? mismatches.stream().findFirst() : Optional.empty();
@@ -190,6 +196,7 @@ public final class ActivePolicy {
   boolean covers(ActivePolicy other) {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
+        && (!ReservedPaths.isSecretIds(other.path.prefix()) || ReservedPaths.isSecretIds(path.prefix()))
         && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 

@@ -81,7 +81,7 @@ public final class PolicyLint {
       if (isForOldCipherPaths(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED, "pathPattern names a cipher path of SPIKE 0.8.0, "
             + "which has no effect; grant execute on ^" + ReservedPaths.CIPHER + "$ instead"));
-      } else if (!isUsed.test(policy)) {
+      } else if (!ReservedPaths.isSecretIds(policy.pathPrefix()) && !isUsed.test(policy)) {
         findings.add(new Finding(policy.name(), Rule.UNUSED,
             "pathPattern does not match any existing secret" + (CallerSegments.hasReference(path)
                 ? "; {{name}} is literal text unless spiffeidPattern has (?P<name>...)"

@@ -2,6 +2,7 @@ package io.spike.store.policy;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,10 +21,22 @@ public final class ReservedPaths {
   /** Using the cipher. */
   public static final String CIPHER = "spike/system/cipher/exec";
 
+  /**
+   * Starts the path, inside a tenant, that stands for the secret IDs of an AppRole role. No SPIFFE ID has a colon, so it
+   * is outside the scope of every folder's administrator.
+   */
+  public static final String SECRET_IDS = "secret-id:";
+
   private static final List<String> ALL = List.of(ACL, SECRETS, CIPHER);
   private static final Set<String> WILDCARD_PATTERNS = Set.of(".*", "^.*", ".*$");
 
   private ReservedPaths() {}
+
+  /** Whether a full or relative path, or every path with this prefix, stands for secret IDs. */
+  public static boolean isSecretIds(String path) {
+    return path.startsWith(SECRET_IDS) || (path.contains(SECRET_IDS)
+        && TenantPath.find(path).filter(inTenant -> inTenant.path().startsWith(SECRET_IDS)).isPresent());
+  }
 
   /** Whether {@code path} is one of them, exactly. */
   public static boolean contains(String path) {

@@ -66,7 +66,7 @@ public final class IssuerRoutes {
                 + "and '-' and starts with a letter or digit, and the first cannot be token, cert, spiffe or tenants");
   }
 
-  private static @Nullable String validationError(String tenant) {
+  static @Nullable String validationError(String tenant) {
     return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches()
         ? null
         : "invalid tenant name: use 1 to 63 "

@@ -1,5 +1,6 @@
 package io.spike.nexus.api.spike;
 
+import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
 import io.spike.api.CodeLoginRequest;
@@ -35,7 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * HTTP routes for logging in with a JWT or an OIDC authorization code, logging out, and showing the caller's identity.
+ * HTTP routes for logging in with a JWT, a secret ID or an OIDC authorization code, logging out, and showing the caller's identity.
  */
 public final class SessionRoutes {
 
@@ -53,6 +54,8 @@ public final class SessionRoutes {
     SessionRoutes routes = new SessionRoutes(logins, tokens, codeFlow);
     return List.of(
         SpikeRoute.httpRequestRoute(AuthEndpoints.LOGIN, routes::verify, routes::login)
+            .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
+        SpikeRoute.httpRequestRoute(AuthEndpoints.APP_ROLE_LOGIN, routes::verifySecretId, routes::login)
             .authorizedOn(Logins.VerifiedLogin::resource).authenticatedBy(login -> Optional.of(login.credential())),
         SpikeRoute.rawRoute(AuthEndpoints.LOGIN_OPTIONS,
             (_, request) -> routes.loginOptions(request))
@@ -80,6 +83,12 @@ public final class SessionRoutes {
       throw Failure.badRequest("jwt is required");
     }
     return logins.verify(request, issuer(login.tenant(), login.issuer()), login.role(), login.jwt());
+  }
+
+  private Logins.VerifiedLogin verifySecretId(HttpRequest request, Map<String, String> variables) throws Exception {
+    AppRoleLoginRequest login = Route.bodyReader(AuthEndpoints.APP_ROLE_LOGIN.requestCodec()::decode).read(request,
+        variables);
+    return logins.verifySecretId(request, issuer(login.tenant(), login.issuer()), login.roleId(), login.secretId());
   }
 
   private HttpResponse authorize(AuthorizeRequest request) throws Exception {

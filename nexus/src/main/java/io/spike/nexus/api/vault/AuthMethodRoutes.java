@@ -3,6 +3,7 @@ package io.spike.nexus.api.vault;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.issuer.Issuers;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,11 +21,14 @@ final class AuthMethodRoutes {
         Map.of("GET", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, (call, request) -> {
           SortedMap<String, String> descriptions = new TreeMap<>();
           BUILT_IN.forEach(name -> descriptions.put(name, ""));
-          issuers.visibleNames(call, request.namespace())
-              .forEach(name -> descriptions.put(name, "SPIKE trusted issuer"));
+          Map<String, String> types = new HashMap<>();
+          issuers.visibleIssuers(call, request.namespace()).forEach((name, issuer) -> {
+            descriptions.put(name, "SPIKE trusted issuer");
+            types.put(name, issuer.isAppRole() ? issuer.type() : "jwt");
+          });
           return VaultEnvelope.dataAndTopLevel(call, request,
               out -> descriptions.forEach((name, description) -> out.name(name + "/")
-                  .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
+                  .beginObject().name("type").string(types.getOrDefault(name, name)).name("accessor")
                   .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
                   .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
                   .name("max_lease_ttl").number(0).endObject().endObject()));

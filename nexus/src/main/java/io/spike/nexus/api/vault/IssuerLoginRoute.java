@@ -7,21 +7,26 @@ import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.http.Authenticator;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.IssuerNames;
+import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.issuer.TrustedIssuer;
 import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code auth/NAME/login}, as Vault's Kubernetes and JWT auth methods call it. The name selects a trusted issuer. {@code
- * auth/jwt/login} also accepts JWT-SVIDs.
+ * {@code auth/NAME/login}, as Vault's Kubernetes, JWT and AppRole auth methods call it. The name selects a trusted issuer. {@code
+ * auth/jwt/login} also accepts JWT-SVIDs, and a name that no issuer has is a certificate login, because Vault's
+ * certificate method can be mounted anywhere.
  */
 final class IssuerLoginRoute {
 
@@ -34,7 +39,7 @@ final class IssuerLoginRoute {
   private final Tokens tokens;
   private final Route<Login> route;
 
-  /** An authenticated login; {@code verified} is null for a JWT-SVID. */
+  /** An authenticated login; {@code verified} is null for an SVID. */
   private record Login(VaultRequest request, Credential credential, Logins.@Nullable VerifiedLogin verified)
       implements
         AutoCloseable {
@@ -85,12 +90,17 @@ final class IssuerLoginRoute {
     }
     Optional<TrustedIssuer> issuer = logins.issuer(request.namespace(), request.path());
     if (issuer.isPresent()) {
-      Logins.VerifiedLogin verified = logins.verify(request.http(), issuer.get(), request.text("role").orElse(""),
-          jwt(request));
+      Logins.VerifiedLogin verified = issuer.get().definition().isAppRole()
+          ? logins.verifySecretId(request.http(), issuer.get(), request.text("role_id").orElse(""),
+              request.text("secret_id").orElse(""))
+          : logins.verify(request.http(), issuer.get(), request.text("role").orElse(""), jwt(request));
       return new Login(request, verified.credential(), verified);
     }
     if (!isJwtPath) {
-      throw Logins.UNKNOWN_ISSUER;
+      // A client that sends another credential must not get its certificate's identity instead.
+      return new Login(request, Authenticator.certificate(request.http())
+          .filter(_ -> Set.of("name").containsAll(request.fields().keySet())).orElseThrow(() -> Logins.UNKNOWN_ISSUER),
+          null);
     }
     return new Login(request, svids.verify(jwt(request)), null);
   }
@@ -99,9 +109,18 @@ final class IssuerLoginRoute {
     return request.text(JWT).orElseThrow(() -> Failure.badRequest("missing token"));
   }
 
-  /** Batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. */
+  /** 
+   * For JWTs, batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. A
+   * secret ID may not allow a second login, so its token is renewable.
+   */
   private HttpResponse issue(Call call, Login login) throws Exception {
     Logins.VerifiedLogin verified = login.verified;
+    if (verified != null && verified.secretId() != null) {
+      Map<String, String> metadata = new HashMap<>(verified.secretId().details().metadata());
+      metadata.put("role_name", verified.role().name());
+      return LoginRoutes.authResponse(call, login.request,
+          logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.SERVICE)), metadata);
+    }
     return LoginRoutes.authResponse(call, login.request, verified == null
         ? tokens.issue(login.credential, TokenParameters.loginLifetime(login.request), Token.UNLIMITED)
         : logins.issue(call, verified, TokenParameters.loginTokenType(login.request, Token.Type.BATCH)));
@@ -110,6 +129,11 @@ final class IssuerLoginRoute {
   /** Unlike other denials, a rejected login says why. */
   private static HttpResponse renderFailure(Failure failure) {
     String message = String.valueOf(failure.message());
+    if (message.equals(Logins.REJECTED_PREFIX + SecretIds.INVALID)
+        || message.startsWith(Logins.REJECTED_PREFIX + SecretIds.WRONG_ADDRESS)) {
+      // As Vault's AppRole method responds.
+      return VaultFailures.errors(400, message.substring(Logins.REJECTED_PREFIX.length()));
+    }
     if (failure == Logins.UNKNOWN_ISSUER) {
       return VaultFailures.errors(403, VaultFailures.multiError("permission denied", UnsupportedRoutes.LOGIN_HELP));
     }

@@ -19,6 +19,7 @@ import io.spike.nexus.token.Token;
 import io.spike.nexus.token.Tokens;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -105,13 +106,21 @@ final class LoginRoutes {
   }
 
   static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued) {
+    return authResponse(call, request, issued, Map.of());
+  }
+
+  static HttpResponse authResponse(Call call, VaultRequest request, Tokens.IssuedToken issued,
+      Map<String, String> otherMetadata) {
     Token token = issued.token();
+    Map<String, String> metadata = new TreeMap<>(otherMetadata);
+    metadata.put("spiffe_id", token.id().toString());
     return VaultEnvelope.auth(call, request, out -> {
       out.name("client_token").string(issued.text()).name("accessor").string("");
       writeDefaultPolicy(out, "policies");
       writeDefaultPolicy(out, "token_policies");
-      out.name("identity_policies").nullValue().name("metadata").beginObject().name("spiffe_id")
-          .string(token.id().toString()).endObject().name("lease_duration").number(seconds(token.expiresAt() - now()))
+      out.name("identity_policies").nullValue().name("metadata").beginObject();
+      metadata.forEach((name, value) -> out.name(name).string(value));
+      out.endObject().name("lease_duration").number(seconds(token.expiresAt() - now()))
           .name("renewable").bool(token.renewable()).name("entity_id").string("").name("token_type").string(type(token))
           .name("orphan").bool(true).name("mfa_requirement").nullValue().name("num_uses").number(0);
     });

@@ -113,13 +113,13 @@ final class TokenParameters {
     };
   }
 
-  private static boolean isSet(VaultRequest request, String name) {
+  static boolean isSet(VaultRequest request, String name) {
     return request.field(name).filter(value -> value.isArray()
         ? !value.elements().isEmpty()
         : value.isObject() ? !value.members().isEmpty() : !value.text().isEmpty()).isPresent();
   }
 
-  private static void rejectIfSet(VaultRequest request, String name, String reason) throws Failure {
+  static void rejectIfSet(VaultRequest request, String name, String reason) throws Failure {
     if (isSet(request, name)) {
       throw Failure.badRequest(reason + ": omit " + name);
     }

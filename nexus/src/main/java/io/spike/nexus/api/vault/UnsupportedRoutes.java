@@ -23,7 +23,7 @@ enum UnsupportedRoutes {
   LEASES("sys/leases", "secrets have no leases"),
   /** Enabling auth methods. */
   METHODS("sys/auth",
-      "certificate and JWT-SVID login are built in, and 'spike auth issuer' configures Kubernetes and JWT login"),
+      "certificate and JWT-SVID login are built in, and 'spike auth issuer' configures Kubernetes, JWT and AppRole login"),
   /** Token accessors and roles. */
   TOKENS("auth/token", "only create, lookup, renew and revoke are supported, each with the token itself"),
   /** Other auth methods, and the configuration of all. */
@@ -34,7 +34,9 @@ enum UnsupportedRoutes {
   ENGINES("", "the only secrets engine is KV version 2 at secret/, and at the aliases that 'spike mount list' shows");
 
   static final String LOGIN_HELP = "log in with a certificate at auth/cert/login, with a JWT-SVID at auth/jwt/login, or at"
-      + " auth/NAME/login with a JWT of an issuer that 'spike auth issuer list' shows";
+      + " auth/NAME/login with a JWT or secret ID of an issuer that 'spike auth issuer list' shows";
+
+  static final String METHODS_HELP = METHODS.message;
 
   private final String root;
   private final String message;

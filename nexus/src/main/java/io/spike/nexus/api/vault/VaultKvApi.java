@@ -13,11 +13,12 @@ import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.Api;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.HttpResponse;
-import io.spike.nexus.http.RouteMatch;
-import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.PathTable;
+import io.spike.nexus.http.ResponseContext;
 import io.spike.nexus.http.Route;
+import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.issuer.SecretIds;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
 import io.spike.nexus.secret.SecretService;
@@ -55,13 +56,14 @@ public final class VaultKvApi implements Api {
   private final PathTable<Map<String, Route<?>>> routes;
   private final AuthenticatorChain authenticator;
   private final IssuerLoginRoute issuerLogin;
+  private final AppRoleRoutes appRoles;
   private final ExternalSecretsWebhook webhook;
   private final MountResolver aliases;
   /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> nativeApiSegments) {
+      Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
@@ -74,6 +76,7 @@ public final class VaultKvApi implements Api {
     all.putAll(LoginRoutes.of(tokens, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
+    this.appRoles = new AppRoleRoutes(issuers, secretIds);
     this.routes = new PathTable<>(all);
     this.webhook = new ExternalSecretsWebhook(secrets, index);
     this.aliases = aliases;
@@ -116,6 +119,10 @@ public final class VaultKvApi implements Api {
         : Optional.empty();
     if (login.isPresent()) {
       return login.get();
+    }
+    Optional<RouteMatch<?>> appRole = appRoles.find(method(request), namespace, path);
+    if (appRole.isPresent()) {
+      return appRole.get();
     }
     if (needsAlias(request, address)) {
       requireReady(notReady);
