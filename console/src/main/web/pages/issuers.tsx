@@ -69,6 +69,20 @@ function Claims({ claims = {} }: { claims?: Record<string, string[]> }) {
   ));
 }
 
+type Role = Schema["IssuerRole"];
+
+const JWT_COLUMNS = {
+  "Bound claims": (role: Role) => <Claims claims={role.boundClaims} />,
+  "Groups claim": (role: Role) => role.groupsClaim && <code>{role.groupsClaim}</code>,
+};
+
+const APP_ROLE_COLUMNS = {
+  "Role ID": ({ appRole }: Role) => <code>{appRole?.roleId}</code>,
+  "Secret ID TTL": ({ appRole }: Role) => (appRole?.secretIdTtlSeconds ? duration(appRole.secretIdTtlSeconds) : "Unlimited"),
+  "Secret ID uses": ({ appRole }: Role) => String(appRole?.secretIdUses ?? "Unlimited"),
+  Addresses: ({ appRole }: Role) => appRole?.boundCidrs?.join(", ") ?? "Any",
+};
+
 function IssuerPanel(props: {
   issuer: Issuer;
   warnings: Schema["IssuerWarning"][];
@@ -86,10 +100,10 @@ function IssuerPanel(props: {
         </Notice>
       ))}
       <Facts
-        facts={{
-          Issuer: code(issuer.issuer),
+        facts={issuer.type === "approle" ? { Type: "AppRole" } : {
+ Issuer: code(issuer.issuer),
           Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
-          Audiences: issuer.audiences.join(", "),
+          Audiences: issuer.audiences?.join(", "),
           "Client ID": code(issuer.clientId),
           "Subject claim": code(issuer.subjectClaim || "sub"),
           "Bound claims": <Claims claims={issuer.boundClaims} />,
@@ -102,8 +116,7 @@ function IssuerPanel(props: {
         columns={{
           Role: (role) => role.name,
           Identity: (role) => <code>{wrappable(role.spiffeId)}</code>,
-          "Bound claims": (role) => <Claims claims={role.boundClaims} />,
-          "Groups claim": (role) => code(role.groupsClaim),
+          ...(issuer.type === "approle" ? APP_ROLE_COLUMNS : JWT_COLUMNS),
           TTL: (role) => (role.ttlSeconds ? duration(role.ttlSeconds) : "Default"),
           "Maximum TTL": (role) => (role.maxTtlSeconds ? duration(role.maxTtlSeconds) : "Default"),
         }}
@@ -183,7 +196,7 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
       />
       {dialog && unblock === undefined && (
         <ActionDialog title={`Block a login at ${issuer.name}`} submit="Block" danger run={block} onClose={onClose}>
-          <Input label={`Value of the '${issuer.subjectClaim || "sub"}' claim`} name="subject" required />
+          <Input label={issuer.type === "approle" ? "Role" : `Value of the '${issuer.subjectClaim || "sub"}' claim`} name="subject" required />
           <p>
             This rejects its logins, and revokes all its tokens at once. Then choose <strong>What it knows</strong> to
             check the spelling and see what to rotate.

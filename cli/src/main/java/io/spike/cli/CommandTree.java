@@ -135,6 +135,7 @@ public final class CommandTree {
           + "\n  spike auth issuer list";
       case "issuer" -> "Manage trusted issuers, whose JWTs can be exchanged for tokens.";
       case "role" -> "Manage the roles that map an issuer's JWTs to SPIFFE IDs.";
+      case "secret-id" -> "Manage the secret IDs with which machines log in by AppRole.";
       case "context" -> "Manage contexts: named clusters with their credentials." + "\n\nExamples:"
           + "\n  spike context list" + "\n  spike context use prod";
       case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:"

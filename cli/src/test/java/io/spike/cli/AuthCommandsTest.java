@@ -42,6 +42,21 @@ class AuthCommandsTest {
   }
 
   @Test
+  void appRoleCommandsSendLimitsAndPrintOnlySecretId() {
+    assertThat(sent("auth issuer create machines --approle")).contains("{'name':'machines','type':'approle'}");
+    assertThat(sent("auth role put sso web --spiffe-id /web --secret-id-ttl 1h --secret-id-uses 2 --bound-cidr ::1"))
+        .contains("'appRole':{'secretIdTtlSeconds':3600,'secretIdUses':2,'boundCidrs':['::1']}");
+    String details = "{'accessor':'a1','createdAt':'2026-01-01T00:00:00Z','updatedAt':'2026-01-01T00:00:00Z'}";
+    nexus.respond(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}")
+        .respond(Routes.SECRET_IDS, 200, "{'roleId':'r1','secretId':'s1','details':" + details + "}")
+        .respond(AuthEndpoints.LIST_SECRET_IDS.target(), 200, "{'secretIds':[" + details + "]}");
+
+    assertThat(shell.run("auth secret-id create machines web --uses 1").out()).isEqualTo("s1\n");
+    assertThat(nexus.requests.getLast()).contains("'tenant':'acme'", "'uses':1").doesNotContain("ttl");
+    assertThat(shell.run("auth secret-id list machines web").out()).contains("a1", "never");
+  }
+
+  @Test
   void githubPresetFillsInIssuerUrlAndSpiffeIdTemplate() {
     nexus.respond(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}");
 

@@ -54,6 +54,15 @@ class CrossTenantMatrixIT {
        "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
        "permissions":["super"],"plaintext":"YQ==","data":{"v":1},"maxVersions":9,"patch":true,"attributes":{}}""";
 
+  /** Requests about the role {@code web}, whose role ID and secret ID labels are the canary. */
+  private static final List<Query> APP_ROLE = Stream
+      .of("GET web", "GET web/role-id", "POST web/secret-id", "POST web/secret-id/lookup", "POST web/secret-id/destroy",
+          "DELETE web")
+      .map(text -> new Query(Operation.SECRET_ID_CREATE, text,
+          (tenant, _, client) -> client.text(text.split(" ", 2)[0], "/v1/auth/matrix-approle/role/" + text.split(" ", 2)[1],
+              text.startsWith("POST") ? "{\"secret_id\":\"matrix-secret-id-0\"}" : "", "X-Vault-Namespace: " + tenant)))
+      .toList();
+
   private static final int CONCURRENCY = 120;
 
   /** Vault requests for one secret and its folder, ordered so that each finds the state that it needs. */
@@ -87,8 +96,7 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.requiresOctetStream()
             ? client.octets(target, new byte[64])
-            : client.post(target,
-                REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+            : client.post(target, route.path().equals(Routes.SECRET_IDS) ? appRole(tenant, "") : REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
                     .replace("SEQUENCE", sequence)));
   }
 
@@ -98,6 +106,10 @@ class CrossTenantMatrixIT {
     return new Query(operation, text, (tenant, _, client) -> client.text(request[0],
         "/v1/secret/" + request[1].replace("FOLDER", tenant.isEmpty() ? root(tenant) : ""), body,
         "X-Vault-Namespace: " + tenant));
+  }
+
+  private static String appRole(String tenant, String moreFields) {
+    return "{\"tenant\":\"" + tenant + "\",\"issuer\":\"matrix-approle\",\"role\":\"web\"" + moreFields + "}";
   }
 
   private static String root(String tenant) {
@@ -121,6 +133,13 @@ class CrossTenantMatrixIT {
       for (String name : List.of("db", CANARY)) {
         ok(superuser.post(SECRETS, "{\"path\":\"" + root(tenant) + name + "\",\"values\":{\"v\":\"" + CANARY + "\"}}"));
       }
+    }
+    for (String tenant : CLOSED) {
+      ok(superuser.post(Routes.ISSUERS, """
+          {"issuer":{"name":"matrix-approle","tenant":"%s","type":"approle","roles":[{"name":"web",
+          "spiffeId":"/tenant/matrix-closed/web","appRole":{"roleId":"%s"}}]}}""".formatted(tenant, CANARY)));
+      // Rejected if an earlier test has created it.
+      superuser.post(Routes.SECRET_IDS, appRole(tenant, ",\"secretId\":\"matrix-secret-id-0\",\"metadata\":{\"v\":\"" + CANARY + "\"}"));
     }
     ok(cluster.client(0, SCOPES + "matrix-closed").post(POLICIES, policy(CANARY, "^nothing-there$")));
     ok(superuser.post(SECRETS, "{\"path\":\"" + root(OPEN) + "db\",\"values\":{\"v\":\"open\"}}"));
@@ -185,6 +204,11 @@ class CrossTenantMatrixIT {
             "{\"path\":\"" + root(tenant) + name + "\"}")).body());
       }
     }
+    for (String tenant : CLOSED) {
+      String secretIds = ok(superuser.post(Routes.SECRET_IDS + "?action=list", appRole(tenant, ""))).body();
+      assertThat(secretIds).contains("\"v\":\"" + CANARY);
+      state.put(tenant + " secret IDs", secretIds);
+    }
     state.put("tenant", ok(superuser.post("/v1/tenants?action=get", "{\"name\":\"matrix-closed\"}")).body());
     state.put("cluster", String.valueOf(superuser.get("/health").status()));
     return state;
@@ -196,7 +220,7 @@ class CrossTenantMatrixIT {
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
     List<Query> queries = Stream.concat(cluster.node(0).spikeApi().routes().stream()
-        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
+        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), Stream.concat(VAULT.stream(), APP_ROLE.stream()))
         .toList();
     Map<String, RawHttps> withTokens = new TreeMap<>();
     for (Map.Entry<String, String> token : tokens(cluster).entrySet()) {

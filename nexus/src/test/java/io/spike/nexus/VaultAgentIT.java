@@ -160,6 +160,30 @@ class VaultAgentIT {
     }
   }
 
+  @Test
+  void agentLogsInByAppRole() throws Exception {
+    call(admin, 200, "POST", "machines/" + SECRET, "{\"data\":{\"password\":\"for-machines\"}}");
+    call(admin, 200, "POST", "acl/policy", """
+        {"name":"machines","spiffeidPattern":"^spiffe://spike[.]ist/tenant/machines/workload/approle/web$",
+         "pathPattern":"^tenants/machines/agent/db$","permissions":["read"]}""");
+    assertThat(run("auth", "enable", "-ns=machines", "approle")).doesNotContain("WARNING");
+    call(admin, 204, "POST", "machines/auth/approle/role/web", "{\"role_id\":\"web\",\"secret_id_num_uses\":1}");
+    Files.writeString(directory.resolve("role-id"), "web\n");
+    Files.writeString(directory.resolve("secret-id"),
+        run("write", "-ns=machines", "-f", "-field=secret_id", "auth/approle/role/web/secret-id"));
+    Files.writeString(directory.resolve("agent.hcl"), CONFIG.replace("method \"cert\" {}", """
+        method "approle" {
+          namespace = "machines"
+          config = { role_id_file_path = "role-id", secret_id_file_path = "secret-id" }
+        }"""));
+    Process agent = vault(Map.of(), "agent", "-config=agent.hcl");
+    try {
+      awaitRendered("for-machines");
+    } finally {
+      agent.destroyForcibly().waitFor();
+    }
+  }
+
   private String run(String... arguments) throws Exception {
     Process command = vault(arguments);
     try {

@@ -9,8 +9,10 @@ import io.github.jopenlibs.vault.VaultConfig;
 import io.github.jopenlibs.vault.api.Logical;
 import io.github.jopenlibs.vault.response.LogicalResponse;
 import io.spike.identity.Identity;
+import io.spike.identity.dev.HeldPorts;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.Prerequisites;
+import io.spike.testkit.process.ExternalServer;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -201,6 +203,19 @@ class VaultClientsIT {
     Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
     int status = python(directory, "../scripts/vault-clients.py");
     assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();
+  }
+
+  @Test
+  void hvacAppRoleResultsMatchVaultServer(@TempDir Path directory) throws Exception {
+    Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
+    try (HeldPorts ports = new HeldPorts()) {
+      int port = ports.next();
+      try (ExternalServer _ = ExternalServer.start(directory, port, "vault", "server", "-dev", "-dev-no-store-token",
+          "-dev-root-token-id=root", "-dev-listen-address=127.0.0.1:" + port)) {
+        int status = python(directory, "../scripts/vault-approle.py", "http://127.0.0.1:" + port);
+        assertThat(status).as(Files.readString(directory.resolve("out"))).isZero();
+      }
+    }
   }
 
   private int python(Path directory, String... arguments) throws Exception {

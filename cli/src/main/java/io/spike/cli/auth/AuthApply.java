@@ -32,7 +32,7 @@ final class AuthApply extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return IssuerWriter.addTo(Command.named("apply", "", "Create or replace issuers and policies from one file.", """
-        An item with the field 'issuer' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
+        An item with the field 'issuer' or 'type' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
         'spike policy apply'. Issuers are written first. Issuers and policies that the file omits are kept.
         After a failure, correct the file and run the command again.
 
@@ -52,7 +52,7 @@ final class AuthApply extends ClusterVerb {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
     for (YamlFile.Mapping item : YamlFile.mappings(file, TextFile.read(file, console), "an issuer or a policy")) {
       boolean isRepeated;
-      if (item.fields().containsKey("issuer")) {
+      if (item.fields().containsKey("issuer") || item.fields().containsKey("type")) {
         Issuer issuer = IssuerApply.parse(item);
         isRepeated = issuers.put(List.of(issuer.tenant(), issuer.name()), issuer) != null;
       } else {

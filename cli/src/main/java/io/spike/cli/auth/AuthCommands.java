@@ -23,6 +23,10 @@ public final class AuthCommands {
         .group("role", () -> new CommandTable()
             .add("put", () -> new RolePut())
             .add("update", () -> new RoleUpdate())
-            .add("delete", () -> new RoleDelete()));
+            .add("delete", () -> new RoleDelete()))
+        .group("secret-id", () -> new CommandTable()
+            .add("create", () -> new SecretIdCreate())
+            .add("list", () -> new SecretIdList())
+            .add("revoke", () -> new SecretIdRevoke()));
   }
 }

@@ -2,7 +2,6 @@ package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
-import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.Command;
@@ -10,7 +9,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import io.spike.client.SpikeClient;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -19,7 +17,7 @@ import java.util.function.UnaryOperator;
 final class IssuerCreate extends ClusterVerb {
 
   private static final String PRESET = "--preset";
-  private static final String TENANT_SCOPE_PREFIX = "scope tenants/";
+  private static final String APP_ROLE = "--approle";
 
   IssuerCreate() {
     super(/* write= */ true);
@@ -40,6 +38,7 @@ final class IssuerCreate extends ClusterVerb {
               spike auth issuer create sso --issuer https://sso.example.org --client-id spike --spiffe-id '/people/{sub|escape}'""")
         .with(Flag.value("PRESET", "use the issuer URL and SPIFFE ID template for kubernetes, github or gitlab", PRESET)
             .withChoices(IssuerPreset.names()))
+        .with(Flag.toggle("accept AppRole secret IDs instead of JWTs", APP_ROLE))
         .with(Flag.value("CLAIM", "the claim from which the role 'default' takes the caller's groups",
             RoleFlags.GROUPS_CLAIM))
         .with(Flag.value("TEMPLATE",
@@ -52,12 +51,20 @@ final class IssuerCreate extends ClusterVerb {
     String name = parsed.arguments(1, 1).getFirst();
     IssuerPreset preset = parsed.has(PRESET) ? IssuerPreset.named(parsed.value(PRESET, "")) : null;
     UnaryOperator<Issuer> applyFlags = IssuerFlags.parseUpdate(parsed, console);
+    if (parsed.has(APP_ROLE)) {
+      parsed.rejectTogether(APP_ROLE, PRESET, IssuerFlags.SPIFFE_ID, RoleFlags.GROUPS_CLAIM);
+      return client -> {
+        new IssuerWriter(client, parsed, console).create(
+            applyFlags.apply(Issuer.appRole(name, IssuerFlags.tenant(parsed))), "Add a role with 'spike auth role put'.");
+        return ExitCode.OK;
+      };
+    }
     if (preset == null && !parsed.has("--issuer"))
       throw CommandException.usage("--issuer or " + PRESET + " is required.");
     if (preset == null)
       parsed.rejectDependentsWithout(IssuerFlags.SPIFFE_ID, RoleFlags.GROUPS_CLAIM);
     return client -> {
-      String tenant = IssuerFlags.tenant(parsed).isEmpty() ? ownTenant(client) : IssuerFlags.tenant(parsed);
+      String tenant = IssuerFlags.tenantOrOwn(parsed, client);
       String url = parsed.value("--issuer", preset == null ? "" : preset.issuer());
       String spiffeId = parsed.value(IssuerFlags.SPIFFE_ID, preset == null ? "" : preset.spiffeId(tenant, name));
       List<IssuerRole> roles = spiffeId.isEmpty()
@@ -73,11 +80,5 @@ final class IssuerCreate extends ClusterVerb {
           : "Role 'default' logs callers in as " + spiffeId);
       return ExitCode.OK;
     };
-  }
-
-  /** A preset's SPIFFE ID depends on the tenant, which a tenant's administrator need not name. */
-  private static String ownTenant(SpikeClient client) {
-    return client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(TENANT_SCOPE_PREFIX))
-        .map(role -> role.substring(TENANT_SCOPE_PREFIX.length()).split("/", 2)[0]).findFirst().orElse("");
   }
 }

@@ -1,12 +1,14 @@
 package io.spike.cli.auth;
 
 import io.spike.api.Issuer;
+import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.command.Console;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ final class IssuerFlags {
   private static final String CLIENT_SECRET_FILE = "--client-secret-file";
   private static final String CLIENT_SECRET_PUBLIC = "--client-secret-public";
   private static final String SCOPE = "--scope";
+  private static final String TENANT_SCOPE_PREFIX = "scope tenants/";
 
   private IssuerFlags() {}
 
@@ -43,6 +46,14 @@ final class IssuerFlags {
 
   static String tenant(ParsedArguments parsed) {
     return parsed.value(TENANT, "");
+  }
+
+  /** The named tenant, or else that of a tenant's administrator or auditor, who need not name it. */
+  static String tenantOrOwn(ParsedArguments parsed, SpikeClient client) {
+    return !tenant(parsed).isEmpty()
+        ? tenant(parsed)
+        : client.call(AuthEndpoints.WHOAMI).roles().stream().filter(role -> role.startsWith(TENANT_SCOPE_PREFIX))
+            .map(role -> role.substring(TENANT_SCOPE_PREFIX.length()).split("/", 2)[0]).findFirst().orElse("");
   }
 
   static Command addTo(Command command) {
@@ -100,7 +111,7 @@ final class IssuerFlags {
           parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
           parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version(),
           clientSecret.isEmpty() ? old.clientSecret() : clientSecret,
-          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC), old.blocks());
+          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC), old.blocks(), old.type());
     };
   }
 

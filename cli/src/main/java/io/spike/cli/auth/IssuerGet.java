@@ -1,5 +1,6 @@
 package io.spike.cli.auth;
 
+import io.spike.api.AppRoleSettings;
 import io.spike.api.GoDuration;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
@@ -59,16 +60,38 @@ final class IssuerGet extends ClusterVerb {
   }
 
   static String keySource(Issuer issuer) {
+    if (issuer.isAppRole())
+      return "-";
     if (!issuer.keys().isEmpty())
       return "static";
     return issuer.jwksUrl().isEmpty() ? "discovery at " + issuer.discoveryUrl() : issuer.jwksUrl();
   }
 
+  private static void printAppRoles(PrintStream out, Issuer issuer) {
+    Table roles = new Table("ROLE", "ROLE ID", "SECRET ID TTL", "SECRET ID USES", "ADDRESSES");
+    for (IssuerRole role : issuer.roles()) {
+      AppRoleSettings settings = role.appRoleOrDefaults();
+      roles.row(role.name(), settings.roleId(),
+          settings.secretIdTtlSeconds() == 0 ? "unlimited" : formatTtl(settings.secretIdTtlSeconds()),
+          formatUses(settings.secretIdUses()), formatRanges(settings.boundCidrs()));
+    }
+    out.println();
+    roles.print(out);
+  }
+
+  static String formatUses(long uses) {
+    return uses == 0 ? "unlimited" : Long.toString(uses);
+  }
+
+  static String formatRanges(List<String> ranges) {
+    return ranges.isEmpty() ? "any" : String.join(",", ranges);
+  }
+
   private static void print(PrintStream out, Issuer issuer) {
     Table settings = new Table("Name:", issuer.name());
-    for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Issuer:", issuer.issuer()},
+    for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()}, {"Issuer:", issuer.issuer()},
         {"Audiences:", String.join(", ", issuer.audiences())},
-        {"Keys:", keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
+        {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
         {"Groups claim:", issuer.roles().stream().filter(role -> !role.groupsClaim().isEmpty())
             .map(role -> role.groupsClaim() + " (role " + role.name() + ")").collect(Collectors.joining(", "))},
@@ -88,6 +111,8 @@ final class IssuerGet extends ClusterVerb {
           formatTtl(role.maxTtlSeconds()));
     }
     roles.print(out);
+    if (issuer.isAppRole())
+      printAppRoles(out, issuer);
   }
 
   static String formatClaims(Map<String, List<String>> claims) {

@@ -1,5 +1,6 @@
 package io.spike.cli.auth;
 
+import io.spike.api.AppRoleSettings;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import java.util.ArrayList;
@@ -41,6 +42,16 @@ final class RemovedConditions {
       removed.add(linePrefix + "TTL " + IssuerGet.formatTtl(old.ttlSeconds()));
     if (old.maxTtlSeconds() > 0 && desired.maxTtlSeconds() == 0)
       removed.add(linePrefix + "maximum TTL " + IssuerGet.formatTtl(old.maxTtlSeconds()));
+    AppRoleSettings before = old.appRoleOrDefaults();
+    AppRoleSettings after = desired.appRoleOrDefaults();
+    if (before.secretIdTtlSeconds() > 0 && after.secretIdTtlSeconds() == 0)
+      removed.add(linePrefix + "secret ID TTL " + IssuerGet.formatTtl(before.secretIdTtlSeconds()));
+    if (before.secretIdUses() > 0 && after.secretIdUses() == 0)
+      removed.add(linePrefix + "secret ID uses " + before.secretIdUses());
+    if (!before.boundCidrs().isEmpty()
+        && (after.boundCidrs().isEmpty() || !before.boundCidrs().containsAll(after.boundCidrs())))
+      removed.add(linePrefix + "addresses " + IssuerGet.formatRanges(before.boundCidrs()) + " (becomes "
+          + IssuerGet.formatRanges(after.boundCidrs()) + ")");
     return removed;
   }
 

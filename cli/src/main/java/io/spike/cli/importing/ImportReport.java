@@ -7,6 +7,8 @@ import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Collects and prints what an import of secrets and policies, or its dry run, imported, found already present and left
@@ -28,6 +30,9 @@ final class ImportReport {
   private final Count versions = new Count();
   private final Count policies = new Count();
   private final Count mounts = new Count();
+  private final Count appRoles = new Count();
+  /** The SPIFFE IDs of the AppRole roles that were created or already present, by method and name. */
+  private final Map<String, String> appRoleIds = new TreeMap<>();
   /** The paths of the mount aliases that were created or already present. */
   private final List<String> aliases = new ArrayList<>();
   private final List<Omission> omissions = new ArrayList<>();
@@ -82,6 +87,18 @@ final class ImportReport {
     omissions.add(new Omission("mount alias " + path, reason));
   }
 
+  /** Counts a created or existing AppRole role. */
+  void countAppRole(String name, String spiffeId, boolean created) {
+    increment(appRoles, created);
+    appRoleIds.put(name, spiffeId);
+  }
+
+  /** Records an AppRole role not imported. */
+  void skipAppRole(String name, String reason) {
+    appRoles.skipped++;
+    omissions.add(new Omission("AppRole role " + name, reason));
+  }
+
   private static void increment(Count count, boolean imported) {
     if (imported) {
       count.imported++;
@@ -125,6 +142,8 @@ final class ImportReport {
   void print(PrintStream out, Format format) {
     Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
         .add("policies", fields(policies)).add("mounts", fields(mounts).add("paths", aliases))
+        .add("appRoles", fields(appRoles).add("roles", appRoleIds.entrySet().stream()
+            .map(role -> new Fields().add("name", role.getKey()).add("spiffeId", role.getValue())).toList()))
         .add("notCarried",
             omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason))
                 .toList())
@@ -144,7 +163,16 @@ final class ImportReport {
     if (!aliases.isEmpty() || mounts.skipped > 0) {
       row(counts, "mount aliases", mounts);
     }
+    if (!appRoleIds.isEmpty() || appRoles.skipped > 0) {
+      row(counts, "AppRole roles", appRoles);
+    }
     counts.print(out);
+    if (!appRoleIds.isEmpty()) {
+      out.print('\n');
+      Table roles = new Table("APPROLE ROLE", "SPIFFE ID");
+      appRoleIds.forEach((name, spiffeId) -> roles.row(name, spiffeId));
+      roles.print(out);
+    }
     if (!aliases.isEmpty()) {
       out.print('\n');
       out.println("Mount aliases: " + String.join(" ", aliases));

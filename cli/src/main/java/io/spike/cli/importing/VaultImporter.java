@@ -451,14 +451,14 @@ final class VaultImporter {
   /** Converts Vault roles that name SPIFFE IDs, with their policies, into SPIKE policies that never grant more. */
   private void importPolicies(List<VaultMount> mounts) throws IOException, InterruptedException {
     Map<String, List<VaultRule>> rules = new TreeMap<>();
-    List<VaultRoles.Role> roles;
+    List<VaultRoles.Role> roles = new ArrayList<>(new AppRoleImporter(source, target, tenant, dryRun, report).run());
     try {
       for (String name : source.list("sys/policies/acl")) {
         if (!name.equals("root")) {
           rules.put(name, readPolicyRules(name));
         }
       }
-      roles = VaultRoles.readAll(source);
+      roles.addAll(VaultRoles.readAll(source));
     } catch (VaultApi.StatusException e) {
       report.skipPolicies("the source " + e.getMessage());
       return;

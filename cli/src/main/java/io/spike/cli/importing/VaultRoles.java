@@ -51,16 +51,20 @@ final class VaultRoles {
         List<String> ids = strings(fields, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
-          List<String> policies = new ArrayList<>(strings(fields, "token_policies"));
-          policies.addAll(strings(fields, "policies"));
-          if (!text(fields, "token_no_default_policy").equals("true")) {
-            policies.add("default");
-          }
-          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies, conditions(fields)));
+          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies(fields), conditions(fields)));
         }
       }
     }
     return roles;
+  }
+
+  static List<String> policies(Map<String, RawJson> role) {
+    List<String> policies = new ArrayList<>(strings(role, "token_policies"));
+    policies.addAll(strings(role, "policies"));
+    if (!text(role, "token_no_default_policy").equals("true")) {
+      policies.add("default");
+    }
+    return policies;
   }
 
   private static List<String> conditions(Map<String, RawJson> role) {
@@ -97,12 +101,12 @@ final class VaultRoles {
     return text.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0");
   }
 
-  private static String text(Map<String, RawJson> members, String name) {
+  static String text(Map<String, RawJson> members, String name) {
     return members.getOrDefault(name, RawJson.NULL).text();
   }
 
   /** Reads a list or single value; empty if null or empty. */
-  private static List<String> strings(Map<String, RawJson> members, String name) {
+  static List<String> strings(Map<String, RawJson> members, String name) {
     RawJson value = members.getOrDefault(name, RawJson.NULL);
     if (value.isArray()) {
       return value.elements().stream().map(RawJson::text).collect(Collectors.toList());

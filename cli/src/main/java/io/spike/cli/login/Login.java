@@ -8,6 +8,7 @@ import static io.spike.cli.context.Setting.SERVER_CA;
 import static io.spike.cli.context.Setting.TENANT;
 import static io.spike.cli.context.Setting.TRUST_ROOT;
 
+import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.CodeLoginRequest;
 import io.spike.api.EscapedIds;
 import io.spike.api.IssuerRequest;
@@ -47,6 +48,8 @@ public final class Login implements Verb {
 
   private static final String NO_BROWSER = "--no-browser";
   private static final String JWT_FILE = "--jwt-file";
+  private static final String ROLE_ID = "--role-id";
+  private static final String SECRET_ID_FILE = "--secret-id-file";
   private static final String TOKEN_ONLY = "--token-only";
   private static final String DEFAULT_CONTEXT = "default";
   private static final int MAX_PORT = 65_535;
@@ -66,6 +69,8 @@ public final class Login implements Verb {
     }
     command.with(Flag.toggle("log in with a code on another device, for machines without a browser", DEVICE))
         .with(Flag.value("FILE", "log in with the JWT in this file; - for standard input", JWT_FILE))
+        .with(Flag.value("ID", "log in by AppRole with this role ID", ROLE_ID))
+        .with(Flag.value("FILE", "the AppRole secret ID; - for standard input", SECRET_ID_FILE))
         .with(Flag.toggle("print the token, and store nothing", TOKEN_ONLY))
         .with(Flag.toggle("print the provider's URL without opening a browser", NO_BROWSER))
         .with(Flag.value("PORT", "port of the redirect URI http://127.0.0.1:PORT/callback; 0 for any free port",
@@ -77,6 +82,9 @@ public final class Login implements Verb {
   public int run(ParsedArguments parsed, Console console) throws CommandException {
     parsed.rejectTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
     parsed.rejectTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
+    parsed.rejectTogether(ROLE_ID, JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT, ROLE.flag());
+    parsed.rejectDependentsWithout(ROLE_ID, SECRET_ID_FILE);
+    parsed.rejectDependentsWithout(SECRET_ID_FILE, ROLE_ID);
     if (parsed.number(CALLBACK_PORT) < 0 || parsed.number(CALLBACK_PORT) > MAX_PORT)
       throw CommandException.usage(CALLBACK_PORT + " must be between 0 and " + MAX_PORT + ".");
     GlobalOptions options = GlobalOptions.of(parsed, console);
@@ -148,6 +156,9 @@ public final class Login implements Verb {
     try (SpikeClient client = TokenConnection.of(ActiveContext.overridingEnvironment(context, console), List.of())
         .open("")
         .with(options)) {
+      if (parsed.has(ROLE_ID))
+        return client.call(AuthEndpoints.APP_ROLE_LOGIN, new AppRoleLoginRequest(context.get(TENANT),
+            context.get(ISSUER), parsed.value(ROLE_ID, ""), readSecretId(parsed.value(SECRET_ID_FILE, ""), console)));
       return parsed.has(JWT_FILE)
           ? exchange(client, context, readJwt(parsed.value(JWT_FILE, ""), console))
           : signIn(client, context, parsed, console);
@@ -155,6 +166,15 @@ public final class Login implements Verb {
       if (e.kind() == SpikeException.Kind.DENIED)
         throw new CommandException(ExitCode.DENIED, "Login rejected: " + e.getMessage() + ".");
       throw CallErrors.of(e, false);
+    }
+  }
+
+  private static String readSecretId(String file, Console console) throws CommandException {
+    try {
+      return TextFile.read(file, console).strip();
+    } catch (CommandException _) {
+      // That error names the file, and would reveal a secret ID that was passed by mistake.
+      throw CommandException.usage(SECRET_ID_FILE + " must name a readable text file, or be - for standard input.");
     }
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.spike.api.Routes;
 import io.spike.cli.command.Console;
 import io.spike.cli.output.Format;
 import io.spike.client.ClientSettings;
@@ -68,6 +69,8 @@ class VaultImporterTest {
         aliases.add(body);
         respond(exchange, body.contains("taken") ? 409 : 200,
             body.contains("taken") ? "{'err':'entity_exists'}" : "{'changed':true}");
+      } else if (("/v1/" + resource).equals(Routes.WHOAMI)) {
+        respond(exchange, 200, "{'spiffeId':'spiffe://spike.ist/spike/pilot/role/superuser'}");
       } else if (exchange.getRequestMethod().equals("POST")) {
         written.add(resource + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
         respond(exchange, 200, resource.equals("secrets/names")
@@ -209,6 +212,23 @@ class VaultImporterTest {
     roleWithPolicy(",'added_next_year':false,'token_ttl':60", ",'version':3,'expiration':'0001-01-01T00:00:00Z'");
     run("secret");
     assertThat(written).anyMatch(each -> each.contains("pathPattern':'^tenants/acme/db$'"));
+  }
+
+  @Test
+  void appRoleIsImportedUnlessItHasUnsupportedRestriction() throws Exception {
+    roleWithPolicy("", "");
+    source.put("sys/auth", "{'approle/':{'type':'approle'}}");
+    source.put("auth/approle/role?list=true", "{'keys':['web','bound']}");
+    source.put("auth/approle/role/web", "{'bind_secret_id':true,'token_policies':['db'],'secret_id_num_uses':3}");
+    source.put("auth/approle/role/web/role-id", "{'role_id':'kept'}");
+    source.put("auth/approle/role/web/secret-id?list=true", "{'keys':['accessor']}");
+    source.put("auth/approle/role/bound", "{'bind_secret_id':true,'token_bound_cidrs':['10.0.0.0/8']}");
+
+    assertThat(run("secret")).contains("spiffe://spike.ist/tenant/acme/workload/approle/web",
+        "secret IDs of role approle/web", "it sets token_bound_cidrs");
+    assertThat(written).anyMatch(each -> each.contains("'appRole':{'roleId':'kept','secretIdUses':3}"))
+        .anyMatch(each -> each.contains("/workload/approle/web$','pathPattern':'^tenants/acme/db$'"))
+        .noneMatch(each -> each.contains("approle/bound"));
   }
 
   @Test
