@@ -29,7 +29,8 @@ import java.util.Map;
  */
 @Json(strict = "an issuer")
 public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String issuer,
-    @OmitEmpty List<String> audiences, @OmitEmpty String discoveryUrl, @OmitEmpty String jwksUrl, @OmitEmpty String keys, @OmitEmpty String caBundle,
+    @OmitEmpty List<String> audiences, @OmitEmpty String discoveryUrl, @OmitEmpty String jwksUrl,
+    @OmitEmpty String keys, @OmitEmpty String caBundle,
     @OmitEmpty Map<String, List<String>> boundClaims, @OmitEmpty String subjectClaim, @OmitEmpty String clientId,
     @OmitEmpty List<String> scopes, @OmitEmpty List<IssuerRole> roles, @OmitEmpty long version,
     @OmitEmpty String clientSecret, @OmitEmpty boolean clientSecretPublic, @OmitEmpty List<LoginBlock> blocks,
@@ -62,7 +63,8 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
   /** Returns a copy with other roles and another version. */
   public Issuer with(List<IssuerRole> otherRoles, long otherVersion) {
     return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
-        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic, blocks, type);
+        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic, blocks,
+        type);
   }
 
   public Issuer withBlocks(List<LoginBlock> others) {

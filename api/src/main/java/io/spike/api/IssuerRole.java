@@ -53,6 +53,7 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
   }
 
   public IssuerRole withId(long other) {
-    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim, appRole);
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim,
+        appRole);
   }
 }

@@ -206,6 +206,7 @@ class VaultClientsIT {
   }
 
   @Test
+  @Tag("nightly")
   void hvacAppRoleResultsMatchVaultServer(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("hvac", "python3", "-c", "import hvac");
     try (HeldPorts ports = new HeldPorts()) {

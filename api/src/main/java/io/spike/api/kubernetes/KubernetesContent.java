@@ -160,7 +160,8 @@ public final class KubernetesContent implements AutoCloseable {
           throw new InvalidException("the Secret type " + type + " requires the key username or password");
         }
       }
-      default -> {}
+      default -> {
+      }
     }
   }
 
