@@ -78,7 +78,8 @@ const JWT_COLUMNS = {
 
 const APP_ROLE_COLUMNS = {
   "Role ID": ({ appRole }: Role) => <code>{appRole?.roleId}</code>,
-  "Secret ID TTL": ({ appRole }: Role) => (appRole?.secretIdTtlSeconds ? duration(appRole.secretIdTtlSeconds) : "Unlimited"),
+  "Secret ID TTL": ({ appRole }: Role) =>
+    appRole?.secretIdTtlSeconds ? duration(appRole.secretIdTtlSeconds) : "Unlimited",
   "Secret ID uses": ({ appRole }: Role) => String(appRole?.secretIdUses ?? "Unlimited"),
   Addresses: ({ appRole }: Role) => appRole?.boundCidrs?.join(", ") ?? "Any",
 };
@@ -100,14 +101,18 @@ function IssuerPanel(props: {
         </Notice>
       ))}
       <Facts
-        facts={issuer.type === "approle" ? { Type: "AppRole" } : {
- Issuer: code(issuer.issuer),
-          Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
-          Audiences: issuer.audiences?.join(", "),
-          "Client ID": code(issuer.clientId),
-          "Subject claim": code(issuer.subjectClaim || "sub"),
-          "Bound claims": <Claims claims={issuer.boundClaims} />,
-        }}
+        facts={
+          issuer.type === "approle"
+            ? { Type: "AppRole" }
+            : {
+                Issuer: code(issuer.issuer),
+                Keys: code(issuer.discoveryUrl || issuer.jwksUrl) || "Static",
+                Audiences: issuer.audiences?.join(", "),
+                "Client ID": code(issuer.clientId),
+                "Subject claim": code(issuer.subjectClaim || "sub"),
+                "Bound claims": <Claims claims={issuer.boundClaims} />,
+              }
+        }
       />
       <h3>Roles</h3>
       <Table
@@ -196,7 +201,11 @@ function BlockedLogins({ issuer, reload }: { issuer: Issuer; reload(): void }) {
       />
       {dialog && unblock === undefined && (
         <ActionDialog title={`Block a login at ${issuer.name}`} submit="Block" danger run={block} onClose={onClose}>
-          <Input label={issuer.type === "approle" ? "Role" : `Value of the '${issuer.subjectClaim || "sub"}' claim`} name="subject" required />
+          <Input
+            label={issuer.type === "approle" ? "Role" : `Value of the '${issuer.subjectClaim || "sub"}' claim`}
+            name="subject"
+            required
+          />
           <p>
             This rejects its logins, and revokes all its tokens at once. Then choose <strong>What it knows</strong> to
             check the spelling and see what to rotate.
