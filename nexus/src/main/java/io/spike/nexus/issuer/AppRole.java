@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.AppRoleSettings;
 import io.spike.api.IssuerRole;
-import io.spike.api.SecretIdDetails;
 import io.spike.identity.SpiffeId;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.metadata.StoredSecretId;
+import io.spike.store.metadata.StoredSecretId.Details;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
@@ -36,7 +36,7 @@ record AppRole(int tenant, TrustedIssuer issuer, IssuerRoleBinding binding) {
   }
 
   /** A block revokes secret IDs as it does tokens: those from before it stay invalid after an unblock. */
-  boolean isValid(SecretIdDetails secretId, Instant now) {
+  boolean isValid(Details secretId, Instant now) {
     Instant expiresAt = secretId.expiresAt();
     return (expiresAt == null || expiresAt.isAfter(now)) && !issuer.isRevoked(role().name(), secretId.createdAt());
   }

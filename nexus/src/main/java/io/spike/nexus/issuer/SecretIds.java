@@ -23,6 +23,7 @@ import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.StoredSecretId;
+import io.spike.store.metadata.StoredSecretId.Details;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -59,7 +60,7 @@ public final class SecretIds {
 
   /** A valid secret ID. If its uses are limited, the login must still {@linkplain #consumeUse take one}. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Accepted(SpiffeId id, IssuerRole role, SecretIdDetails details, byte[] hash) implements Verification {}
+  public record Accepted(SpiffeId id, IssuerRole role, Details details, byte[] hash) implements Verification {}
 
   /**
    * @param role the role's name; empty if the role ID is unknown
@@ -98,7 +99,7 @@ public final class SecretIds {
     }
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     long ttl = request.ttlSeconds().orElse(settings.secretIdTtlSeconds());
-    SecretIdDetails details = new SecretIdDetails(UUID.randomUUID().toString(), call.principal().toString(), now, now,
+    Details details = new Details(UUID.randomUUID().toString(), call.principal().toString(), now, now,
         ttl == 0 ? null : now.plusSeconds(ttl), request.uses().orElse(settings.secretIdUses()), request.boundCidrs(),
         request.metadata());
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -106,7 +107,7 @@ public final class SecretIds {
       StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
       if (table.change(call, role, stored.hash(), "created secret ID " + details.accessor(),
           view -> authorizeCreation(call, role, view), bucket -> add(bucket, stored))) {
-        return new Result<>(new CreateSecretIdResponse(settings.roleId(), secretId, details, null),
+        return new Result<>(new CreateSecretIdResponse(settings.roleId(), secretId, describe(details), null),
             store.state().position());
       }
     }
@@ -158,7 +159,7 @@ public final class SecretIds {
     return reader.read(call, _ -> {
       AppRole role = requireRole(request);
       return new SecretIdsResponse(role.settings().roleId(), select(role, request.accessor(), secretId)
-          .map(StoredSecretId::details).sorted(Comparator.comparing(SecretIdDetails::createdAt)).toList(), null);
+          .map(StoredSecretId::details).sorted(Comparator.comparing(Details::createdAt)).map(SecretIds::describe).toList(), null);
     });
   }
 
@@ -181,6 +182,11 @@ public final class SecretIds {
           view -> authorize(call, role, view), bucket -> bucket.removeIf(each -> each.hasHash(found.hash())));
     });
     return new Result<>(isRevoked, store.state().position());
+  }
+
+  private static SecretIdDetails describe(Details stored) {
+    return new SecretIdDetails(stored.accessor(), stored.createdBy(), stored.createdAt(), stored.updatedAt(),
+        stored.expiresAt(), stored.usesLeft(), stored.boundCidrs(), stored.metadata());
   }
 
   private Stream<StoredSecretId> select(AppRole role, String accessor, String secretId) {
@@ -238,14 +244,14 @@ public final class SecretIds {
   }
 
   private boolean takeUse(List<StoredSecretId> bucket, byte[] hash) {
-    SecretIdDetails old = bucket.stream().filter(each -> each.hasHash(hash)).map(StoredSecretId::details).findFirst()
+    Details old = bucket.stream().filter(each -> each.hasHash(hash)).map(StoredSecretId::details).findFirst()
         .orElse(null);
     if (old == null) {
       return false;
     }
     bucket.removeIf(each -> each.hasHash(hash));
     if (old.usesLeft() != 1) {
-      bucket.add(new StoredSecretId(hash, new SecretIdDetails(old.accessor(), old.createdBy(), old.createdAt(),
+      bucket.add(new StoredSecretId(hash, new Details(old.accessor(), old.createdBy(), old.createdAt(),
           clock.instant(), old.expiresAt(), Math.max(0, old.usesLeft() - 1), old.boundCidrs(), old.metadata())));
     }
     return true;
