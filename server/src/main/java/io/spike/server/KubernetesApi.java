@@ -63,6 +63,11 @@ public final class KubernetesApi implements AutoCloseable {
     return send(HttpRequest.newBuilder(object));
   }
 
+  /** Empty if the object does not have it. */
+  public String getAnnotation(URI object, String name) throws IOException, InterruptedException {
+    return text(get(object), "metadata", "annotations", name).orElse("");
+  }
+
   /** Returns the created object, or the existing one of that name, which is left unchanged. */
   public RawJson createOrGet(String collection, String name, byte[] json) throws IOException, InterruptedException {
     try {

@@ -1,7 +1,5 @@
 package io.spike.nexus.cluster;
 
-import io.spike.api.wire.RawJson;
-import io.spike.server.KubernetesApi;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -13,9 +11,8 @@ record DesiredMembers(String statefulSet, int replicas) {
   /** Not {@code spec.replicas}, so that {@code kubectl scale} can stop the pods without removing them from the cluster. */
   static final String ANNOTATION = "spike.ist/nexus-replicas";
 
-  /** Reads a StatefulSet in JSON. */
-  static DesiredMembers of(String statefulSet, RawJson object) throws IOException {
-    String replicas = KubernetesApi.text(object, "metadata", "annotations", ANNOTATION).orElse("");
+  /** @param replicas the annotation's value; empty if it is missing */
+  static DesiredMembers of(String statefulSet, String replicas) throws IOException {
     if (!replicas.matches("[1-9][0-9]?")) {
       throw new IOException("the annotation " + ANNOTATION + " must be a number of nodes from 1 to 99");
     }

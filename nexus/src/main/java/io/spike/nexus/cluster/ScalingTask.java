@@ -62,7 +62,7 @@ public final class ScalingTask implements AutoCloseable {
   }
 
   private DesiredMembers readDesiredMembers() throws IOException, InterruptedException {
-    return DesiredMembers.of(statefulSet.name(), api.get(statefulSet.url()));
+    return DesiredMembers.of(statefulSet.name(), api.getAnnotation(statefulSet.url(), DesiredMembers.ANNOTATION));
   }
 
   private void tick() throws Exception {

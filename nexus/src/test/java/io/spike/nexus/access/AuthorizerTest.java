@@ -40,6 +40,9 @@ class AuthorizerTest {
   private static @Nullable Permission requiredPermission(Operation operation) {
     return switch (operation) {
       case SECRET_PUT -> Permission.PUT;
+      case SECRET_ID_CREATE -> Permission.PUT;
+      case SECRET_ID_LIST -> Permission.READ;
+      case SECRET_ID_REVOKE -> Permission.WRITE;
       case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
@@ -72,7 +75,8 @@ class AuthorizerTest {
   private static boolean targetsOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
         Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS,
-        Operation.ROTATION_REPORT, Operation.ROTATION_HOLDERS)
+        Operation.ROTATION_REPORT, Operation.ROTATION_HOLDERS,
+        Operation.SECRET_ID_CREATE, Operation.SECRET_ID_LIST, Operation.SECRET_ID_REVOKE)
         .contains(operation);
   }
 
@@ -156,7 +160,7 @@ class AuthorizerTest {
     }
     boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
-        ? EnumSet.of(Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.ROTATION_HOLDERS).contains(operation)
+        ? EnumSet.of(Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST).contains(operation)
         : requiredPermission(operation) != null);
   }
 
@@ -172,7 +176,7 @@ class AuthorizerTest {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
               .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN,
-                  Operation.ROTATION_HOLDERS)
+                  Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {

@@ -38,6 +38,9 @@ public final class FeatureLevel {
   public static final int LOGIN_BLOCKS = 5;
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
+
+  /** From this level on, an issuer can be of the type AppRole. */
+  public static final int APP_ROLE = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

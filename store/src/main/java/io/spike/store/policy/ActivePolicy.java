@@ -125,8 +125,14 @@ public final class ActivePolicy {
   boolean matches(String caller, String fullPath, String relativePath) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     return matchesCaller(caller) && path.matches(matched) && hasSegmentsOf(caller, matched)
-        && (!ReservedPaths.contains(fullPath)
-            || reservedPaths.contains(fullPath));
+        && isPreciseEnoughFor(fullPath);
+  }
+
+  /** A secret ID gives another identity, so a pattern such as {@code .*} must not grant it. */
+  private boolean isPreciseEnoughFor(String fullPath) {
+    return ReservedPaths.isSecretIds(fullPath)
+        ? ReservedPaths.isSecretIds(path.prefix())
+        : !ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath);
   }
 
   /**
@@ -158,7 +164,7 @@ public final class ActivePolicy {
   /** Whether it matches a full path, which must be within its tenant's reach, for some caller. */
   public boolean appliesTo(String fullPath) {
     return path.matches(matchedPart(fullPath))
-        && (!ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath));
+        && isPreciseEnoughFor(fullPath);
   }
 
   private String matchedPart(String fullPath) {
@@ -189,7 +195,7 @@ public final class ActivePolicy {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
       mismatches.add(Explanation.Mismatch.PATH);
-    } else if (ReservedPaths.contains(fullPath) && !reservedPaths.contains(fullPath)) {
+    } else if (!isPreciseEnoughFor(fullPath)) {
       mismatches.add(Explanation.Mismatch.PRECISION);
     } else if (permits(permission) && isTooBroadFor(fullPath, permission)) {
       mismatches.add(Explanation.Mismatch.TRANSIT);
@@ -202,6 +208,7 @@ public final class ActivePolicy {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
         && (grantsTransit || !other.grantsTransit)
+        && (!ReservedPaths.isSecretIds(other.path.prefix()) || ReservedPaths.isSecretIds(path.prefix()))
         && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
