@@ -62,7 +62,8 @@ final class Controller implements AutoCloseable {
             task.run();
           } catch (RuntimeException e) {
             // Only the client's messages are known to contain no value.
-            LOG.warn("cannot {}: {}", description, e instanceof SpikeException ? e.getMessage() : e.getClass().getName());
+            LOG.warn("cannot {}: {}", description,
+                e instanceof SpikeException ? e.getMessage() : e.getClass().getName());
             Thread.sleep(RETRY);
           }
         }

@@ -45,7 +45,8 @@ final class DatabaseTarget implements Target {
     }
     if (!rotation.path().equals(config.admin())
         && users.stream().map(config.database()::loginName).anyMatch(admins.getFirst().get("username")::equals)) {
-      throw new RotationException("the target lists its own administrator as this secret's user; correct its configuration");
+      throw new RotationException(
+          "the target lists its own administrator as this secret's user; correct its configuration");
     }
     DatabaseTarget target = new DatabaseTarget(config, users, rotation.rule(), connect(config, admins));
     try {
@@ -86,7 +87,8 @@ final class DatabaseTarget implements Target {
 
   /** Whoever can write the secret chooses this name, so it only selects one of the configured users. */
   private String userOf(Values values) throws RotationException {
-    return users.stream().filter(user -> config.database().loginName(user).equals(values.get(rule.userKey()))).findFirst()
+    return users.stream().filter(user -> config.database().loginName(user).equals(values.get(rule.userKey())))
+        .findFirst()
         .orElseThrow(() -> new RotationException("the secret's key '" + rule.userKey()
             + "' must be one of the users that the target lists for it: " + String.join(", ", users)));
   }
@@ -148,7 +150,8 @@ final class DatabaseTarget implements Target {
   private static RotationException failure(String action, SQLException cause, String password) {
     String message = String.valueOf(cause.getMessage());
     return new RotationException(
-        action + ": " + (password.isEmpty() ? message : message.replace(password, "***")).lines().findFirst().orElse(""));
+        action + ": "
+            + (password.isEmpty() ? message : message.replace(password, "***")).lines().findFirst().orElse(""));
   }
 
   @Override

@@ -56,7 +56,9 @@ final class Reconciler {
       }
       LOG.warn("cannot read or report the rotation of {}: {}", Printable.line(path), e.getMessage());
       // The next listing finds the rule again if access returns.
-      return e.kind() == SpikeException.Kind.DENIED ? Optional.empty() : Optional.of(clock.instant().plus(AFTER_OUTAGE));
+      return e.kind() == SpikeException.Kind.DENIED
+          ? Optional.empty()
+          : Optional.of(clock.instant().plus(AFTER_OUTAGE));
     }
   }
 
@@ -100,7 +102,8 @@ final class Reconciler {
     if (found.holders().isEmpty() && !found.incomplete()) {
       return Duration.ZERO;
     }
-    LOG.debug("{} waits for {} holders of its previous version", Printable.line(rotation.path()), found.holders().size());
+    LOG.debug("{} waits for {} holders of its previous version", Printable.line(rotation.path()),
+        found.holders().size());
     long waited = Duration.between(dueAt, clock.instant()).toSeconds();
     return Collections.min(List.of(left,
         Duration.ofSeconds(Math.clamp(waited, MIN_HOLDER_CHECK.toSeconds(), MAX_HOLDER_CHECK.toSeconds()))));

@@ -16,7 +16,8 @@ sealed interface TargetConfig {
 
   /** @param usersByPath one user, or two that alternate */
   record OfDatabase(Database database, String url, String admin, Map<String, List<String>> usersByPath)
-      implements TargetConfig {
+      implements
+        TargetConfig {
 
     @Override
     public Set<String> paths() {

@@ -43,7 +43,8 @@ final class Targets {
     Values admin = readAdmin(config.admin());
     return switch (config) {
       case TargetConfig.OfProgram program -> new ProgramTarget(program, rotation, admin, revokeDelay);
-      case TargetConfig.OfDatabase database -> DatabaseTarget.open(database, rotation, candidates(config, rotation, admin));
+      case TargetConfig.OfDatabase database ->
+        DatabaseTarget.open(database, rotation, candidates(config, rotation, admin));
     };
   }
 

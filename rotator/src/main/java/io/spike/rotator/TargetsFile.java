@@ -50,8 +50,9 @@ final class TargetsFile {
       requireOneSecretPerUser(targets.values());
       return targets;
     } catch (MarkedYamlEngineException e) {
-      throw new ConfigException(file + e.getProblemMark().map(mark -> ", line " + (mark.getLine() + 1)).orElse("") + ": "
-          + e.getProblem());
+      throw new ConfigException(
+          file + e.getProblemMark().map(mark -> ", line " + (mark.getLine() + 1)).orElse("") + ": "
+              + e.getProblem());
     } catch (YamlEngineException _) {
       throw new ConfigException(file + " is not YAML text; save it as UTF-8");
     } catch (IOException e) {
@@ -135,8 +136,9 @@ final class TargetsFile {
           for (String user : secret.getValue()) {
             String other = pathByUser.put(List.of(server, user), secret.getKey());
             if (other != null) {
-              throw new ConfigException("the user '" + user + "' is listed for both " + other + " and " + secret.getKey()
-                  + "; give each secret its own users");
+              throw new ConfigException(
+                  "the user '" + user + "' is listed for both " + other + " and " + secret.getKey()
+                      + "; give each secret its own users");
             }
           }
         }

@@ -68,7 +68,8 @@ class RotatorIT extends DatabaseRotationCases {
   void pendingValueFromAnotherWriterIsIgnored() throws Exception {
     String path = create("forged", "forged");
     Rotation requested = spike.admin.rotations().rotate(path, false);
-    assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
     new PendingValues(spike.admin, RotatorFixture.ID).store(spike.status(path),
         new Values(Map.of("username", "forged", "password", "chosen")), Values.NONE);
 
@@ -83,7 +84,8 @@ class RotatorIT extends DatabaseRotationCases {
     String path = create("root", "root");
     define("root", path, path, "root");
     Rotation requested = spike.admin.rotations().rotate(path, false);
-    assertThatThrownBy(() -> spike.crashingAfter(Step.APPLIED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    assertThatThrownBy(() -> spike.crashingAfter(Step.APPLIED).rotate(requested))
+        .isInstanceOf(RotatorFixture.Crash.class);
     assertThat(database.accepts(spike.read(path))).isFalse();
 
     spike.resume(path);
@@ -123,7 +125,8 @@ class RotatorIT extends DatabaseRotationCases {
     ProcessBuilder command = Spike.command("dev", "as", "--data", spike.cluster.directory().toString(),
         RotatorFixture.ID, "--", Spike.root().resolve("spike").toString(), "rotator", "--targets",
         spike.targets.toString(), "--revoke-delay", "1ms", "--log-level", "DEBUG");
-    command.command().add(command.command().indexOf("--") + 1, "SPIKE_JVM_OPTIONS=--limit-modules=" + packagedModules());
+    command.command().add(command.command().indexOf("--") + 1,
+        "SPIKE_JVM_OPTIONS=--limit-modules=" + packagedModules());
     command.command().add(command.command().indexOf("--") + 1, "env");
     Path log = home.resolve("rotator.log");
     Process controller = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();

@@ -48,7 +48,8 @@ final class TestDatabase implements AutoCloseable {
     Files.writeString(home.resolve("password"), ADMIN_PASSWORD);
     run(home, unprivileged(bin + "/initdb", "--no-sync", "-U", "admin", "-A", "scram-sha-256", "-E", "UTF8", "--pwfile",
         "password", "data"));
-    List<String> command = unprivileged(bin + "/postgres", "-D", "data", "-h", "127.0.0.1", "-p", Integer.toString(port),
+    List<String> command = unprivileged(bin + "/postgres", "-D", "data", "-h", "127.0.0.1", "-p",
+        Integer.toString(port),
         "-k", "", "-c", "log_statement=all", "-c", "fsync=off");
     return new TestDatabase(new PostgreSql(), "postgresql", "jdbc:postgresql://127.0.0.1:" + port + "/postgres",
         home.resolve(Path.of(command.getFirst()).getFileName() + ".out"),

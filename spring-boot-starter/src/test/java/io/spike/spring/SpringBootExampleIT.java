@@ -29,7 +29,8 @@ class SpringBootExampleIT {
 
     System.out.println(out);
     assertThat(out.lines().filter(line -> line.startsWith("rotated, with a crash"))).hasSize(10);
-    assertThat(out).contains("the same process has new connections", "the debt is empty", "the old password no longer works")
+    assertThat(out)
+        .contains("the same process has new connections", "the debt is empty", "the old password no longer works")
         .containsPattern("(?m)^[1-9]\\d* requests during the rotations, 0 failed$");
   }
 }

@@ -106,7 +106,8 @@ public final class AuditExposureReport extends ClusterVerb {
             "List secrets to rotate because an identity that knows them has lost access.",
             "A secret leaves the list once a new version changes all of the exposed values."))
         .with(Flag.toggle("rotate the secrets that have a rule, revoke their old credentials, and list what is left; "
-            + "exits with 10 if anything is", ROTATE))), 0,
+            + "exits with 10 if anything is", ROTATE))),
+        0,
         "no secrets need rotation", context -> context.fetchUses("", ""));
   }
 

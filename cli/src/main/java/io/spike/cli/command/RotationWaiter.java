@@ -26,7 +26,8 @@ public final class RotationWaiter {
 
   public static Command addTo(Command command) {
     return command
-        .with(Flag.value("DURATION", "how long to wait for the rotation controller; 0 to not wait (default: 2m)", WAIT));
+        .with(
+            Flag.value("DURATION", "how long to wait for the rotation controller; 0 to not wait (default: 2m)", WAIT));
   }
 
   public static RotationWaiter of(ParsedArguments parsed) throws CommandException {

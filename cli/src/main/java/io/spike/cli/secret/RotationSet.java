@@ -43,7 +43,8 @@ public final class RotationSet extends ClusterVerb {
             "the values of an existing rule.",
             "\nExamples:\n  spike secret rotation set app/session --key signing-key --every 7d",
             "  spike secret rotation set tenants/acme/db --target shop-db --every 30d")
-        .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)", EVERY))
+        .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)",
+            EVERY))
         .with(Flag.value("NAME", "a database or program from the controller's configuration", TARGET).allowingEmpty())
         .with(Flag.value("KEY", "a key that gets a new value (default: password); repeatable", KEY).repeatable())
         .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
@@ -78,8 +79,9 @@ public final class RotationSet extends ClusterVerb {
       List<String> others = keys.stream()
           .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
       if (!others.isEmpty())
-        console.notice("these keys get no new secret value, so a leak stays in rotation-debt: " + String.join(", ", others)
-            + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
+        console
+            .notice("these keys get no new secret value, so a leak stays in rotation-debt: " + String.join(", ", others)
+                + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
       if (old == null)
         console.notice("test the rule with 'spike secret rotate " + ShellWord.of(path) + "'");
       return ExitCode.OK;

@@ -111,8 +111,9 @@ public final class SecretCopy extends ClusterVerb {
     }
     for (SecretCopyPlan plan : plans) {
       if (isMove && plan.sourceMetadata().rotation() != null)
-        throw CommandException.usage("nothing was moved: " + plan.source() + " has a rotation rule, which applies to its "
-            + "path. Remove it with 'spike secret rotation delete', and set it again at the destination.");
+        throw CommandException
+            .usage("nothing was moved: " + plan.source() + " has a rotation rule, which applies to its "
+                + "path. Remove it with 'spike secret rotation delete', and set it again at the destination.");
     }
     List<String> conflicts = plans.stream().filter(SecretCopyPlan::overwrites)
         .map(plan -> plan.destination()

@@ -43,7 +43,8 @@ record PlannedSecretChange(String path, Action action, SecretInfo current, Secre
 
   private static final String VALUE = "value";
 
-  static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired, Console console) throws CommandException {
+  static PlannedSecretChange plan(SpikeClient client, SecretTree.Secret desired, Console console)
+      throws CommandException {
     String path = desired.path();
     Optional<CurrentSecret> live = CurrentSecret.read(client, path);
     if (live.isEmpty()) {

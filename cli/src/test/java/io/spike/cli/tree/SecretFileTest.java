@@ -163,7 +163,8 @@ class SecretFileTest {
 
   @Test
   void timestampMayHaveSpaceBeforeTime() throws CommandException {
-    SecretTree file = SecretFile.read("file", "folder: a\nsecrets: {b: {value: c, notBefore: 2030-01-01 01:00:00+01:00}}");
+    SecretTree file = SecretFile.read("file",
+        "folder: a\nsecrets: {b: {value: c, notBefore: 2030-01-01 01:00:00+01:00}}");
     assertThat(file.secrets().getFirst().attributes().notBefore()).isEqualTo("2030-01-01T00:00:00Z");
   }
 

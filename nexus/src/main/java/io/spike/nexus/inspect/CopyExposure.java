@@ -53,7 +53,8 @@ final class CopyExposure {
    *
    * @param usesOfPath the uses of a secret in the query's time range
    */
-  CopyExposure(EventStore store, SecretLookup secrets, ValueExposureCheck exposure, MoveFinder moves, Function<CopyGaps, CopyFinder> finderFactory,
+  CopyExposure(EventStore store, SecretLookup secrets, ValueExposureCheck exposure, MoveFinder moves,
+      Function<CopyGaps, CopyFinder> finderFactory,
       Function<String, List<SecretUseSummary>> usesOfPath) {
     this.store = store;
     this.secrets = secrets;

@@ -96,7 +96,9 @@ final class ValueExposureCheck {
       }
       Optional<ValueDigests> exposedDigests = digests(entry);
       if (exposedDigests.isEmpty()) {
-        return isReplacedByRotation(new SecretLookup.VersionAt(path, secret, version, entry)) ? GONE : assumeStillCurrent();
+        return isReplacedByRotation(new SecretLookup.VersionAt(path, secret, version, entry))
+            ? GONE
+            : assumeStillCurrent();
       }
       Set<ByteBuffer> known = new HashSet<>();
       exposedDigests.get().byKey.values().forEach(known::addAll);

@@ -116,7 +116,8 @@ public final class RotationService {
   }
 
   private SecretState find(Call call, String path) throws Exception {
-    try (SecretDescription found = secrets.describe(call, TenantPath.parse(path), VersionSelection.CURRENT, 0).value()) {
+    try (
+        SecretDescription found = secrets.describe(call, TenantPath.parse(path), VersionSelection.CURRENT, 0).value()) {
       return found.secret();
     }
   }

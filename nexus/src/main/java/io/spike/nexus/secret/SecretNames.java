@@ -133,7 +133,8 @@ public final class SecretNames {
     return reader.read(call, view -> {
       SearchResultCollector search = new SearchResultCollector(call, view.state(), filter);
       String next = page(call, view, new Query(prefix, true, "", false, after, limit), search).next;
-      return new Matches(search.matches(), next, SearchResultCollector.skippedTenants(call, view.state(), store, prefix));
+      return new Matches(search.matches(), next,
+          SearchResultCollector.skippedTenants(call, view.state(), store, prefix));
     });
   }
 

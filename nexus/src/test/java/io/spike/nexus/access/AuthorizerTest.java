@@ -160,7 +160,8 @@ class AuthorizerTest {
     }
     boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
-        ? EnumSet.of(Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.ROTATION_HOLDERS, Operation.SECRET_ID_LIST).contains(operation)
+        ? EnumSet.of(Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.ROTATION_HOLDERS,
+            Operation.SECRET_ID_LIST).contains(operation)
         : requiredPermission(operation) != null);
   }
 

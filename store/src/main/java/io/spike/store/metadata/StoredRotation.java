@@ -44,7 +44,8 @@ public final class StoredRotation {
 
   /** Forgets the rotation in progress and the earlier credentials, for a rule with another target or other keys. */
   public StoredRotation abandoned() {
-    return new StoredRotation(message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion());
+    return new StoredRotation(
+        message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion());
   }
 
   /** Ends a backoff, so that the requester gets a new result. */

@@ -62,7 +62,8 @@ public final class SecretMetadataRoutes {
           new SecretSettings(secretMetadata.maxVersions(),
               secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata(),
               secretMetadata.nonSecretKeys()),
-          described.secret().info(request.path()), null, secrets.clusterId(), described.secret().rotation(request.path()));
+          described.secret().info(request.path()), null, secrets.clusterId(),
+          described.secret().rotation(request.path()));
     });
   }
 
