@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Recovery files match upstream SPIKE's byte for byte. */
 class OperatorCommandsTest {
 
-  private static final String NOT_REQUESTED = "{'err':'entity_exists','message':'node nexus-4 has not requested to join'}";
+  private static final String NOT_REQUESTED = "node 'nexus-4' has not requested to join; start it first";
 
   private static final String RECOVER = "/v1/operator/recover";
   private static final String RESTORE = "/v1/operator/restore";
@@ -215,7 +215,7 @@ class OperatorCommandsTest {
   @Test
   void memberAdditionWaitsForRequestAndPromotion() {
     String add = "/v1/cluster/members?action=add";
-    nexus.respond(add, 409, NOT_REQUESTED);
+    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Message", NOT_REQUESTED);
     nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-4", "voter", "") + "]}");
     AtomicInteger requests = new AtomicInteger();
     nexus.onRequest(_ -> {
@@ -233,7 +233,7 @@ class OperatorCommandsTest {
   @Test
   void memberAdditionWithoutWaitReportsCurrentState() {
     String add = "/v1/cluster/members?action=add";
-    nexus.respond(add, 409, NOT_REQUESTED);
+    nexus.respond(add, 409, "{'err':'entity_exists'}", "X-Spike-Message", NOT_REQUESTED);
     assertThat(shell.run("operator members add nexus-4 --wait 0").exitCode()).isEqualTo(ExitCode.CONFLICT);
 
     nexus.respond(add, 200, "{'members':[" + member("nexus-4", "asking", "waiting for approval") + "]}");
