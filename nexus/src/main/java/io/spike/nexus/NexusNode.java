@@ -323,7 +323,8 @@ public final class NexusNode implements AutoCloseable {
       components.<AutoCloseable>add(reloading::stop);
     });
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
-        auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader), spikeApi.topLevelPathSegments());
+        auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader),
+        spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
     Router router = new Router(config.isLite() ? List.of(spikeApi) : List.of(vault, spikeApi), auth.chain(), authorizer,
         audit,

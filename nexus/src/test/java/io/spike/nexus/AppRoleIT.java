@@ -73,7 +73,8 @@ class AppRoleIT {
     AuditCaller anonymous = new AuditCaller(cluster, cluster.tokenClient(2, ""));
     assertThat(PeopleFixture.call(anonymous, AuthEndpoints.APP_ROLE_LOGIN, role + ",'roleId':'web-id','secretId':'"
         + created.secretId() + "'}").spiffeId()).endsWith("/tenant/approle-basic/workload/approle/web");
-    assertThat(anonymous.post(Routes.LOGIN, role + ",'jwt':'a.b.c'}").header("X-Spike-Message")).contains("AppRole issuer");
+    assertThat(anonymous.post(Routes.LOGIN, role + ",'jwt':'a.b.c'}").header("X-Spike-Message"))
+        .contains("AppRole issuer");
     AuditCaller machine = loggedIn(created.secretId());
     vault(machine, 200, "GET", "secret/data/db", "");
     assertThat(pilot.ok(AuthEndpoints.LIST_SECRET_IDS.target(), role + "}").body())

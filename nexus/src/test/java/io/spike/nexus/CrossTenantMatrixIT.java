@@ -59,7 +59,8 @@ class CrossTenantMatrixIT {
       .of("GET web", "GET web/role-id", "POST web/secret-id", "POST web/secret-id/lookup", "POST web/secret-id/destroy",
           "DELETE web")
       .map(text -> new Query(Operation.SECRET_ID_CREATE, text,
-          (tenant, _, client) -> client.text(text.split(" ", 2)[0], "/v1/auth/matrix-approle/role/" + text.split(" ", 2)[1],
+          (tenant, _, client) -> client.text(text.split(" ", 2)[0],
+              "/v1/auth/matrix-approle/role/" + text.split(" ", 2)[1],
               text.startsWith("POST") ? "{\"secret_id\":\"matrix-secret-id-0\"}" : "", "X-Vault-Namespace: " + tenant)))
       .toList();
 
@@ -96,8 +97,11 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.requiresOctetStream()
             ? client.octets(target, new byte[64])
-            : client.post(target, route.path().equals(Routes.SECRET_IDS) ? appRole(tenant, "") : REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
-                    .replace("SEQUENCE", sequence)));
+            : client.post(target,
+                route.path().equals(Routes.SECRET_IDS)
+                    ? appRole(tenant, "")
+                    : REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+                        .replace("SEQUENCE", sequence)));
   }
 
   private static Query vault(Operation operation, String text) {
@@ -139,7 +143,8 @@ class CrossTenantMatrixIT {
           {"issuer":{"name":"matrix-approle","tenant":"%s","type":"approle","roles":[{"name":"web",
           "spiffeId":"/tenant/matrix-closed/web","appRole":{"roleId":"%s"}}]}}""".formatted(tenant, CANARY)));
       // Rejected if an earlier test has created it.
-      superuser.post(Routes.SECRET_IDS, appRole(tenant, ",\"secretId\":\"matrix-secret-id-0\",\"metadata\":{\"v\":\"" + CANARY + "\"}"));
+      superuser.post(Routes.SECRET_IDS,
+          appRole(tenant, ",\"secretId\":\"matrix-secret-id-0\",\"metadata\":{\"v\":\"" + CANARY + "\"}"));
     }
     ok(cluster.client(0, SCOPES + "matrix-closed").post(POLICIES, policy(CANARY, "^nothing-there$")));
     ok(superuser.post(SECRETS, "{\"path\":\"" + root(OPEN) + "db\",\"values\":{\"v\":\"open\"}}"));
@@ -220,7 +225,8 @@ class CrossTenantMatrixIT {
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
     List<Query> queries = Stream.concat(cluster.node(0).spikeApi().routes().stream()
-        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), Stream.concat(VAULT.stream(), APP_ROLE.stream()))
+        .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike),
+        Stream.concat(VAULT.stream(), APP_ROLE.stream()))
         .toList();
     Map<String, RawHttps> withTokens = new TreeMap<>();
     for (Map.Entry<String, String> token : tokens(cluster).entrySet()) {

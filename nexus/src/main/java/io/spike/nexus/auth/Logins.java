@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** 
+/**
  * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups,
  * or to count the use of a secret ID. Thread-safe.
  */

@@ -295,7 +295,8 @@ public final class Issuers {
       if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
           && call.permissions().allowsIgnoringTenantState(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""),
               store.state())) {
-        registry.list(requireTenantWithKeys(tenant)).forEach(issuer -> visible.putIfAbsent(issuer.name(), ClientSecrets.redact(issuer)));
+        registry.list(requireTenantWithKeys(tenant))
+            .forEach(issuer -> visible.putIfAbsent(issuer.name(), ClientSecrets.redact(issuer)));
       }
     }
     Credential callerCredential = call.principal().credential();

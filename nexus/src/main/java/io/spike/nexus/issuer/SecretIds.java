@@ -87,7 +87,8 @@ public final class SecretIds {
 
   public Result<CreateSecretIdResponse> create(Call call, CreateSecretIdRequest request) throws Exception {
     reader.catchUp(call.deadline());
-    return untilIssuerIsStable(() -> create(call, request, requireRole(request.tenant(), request.issuer(), request.role())));
+    return untilIssuerIsStable(
+        () -> create(call, request, requireRole(request.tenant(), request.issuer(), request.role())));
   }
 
   private Result<CreateSecretIdResponse> create(Call call, CreateSecretIdRequest request, AppRole role)
@@ -159,7 +160,8 @@ public final class SecretIds {
     return reader.read(call, _ -> {
       AppRole role = requireRole(request);
       return new SecretIdsResponse(role.settings().roleId(), select(role, request.accessor(), secretId)
-          .map(StoredSecretId::details).sorted(Comparator.comparing(Details::createdAt)).map(SecretIds::describe).toList(), null);
+          .map(StoredSecretId::details).sorted(Comparator.comparing(Details::createdAt)).map(SecretIds::describe)
+          .toList(), null);
     });
   }
 
@@ -215,8 +217,9 @@ public final class SecretIds {
     }
     if (!AddressRange.isAllowed(role.settings().boundCidrs(), address)
         || !AddressRange.isAllowed(found.details().boundCidrs(), address)) {
-      return new Rejected(name, true, WRONG_ADDRESS + "\"" + address + "\" unauthorized by CIDR restrictions on the role"
-          + " or on the secret ID with accessor " + found.details().accessor());
+      return new Rejected(name, true,
+          WRONG_ADDRESS + "\"" + address + "\" unauthorized by CIDR restrictions on the role"
+              + " or on the secret ID with accessor " + found.details().accessor());
     }
     return new Accepted(role.spiffeId(), role.role(), found.details(), found.hash());
   }

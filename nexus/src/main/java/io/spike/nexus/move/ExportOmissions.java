@@ -47,7 +47,8 @@ final class ExportOmissions {
         .add(new Loss("cipher keys",
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
     if (hasIssuers) {
-      losses.add(new Loss("issuers", "copy them with 'spike auth issuer get' and 'spike auth issuer apply', and create new AppRole secret IDs"));
+      losses.add(new Loss("issuers",
+          "copy them with 'spike auth issuer get' and 'spike auth issuer apply', and create new AppRole secret IDs"));
     }
     losses.add(new Loss("tokens", "clients must log in to the new cluster"));
     losses

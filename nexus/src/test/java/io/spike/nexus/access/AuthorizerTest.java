@@ -139,7 +139,8 @@ class AuthorizerTest {
     }
     boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
-        ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN || operation == Operation.SECRET_ID_LIST
+        ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN
+            || operation == Operation.SECRET_ID_LIST
         : requiredPermission(operation) != null);
   }
 
@@ -151,7 +152,8 @@ class AuthorizerTest {
     if (role == Role.AUDITOR) {
       return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
-              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN, Operation.SECRET_ID_LIST)
+              .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN,
+                  Operation.SECRET_ID_LIST)
               .contains(operation);
     }
     if (isOpenToAll(operation)) {

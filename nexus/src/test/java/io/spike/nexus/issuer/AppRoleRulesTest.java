@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class AppRoleRulesTest {
 
-  private static final IssuerRules RULES = new IssuerRules(Roles.from(Map.of()), Duration.ofHours(1), Duration.ofHours(24));
+  private static final IssuerRules RULES = new IssuerRules(Roles.from(Map.of()), Duration.ofHours(1),
+      Duration.ofHours(24));
 
   private static Issuer issuer(String tenant, String spiffeId) {
     return Issuer.appRole("approle", tenant).with(List.of(new IssuerRole("web", spiffeId, Map.of(), "", 0, 0, 0)), 0);
@@ -31,7 +32,8 @@ class AppRoleRulesTest {
     assertThatThrownBy(() -> RULES.validate(issuer("", "/spike/nexus"))).hasMessageContaining("never have the Nexus");
     assertThatThrownBy(() -> RULES.validate(issuer("acme", "/spike/pilot/role/superuser")))
         .hasMessageContaining("only IDs of that tenant");
-    assertThat(RULES.superuserOnlyReason(null, issuer("acme", "/spike/pilot/scope/tenants/acme"), List.of())).isPresent();
+    assertThat(RULES.superuserOnlyReason(null, issuer("acme", "/spike/pilot/scope/tenants/acme"), List.of()))
+        .isPresent();
   }
 
   @Test

@@ -27,14 +27,16 @@ public final class SecretIdRoutes {
         withNameChecks(route(AuthEndpoints.REVOKE_SECRET_ID, (call, request) -> {
           Result<Boolean> revoked = secretIds.revoke(call, request, "");
           if (!revoked.value()) {
-            throw Failure.notFound("the role has no valid secret ID with this accessor; see 'spike auth secret-id list'");
+            throw Failure
+                .notFound("the role has no valid secret ID with this accessor; see 'spike auth secret-id list'");
           }
           return new Result<>(EmptyAnswer.OK, revoked.position());
         }), request -> request));
   }
 
   private static <Q> SpikeRoute<Q> withNameChecks(SpikeRoute<Q> route, Function<Q, SecretIdsRequest> roleOf) {
-    return route.authorizedOn(roleOf.andThen(role -> IssuerNames.secretIdsResource(role.tenant(), role.issuer(), role.role())))
+    return route
+        .authorizedOn(roleOf.andThen(role -> IssuerNames.secretIdsResource(role.tenant(), role.issuer(), role.role())))
         .validatedBy(request -> validationError(roleOf.apply(request)));
   }
 

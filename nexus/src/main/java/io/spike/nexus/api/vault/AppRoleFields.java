@@ -30,7 +30,8 @@ final class AppRoleFields {
   private AppRoleFields() {}
 
   static IssuerRole newRole(Issuer issuer, String name) {
-    return new IssuerRole(name, IssuerRole.defaultAppRoleId(issuer.tenant(), issuer.name(), name), Map.of(), "", 0, 0, 0);
+    return new IssuerRole(name, IssuerRole.defaultAppRoleId(issuer.tenant(), issuer.name(), name), Map.of(), "", 0, 0,
+        0);
   }
 
   /** As in Vault, the fields that the request omits keep their values. */
@@ -98,7 +99,8 @@ final class AppRoleFields {
         .name("token_period").number(isPeriodic ? role.ttlSeconds() : 0).name("token_max_ttl")
         .number(isPeriodic ? 0 : role.maxTtlSeconds()).name("token_explicit_max_ttl")
         .number(isPeriodic ? role.maxTtlSeconds() : 0).name("token_type")
-        .string(isPeriodic || role.tokenType().isEmpty() ? "default" : role.tokenType()).name("token_num_uses").number(0)
+        .string(isPeriodic || role.tokenType().isEmpty() ? "default" : role.tokenType()).name("token_num_uses")
+        .number(0)
         .name("token_no_default_policy").bool(false).name("alias_metadata").beginObject().endObject();
     writeList(out, "token_policies", List.of());
     writeList(out, "token_bound_cidrs", List.of());

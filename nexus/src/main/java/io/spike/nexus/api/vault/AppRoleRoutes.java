@@ -83,7 +83,8 @@ final class AppRoleRoutes {
     addIssuerRoute("LIST roles", Operation.ISSUER_GET, this::listRoles);
     addIssuerRoute("GET role", Operation.ISSUER_GET, this::readRole);
     addIssuerRoute("POST role", Operation.ISSUER_PUT, this::writeRole);
-    addIssuerRoute("DELETE role", Operation.ISSUER_PUT, (call, request) -> changeRole(call, request, (_, _) -> Optional.empty()));
+    addIssuerRoute("DELETE role", Operation.ISSUER_PUT,
+        (call, request) -> changeRole(call, request, (_, _) -> Optional.empty()));
     addIssuerRoute("POST role/role-id", Operation.ISSUER_PUT, this::writeRoleId);
     addSecretIdRoute("GET role/role-id", Operation.SECRET_ID_LIST, this::readRoleId);
     addSecretIdRoute("POST role/secret-id", Operation.SECRET_ID_CREATE, (call, request) -> create(call, request, ""));
@@ -248,7 +249,8 @@ final class AppRoleRoutes {
 
   private HttpResponse readRoleId(Call call, Request request) throws Exception {
     Result<String> roleId = secretIds.roleId(call, request.selecting(""));
-    return VaultEnvelope.data(call, request.vault, roleId.position(), out -> out.name("role_id").string(roleId.value()));
+    return VaultEnvelope.data(call, request.vault, roleId.position(),
+        out -> out.name("role_id").string(roleId.value()));
   }
 
   private HttpResponse create(Call call, Request request, String secretId) throws Exception {
@@ -260,7 +262,8 @@ final class AppRoleRoutes {
 
   private HttpResponse listAccessors(Call call, Request request) throws Exception {
     Result<SecretIdsResponse> all = secretIds.list(call, request.selecting(""), "");
-    return keys(call, request, all.position(), all.value().secretIds().stream().map(SecretIdDetails::accessor).toList());
+    return keys(call, request, all.position(),
+        all.value().secretIds().stream().map(SecretIdDetails::accessor).toList());
   }
 
   private HttpResponse lookUp(Call call, Request request, String accessor, String secretId) throws Exception {

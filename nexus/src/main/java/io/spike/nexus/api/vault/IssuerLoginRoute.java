@@ -109,7 +109,7 @@ final class IssuerLoginRoute {
     return request.text(JWT).orElseThrow(() -> Failure.badRequest("missing token"));
   }
 
-  /** 
+  /**
    * For JWTs, batch tokens are the default because clients renew and revoke others, and each of those adds a log entry. A
    * secret ID may not allow a second login, so its token is renewable.
    */

@@ -63,7 +63,8 @@ public final class VaultKvApi implements Api {
   private final Set<String> nativeApiSegments;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, Set<String> nativeApiSegments) {
+      Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases,
+      Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.DEFAULT_MOUNT + path, route));
