@@ -57,7 +57,7 @@ restore: {path: pilot/role/restore, values: recovery}
 {{- if .Values.sync.enabled }}
 sync: {path: sync, values: sync}
 {{- end }}
-{{- if .Values.rotator.enabled }}
+{{- if (.Values.rotator).enabled }}
 rotator: {path: rotator, values: rotator}
 {{- end }}
 {{- end }}

@@ -113,7 +113,7 @@ spec:
   egress: {{ toJson . }}
   {{- end }}
 {{- end }}
-{{- if .Values.rotator.enabled }}
+{{- if (.Values.rotator).enabled }}
 ---
 {{ include "spike.networkPolicy" (list . "rotator") }}
 spec:

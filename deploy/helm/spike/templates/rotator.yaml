@@ -13,7 +13,7 @@ volumes:
   - {name: targets, mountPath: /etc/spike/rotator, readOnly: true, configMap: {name: {{ include "spike.name" (list . "rotator") }}}}
 {{- end }}
 
-{{- if .Values.rotator.enabled }}
+{{- if (.Values.rotator).enabled }}
 {{- $id := list . "rotator" }}
 apiVersion: v1
 kind: ConfigMap

@@ -52,7 +52,7 @@
   {{- fail "The network policy would block backups to backup.bucket.url. Add a rule for the bucket to networkPolicy.egress.nexus, such as {ports: [{port: 443}]}." }}
 {{- end }}
 
-{{- if and $v.rotator.enabled $v.networkPolicy.enabled (not $v.networkPolicy.egress.rotator) }}
+{{- if and ($v.rotator).enabled $v.networkPolicy.enabled (not $v.networkPolicy.egress.rotator) }}
   {{- range $name, $target := $v.rotator.targets }}
     {{- if ne $target.kind "program" }}
       {{- fail (printf "The network policy keeps the rotation controller from reaching %s. Add the database to networkPolicy.egress.rotator." $name) }}

@@ -82,6 +82,21 @@ class RunbooksIT {
   }
 
   @Test
+  void rotationControllersRotateRequestedSecret() throws Exception {
+    install("rotator: {enabled: true}");
+    pods.run("""
+        spike policy create --name rotator --permissions read,write,execute \\
+          --spiffeid-pattern '^spiffe://[^/]+/spike/rotator$' --path-pattern '^tenants/acme/.*$'
+        spike secret put tenants/acme/session password=first
+        spike secret rotation set tenants/acme/session --every 30d
+        spike secret rotate tenants/acme/session
+        """);
+
+    assertThat(pods.run("spike secret get tenants/acme/session password")).containsPattern("(?m)^\\w{32}$");
+    assertThat(pods.run("spike secret rotation get tenants/acme/session")).contains("(version 2)");
+  }
+
+  @Test
   void scalingFromThreeToFiveAndBackRestartsNoOtherPod() throws Exception {
     pods.run("kubectl create namespace web");
     install(sync("web: acme"));

@@ -289,6 +289,17 @@ class HelmChartIT {
   }
 
   @Test
+  void rotatorGetsItsTargetsAndOnlyTheirEgress() throws Exception {
+    String target = "--set rotator.enabled=true,rotator.targets.db.kind=postgresql,rotator.targets.db.secrets.a[0]=app ";
+    List<Manifest> manifests = render(target + "--set networkPolicy.egress.rotator[0].ports[0].port=5432");
+    assertThat(named(manifests, "ConfigMap", "spike-rotator").text("data")).contains("targets:", "kind: postgresql");
+    assertThat(environment(manifests, "rotator")).containsKeys("SPIKE_ADDR", "SPIKE_ROTATOR_TARGETS");
+    assertThat(pod(manifests, "rotator").text("automountServiceAccountToken")).isEqualTo("false");
+    assertThat(named(manifests, "NetworkPolicy", "spike-rotator").text("spec.egress.ports.port")).isEqualTo("5432");
+    assertThat(render("--set rotator=null")).as("an earlier chart's values").hasSameSizeAs(render(DEFAULTS));
+  }
+
+  @Test
   void syncControllerHasMinimalRbacRules() throws Exception {
     List<String> rules = List.of("spike leases create", "spike leases/spike-sync get,update,patch",
         "web secrets get,list,watch,create,update,delete", "web events create");
