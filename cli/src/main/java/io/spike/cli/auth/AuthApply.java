@@ -31,13 +31,15 @@ final class AuthApply extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return IssuerWriter.addTo(Command.named("apply", "", "Create or replace issuers and policies from one file.", """
-        An item with the field 'issuer' or 'type' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
-        'spike policy apply'. Issuers are written first. Issuers and policies that the file omits are kept.
-        After a failure, correct the file and run the command again.
+    return IssuerWriter.addTo(Command
+        .named("apply", "", "Create or replace issuers and policies from one file.",
+            """
+                An item with the field 'issuer' or 'type' is an issuer, as for 'spike auth issuer apply'. Any other is a policy, as for
+                'spike policy apply'. Issuers are written first. Issuers and policies that the file omits are kept.
+                After a failure, correct the file and run the command again.
 
-        Example:
-          spike auth apply -f people.yaml""")
+                Example:
+                  spike auth apply -f people.yaml""")
         .with(Flag.value("FILE", "YAML or JSON with issuers and policies; - for standard input", "-f", FILE)));
   }
 

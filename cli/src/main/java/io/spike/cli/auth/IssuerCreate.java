@@ -55,7 +55,8 @@ final class IssuerCreate extends ClusterVerb {
       parsed.rejectTogether(APP_ROLE, PRESET, IssuerFlags.SPIFFE_ID, RoleFlags.GROUPS_CLAIM);
       return client -> {
         new IssuerWriter(client, parsed, console).create(
-            applyFlags.apply(Issuer.appRole(name, IssuerFlags.tenant(parsed))), "Add a role with 'spike auth role put'.");
+            applyFlags.apply(Issuer.appRole(name, IssuerFlags.tenant(parsed))),
+            "Add a role with 'spike auth role put'.");
         return ExitCode.OK;
       };
     }

@@ -111,7 +111,8 @@ final class IssuerFlags {
           parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
           parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version(),
           clientSecret.isEmpty() ? old.clientSecret() : clientSecret,
-          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC), old.blocks(), old.type());
+          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC), old.blocks(),
+          old.type());
     };
   }
 

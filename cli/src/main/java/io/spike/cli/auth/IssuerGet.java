@@ -89,7 +89,8 @@ final class IssuerGet extends ClusterVerb {
 
   private static void print(PrintStream out, Issuer issuer) {
     Table settings = new Table("Name:", issuer.name());
-    for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()}, {"Issuer:", issuer.issuer()},
+    for (String[] row : new String[][]{{"Tenant:", issuer.tenant()}, {"Type:", issuer.type()},
+        {"Issuer:", issuer.issuer()},
         {"Audiences:", String.join(", ", issuer.audiences())},
         {"Keys:", issuer.isAppRole() ? "" : keySource(issuer) + (issuer.caBundle().isEmpty() ? "" : " (custom CA)")},
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},

@@ -39,7 +39,8 @@ final class IssuerList extends ClusterVerb {
           .issuers();
       new Renderer(console.out(), format).print(issuers.stream().map(IssuerGet::document).toList(), () -> {
         Table table = new Table("NAME", "ISSUER", "KEYS", "ROLES");
-        issuers.forEach(issuer -> table.row(issuer.name(), issuer.isAppRole() ? "AppRole" : issuer.issuer(), IssuerGet.keySource(issuer),
+        issuers.forEach(issuer -> table.row(issuer.name(), issuer.isAppRole() ? "AppRole" : issuer.issuer(),
+            IssuerGet.keySource(issuer),
             issuer.roles().stream().map(IssuerRole::name).collect(Collectors.joining(", "))));
         console.out().print(issuers.isEmpty() ? "No issuers found.\n" : table.toString());
       });

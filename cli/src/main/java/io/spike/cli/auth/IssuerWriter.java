@@ -80,8 +80,10 @@ record IssuerWriter(SpikeClient client, ParsedArguments parsed, Console console)
         .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name)
         .toList();
     if (!revoked.isEmpty())
-      console.out().println("Existing tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of these roles " + (isDryRun() ? "would no longer be" : "are no longer")
-          + " valid: " + String.join(", ", revoked));
+      console.out()
+          .println("Existing tokens " + (old.isAppRole() ? "and secret IDs " : "") + "of these roles "
+              + (isDryRun() ? "would no longer be" : "are no longer")
+              + " valid: " + String.join(", ", revoked));
     IssuerLookup.printWarnings(console, response);
   }
 

@@ -38,7 +38,8 @@ final class SecretIdList extends ClusterVerb {
     Format format = Format.of(parsed);
     return client -> {
       List<SecretIdDetails> all = client.call(AuthEndpoints.LIST_SECRET_IDS,
-          new SecretIdsRequest(IssuerFlags.tenantOrOwn(parsed, client), names.getFirst(), names.get(1), "")).secretIds();
+          new SecretIdsRequest(IssuerFlags.tenantOrOwn(parsed, client), names.getFirst(), names.get(1), ""))
+          .secretIds();
       new Renderer(console.out(), format).print(all.stream().map(SecretIdList::document).toList(), () -> {
         Table table = new Table("ACCESSOR", "EXPIRES", "USES LEFT", "ADDRESSES", "CREATED BY", "METADATA");
         all.forEach(each -> table.row(each.accessor(), formatExpiry(each), IssuerGet.formatUses(each.usesLeft()),

@@ -51,7 +51,8 @@ final class VaultRoles {
         List<String> ids = strings(fields, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
-          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies(fields), conditions(fields)));
+          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies(fields),
+              conditions(fields)));
         }
       }
     }
