@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  * @param metadata labels that listings show; not for secrets
  * @param secretId a secret ID to register; empty to generate one
  */
-@Json(strict = "the request")
-public record CreateSecretIdRequest(@OmitEmpty String tenant, String issuer, String role,
+@Json(strict = "the request", required = {"issuer", "role"})
+public record CreateSecretIdRequest(@OmitEmpty String tenant, @OmitEmpty String issuer, @OmitEmpty String role,
     @OmitEmpty OptionalLong ttlSeconds, @OmitEmpty OptionalLong uses, @OmitEmpty List<String> boundCidrs,
     @OmitEmpty Map<String, String> metadata, @OmitEmpty String secretId) {
 

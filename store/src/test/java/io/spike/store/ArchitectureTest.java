@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.Backoff;
+import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
 import io.spike.store.checkpoint.LogCommand;
@@ -33,7 +34,8 @@ class ArchitectureTest {
   static final ArchRule USES_NO_MESSAGES_OF_THE_API = noClasses().should().dependOnClassesThat(
       JavaClass.Predicates.resideInAPackage("io.spike.api..")
           .and(DescribedPredicate
-              .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class))));
+              .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
+                  RotationRule.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(

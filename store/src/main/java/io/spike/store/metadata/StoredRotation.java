@@ -5,16 +5,12 @@ import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.store.proto.SecretTerms;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** A secret's rotation rule and status, with their transitions. Immutable. Times are in nanoseconds since 1970. */
 public final class StoredRotation {
 
   private static final Backoff BACKOFF = Backoff.of(Duration.ofSeconds(10), Duration.ofHours(1));
-  /** How late a controller may be before the rule is overdue. */
-  private static final long GRACE = Duration.ofMinutes(10).toNanos();
 
   final SecretTerms.Rotation message;
 
@@ -92,7 +88,7 @@ public final class StoredRotation {
     return message.getStarted() != 0;
   }
 
-  private boolean isRequested() {
+  public boolean isRequested() {
     return message.getLastRequest() > message.getCompletedRequest();
   }
 
@@ -125,43 +121,41 @@ public final class StoredRotation {
     return nextAttempt() != 0 && nextAttempt() <= now;
   }
 
-  private long dueAt() {
+  /** 0 without a schedule. */
+  public long dueAt() {
     return message.getEverySeconds() == 0
         ? 0
         : Math.max(message.getCreated(), message.getRotated()) + TimeUnit.SECONDS.toNanos(message.getEverySeconds());
   }
 
-  private long nextAttempt() {
+  /** When a controller has work to do; 0 if it has none. */
+  public long nextAttempt() {
     long work = isRunning() ? message.getStarted() : isRequested() ? message.getRequested() : dueAt();
     return work == 0 ? 0 : Math.max(work, Math.max(message.getLeasedUntil(), message.getRetryAt()));
   }
 
-  /** @param isLive whether the secret has a current version */
-  public Rotation describe(String path, boolean isLive, long now) {
-    return new Rotation(path, rule(), isLive ? state(now) : Rotation.State.PAUSED, time(message.getRotated()),
-        message.getVersion(), message.getOldestValidVersion(), time(dueAt()), time(isLive ? nextAttempt() : 0),
-        message.getLastRequest(), message.getCompletedRequest(),
-        message.getLastRevocationRequest() > message.getCompletedRequest(), id(), message.getFailures(),
-        message.getError());
+  public long oldestValidVersion() {
+    return message.getOldestValidVersion();
   }
 
-  private Rotation.State state(long now) {
-    if (message.getFailures() > 0) {
-      return Rotation.State.FAILED;
-    }
-    if (isRunning() || isRequested()) {
-      return now > nextAttempt() + GRACE
-          ? Rotation.State.OVERDUE
-          : isRunning() ? Rotation.State.RUNNING : Rotation.State.REQUESTED;
-    }
-    if (!canStart(now)) {
-      return Rotation.State.OK;
-    }
-    long maxWait = hasOtherValidCredentials() ? TimeUnit.SECONDS.toNanos(message.getMaxWaitSeconds()) : 0;
-    return now > dueAt() + maxWait + GRACE ? Rotation.State.OVERDUE : Rotation.State.DUE;
+  public long lastRequest() {
+    return message.getLastRequest();
   }
 
-  private static @Nullable Instant time(long nanos) {
-    return nanos == 0 ? null : Instant.ofEpochSecond(0, nanos);
+  public long completedRequest() {
+    return message.getCompletedRequest();
+  }
+
+  /** Whether an open request is for a leak. */
+  public boolean isRevocationRequested() {
+    return message.getLastRevocationRequest() > message.getCompletedRequest();
+  }
+
+  public int failures() {
+    return message.getFailures();
+  }
+
+  public String error() {
+    return message.getError();
   }
 }
