@@ -21,7 +21,7 @@ class CommandLineTest {
       bogus                  | unknown command "bogus" for "spike"; run 'spike help' for usage.
       secret bogus           | unknown command "bogus" for "spike secret"; run 'spike help secret' for usage.
       secret metadata bogus  | unknown command "bogus" for "spike secret metadata"; run 'spike help secret metadata' for usage.
-      get a                  | unknown command "get" for "spike"; did you mean 'spike secret get' or 'spike secret metadata get' or 'spike policy get'?
+      get a                  | unknown command "get" for "spike"; did you mean 'spike secret get' or 'spike secret rotation get' or 'spike secret metadata get'?
       secret gte a           | unknown command "gte" for "spike secret"; did you mean 'spike secret get'?
       Status                 | unknown command "Status" for "spike"; did you mean 'spike status'?
       help bogus             | unknown command "bogus" for "spike"; run 'spike help' for usage.

@@ -273,7 +273,8 @@ class SecretEditingCommandsTest {
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
         .respond(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
             + "'creationTimestamp':'2026-01-01T00:00:00Z','lastUpdated':'2026-01-01T00:00:00Z'},'data':{'k':'v'}}")
-        .respond(READ_METADATA, 200, "{'currentVersion':1,'newestVersion':1}");
+        .respond(READ_METADATA, 200, "{'currentVersion':1,'newestVersion':1}")
+        .respond("/v1/acl/whoami", 200, "{'method':'token','roles':['superuser']}");
     Shell.Result export = shell.run("export --tenant acme --cluster prod --namespace web --as-of 1.5");
     assertThat(export.out()).as(export.err()).contains("\"partial\": true");
     assertThat(shell.run("export --tenant acme --cluster prod --as-of 1.5").out()).contains("web")

@@ -15,8 +15,9 @@ final class SecretFile {
   /** Throws with the errors, calling the file {@code name}. */
   static SecretTree read(String name, String content) throws CommandException {
     boolean isYaml = !JSON_START.matcher(content).lookingAt();
-    // Checked as JSON, in which a value that is itself a sops file cannot be taken for this file's metadata.
-    String text = TextFile.requireDecrypted(name, isYaml ? YamlToJson.convert(name, content) : content);
+    String text = isYaml ? YamlToJson.convert(name, content) : content;
+    // In JSON, a value that is itself a sops file cannot be taken for this file's metadata. A dotenv file is a scalar.
+    TextFile.requireDecrypted(name, JSON_START.matcher(text).lookingAt() ? text : content);
     JsonWalker json = new JsonWalker(name, text, isYaml);
     Map<String, String> fields = json.peekTopLevelFields();
     boolean isFolder = !fields.containsKey("tenants")

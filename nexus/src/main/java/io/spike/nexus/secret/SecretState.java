@@ -107,7 +107,8 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */
   public @Nullable Rotation rotation(String path) {
-    return metadata.rotation().map(stored -> RotationStatus.of(path, stored, currentVersionNumber() != 0, time)).orElse(null);
+    return metadata.rotation().map(stored -> RotationStatus.of(path, stored, currentVersionNumber() != 0, time))
+        .orElse(null);
   }
 
   public boolean casRequired() {
