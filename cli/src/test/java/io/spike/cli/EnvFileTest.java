@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,18 +178,18 @@ class EnvFileTest {
     assertThat(cases).isNotEmpty();
     for (RawJson each : cases) {
       Map<String, RawJson> fields = each.members();
-      String text = fields.get("file").text();
-      byte[] file = text.getBytes(fields.containsKey("encoding") ? fields.get("encoding").text() : "UTF-8");
+      String text = Objects.requireNonNull(fields.get("file")).text();
+      byte[] file = text.getBytes(fields.containsKey("encoding") ? Charset.forName(fields.get("encoding").text()) : UTF_8);
       if (fields.containsKey("error")) {
         assertThatThrownBy(() -> read(file), text).hasMessage(fields.get("error").text());
         continue;
       }
       Map<String, String> expected = new LinkedHashMap<>();
-      fields.get("values").members().forEach((key, value) -> expected.put(key, value.text()));
+      Objects.requireNonNull(fields.get("values")).members().forEach((key, value) -> expected.put(key, value.text()));
       err.reset();
       assertThat(read(file)).as(text).containsExactlyEntriesOf(expected);
       assertThat(err.toString(UTF_8).lines()).as(text).containsExactlyElementsOf(
-          fields.get("notices").elements().stream().map(notice -> "spike: " + notice.text()).toList());
+          Objects.requireNonNull(fields.get("notices")).elements().stream().map(notice -> "spike: " + notice.text()).toList());
     }
   }
 

@@ -17,7 +17,6 @@ import io.spike.cli.secret.CurrentSecret;
 import io.spike.cli.secret.FolderOperations;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
-import io.spike.store.secret.Secret;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,7 +14,6 @@ import io.spike.server.ServerSettings;
 import io.spike.store.tenant.TenantPath;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

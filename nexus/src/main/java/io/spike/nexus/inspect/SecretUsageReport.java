@@ -55,7 +55,6 @@ public final class SecretUsageReport {
   private static final int MAX_SECRETS = 5_000;
   /** Starts a cursor that repeats a page. */
   private static final String REPEAT = "\0";
-  private static final int SYSTEM = 0;
   private static final Position NO_POSITION = new Position(0, 0);
 
   private final EventStore store;

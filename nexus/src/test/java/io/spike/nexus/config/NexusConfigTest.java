@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +56,7 @@ class NexusConfigTest {
     assertThatThrownBy(() -> read(listener, "--console-url=https://a/ui/")).hasMessageStartingWith("--console-url");
     assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=\""))
         .hasMessageStartingWith("--console-issuer");
-    assertThat(read(listener, "--console-url=https://a", "--console-issuer=sso, partners").logins().console()
+    assertThat(Objects.requireNonNull(read(listener, "--console-url=https://a", "--console-issuer=sso, partners").logins().console())
         .serve("GET", "/ui/config.json").body()).asString().contains("\"sso,partners\"");
     assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=sso,"))
         .hasMessageContaining("separated by commas");

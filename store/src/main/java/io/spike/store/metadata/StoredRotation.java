@@ -1,7 +1,6 @@
 package io.spike.store.metadata;
 
 import io.spike.api.Backoff;
-import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.store.proto.SecretTerms;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.spike.store.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.api.Position;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
