@@ -57,7 +57,7 @@ class ApplyFileValidationTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      ``                                                   | line 1: the file must be a JSON object
+      ``                                                   | standard input is empty
       {}                                                   | tenants is required
       {'tenants':{}} {}                                    | there is more data
       {'tenants':hunter2}                                  | invalid JSON at column

@@ -54,6 +54,8 @@ class AuthCommandsTest {
     assertThat(shell.run("auth secret-id create machines web --uses 1").out()).isEqualTo("s1\n");
     assertThat(nexus.requests.getLast()).contains("'tenant':'acme'", "'uses':1").doesNotContain("ttl");
     assertThat(shell.run("auth secret-id list machines web").out()).contains("a1", "never");
+    shell.run("auth secret-id create machines web --ttl 30d");
+    assertThat(nexus.requests.getLast()).contains("'ttlSeconds':2592000");
   }
 
   @Test

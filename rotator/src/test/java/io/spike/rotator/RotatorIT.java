@@ -135,6 +135,7 @@ class RotatorIT extends DatabaseRotationCases {
       assertThat(database.accepts(leaked)).isTrue();
       assertThat(spike.cli("secret", "rotation", "get", path).orFail().out())
           .contains("Held by:       " + leaver);
+      assertThat(spike.cli("secret", "rotate", path).err()).contains("Nothing was rotated", leaver);
       spike.admin.deletePolicy("leaver", OptionalLong.empty());
       assertThat(spike.cli("audit", "rotation-debt").out()).contains(path);
 

@@ -1,8 +1,8 @@
 package io.spike.cli.auth;
 
 import io.spike.api.AppRoleSettings;
-import io.spike.api.GoDuration;
 import io.spike.api.IssuerRole;
+import io.spike.cli.command.Durations;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -89,7 +89,7 @@ final class RoleFlags {
     if (!parsed.has(flag))
       return 0;
     try {
-      Duration duration = GoDuration.parse(parsed.value(flag, ""));
+      Duration duration = Durations.parse(parsed.value(flag, ""));
       if (duration.toSeconds() < 1 || duration.toNanosPart() != 0)
         throw new IllegalArgumentException("it must be a whole number of seconds, such as 90s or 15m");
       return duration.toSeconds();

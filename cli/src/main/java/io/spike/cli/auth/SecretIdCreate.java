@@ -51,7 +51,7 @@ final class SecretIdCreate extends ClusterVerb {
     OptionalLong uses = parsed.has(USES) ? OptionalLong.of(RoleFlags.count(parsed, USES)) : OptionalLong.empty();
     Map<String, String> metadata = parsed.pairs(METADATA);
     return client -> {
-      CreateSecretIdResponse created = client.call(AuthEndpoints.CREATE_SECRET_ID,
+      CreateSecretIdResponse created = SecretIdCalls.call(client, AuthEndpoints.CREATE_SECRET_ID,
           new CreateSecretIdRequest(IssuerFlags.tenantOrOwn(parsed, client), names.getFirst(), names.get(1), ttl, uses,
               parsed.values(RoleFlags.BOUND_CIDR), metadata, ""));
       new Renderer(console.out(), format).print(new Fields().add("roleId", created.roleId())

@@ -37,7 +37,7 @@ final class SecretIdList extends ClusterVerb {
     List<String> names = parsed.arguments(2, 2);
     Format format = Format.of(parsed);
     return client -> {
-      List<SecretIdDetails> all = client.call(AuthEndpoints.LIST_SECRET_IDS,
+      List<SecretIdDetails> all = SecretIdCalls.call(client, AuthEndpoints.LIST_SECRET_IDS,
           new SecretIdsRequest(IssuerFlags.tenantOrOwn(parsed, client), names.getFirst(), names.get(1), ""))
           .secretIds();
       new Renderer(console.out(), format).print(all.stream().map(SecretIdList::document).toList(), () -> {

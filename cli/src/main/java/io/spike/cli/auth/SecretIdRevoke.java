@@ -28,7 +28,7 @@ final class SecretIdRevoke extends ClusterVerb {
     List<String> names = parsed.arguments(3, 3);
     return client -> {
       String tenant = IssuerFlags.tenantOrOwn(parsed, client);
-      client.call(AuthEndpoints.REVOKE_SECRET_ID,
+      SecretIdCalls.call(client, AuthEndpoints.REVOKE_SECRET_ID,
           new SecretIdsRequest(tenant, names.getFirst(), names.get(1), names.get(2)));
       console.out().println("Secret ID revoked. Its tokens stay valid; to revoke all tokens and secret IDs of the role,"
           + " run 'spike auth block " + (tenant.isEmpty() ? "" : "tenants/" + tenant + "/") + names.getFirst() + ":"

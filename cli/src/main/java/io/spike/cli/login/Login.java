@@ -170,12 +170,16 @@ public final class Login implements Verb {
   }
 
   private static String readSecretId(String file, Console console) throws CommandException {
+    String secretId;
     try {
-      return TextFile.read(file, console).strip();
+      secretId = TextFile.read(file, console).strip();
     } catch (CommandException _) {
       // That error names the file, and would reveal a secret ID that was passed by mistake.
       throw CommandException.usage(SECRET_ID_FILE + " must name a readable text file, or be - for standard input.");
     }
+    if (secretId.isEmpty())
+      throw CommandException.usage("the input of " + SECRET_ID_FILE + " is empty; see 'spike auth secret-id create'.");
+    return secretId;
   }
 
   private static String readJwt(String file, Console console) throws CommandException {

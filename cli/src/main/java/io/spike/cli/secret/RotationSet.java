@@ -1,12 +1,12 @@
 package io.spike.cli.secret;
 
-import io.spike.api.GoDuration;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretDetails;
 import io.spike.api.SetRotationRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Durations;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -27,7 +27,6 @@ public final class RotationSet extends ClusterVerb {
   private static final String USER_KEY = "--user-key";
   private static final String LENGTH = "--length";
   private static final String MAX_WAIT = "--max-wait";
-  private static final Duration MAX_DURATION = Duration.ofDays(3650);
   private static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
       Duration.ofDays(1).toSeconds());
 
@@ -82,6 +81,8 @@ public final class RotationSet extends ClusterVerb {
         console
             .notice("these keys get no new secret value, so a leak stays in rotation-debt: " + String.join(", ", others)
                 + ". If they are not secret, mark them with 'spike secret metadata put --non-secret-key'");
+      if (old != null && (old.requested() > old.completed() || !old.id().isEmpty()))
+        console.notice("the open rotation now continues with this rule; see 'spike secret rotation get'");
       if (old == null)
         console.notice("test the rule with 'spike secret rotate " + ShellWord.of(path) + "'");
       return ExitCode.OK;
@@ -108,7 +109,7 @@ public final class RotationSet extends ClusterVerb {
       // Rounds up, because 0 has a meaning of its own.
       return text.matches("0+[smhd]?")
           ? 0
-          : Math.max(1, GoDuration.parse(SecretArguments.daysToHours(text), MAX_DURATION).toSeconds());
+          : Math.max(1, Durations.parse(text).toSeconds());
     } catch (IllegalArgumentException _) {
       throw CommandException.usage(flag + " must be 0 or a duration such as 30d, 12h or 90m, at most 3650d.");
     }

@@ -6,7 +6,6 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -75,10 +74,5 @@ final class SecretArguments {
 
   static CommandException keyNotFound() {
     return new CommandException(ExitCode.NOT_FOUND, "Key not found.");
-  }
-
-  /** Turns a number of days, such as {@code 30d}, into a Go duration, and keeps any other text. */
-  static String daysToHours(String text) {
-    return text.matches("[0-9]{1,9}d") ? Duration.ofDays(Long.parseLong(text.replace("d", ""))).toHours() + "h" : text;
   }
 }

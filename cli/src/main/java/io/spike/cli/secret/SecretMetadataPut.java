@@ -3,6 +3,7 @@ package io.spike.cli.secret;
 import io.spike.api.WriteMetadataRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.Durations;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -115,6 +116,6 @@ public final class SecretMetadataPut extends ClusterVerb {
   private static @Nullable String lifetime(ParsedArguments parsed) {
     if (!parsed.has(DELETE_VERSION_AFTER))
       return null;
-    return SecretArguments.daysToHours(parsed.value(DELETE_VERSION_AFTER, ""));
+    return Durations.daysToHours(parsed.value(DELETE_VERSION_AFTER, ""));
   }
 }

@@ -1,5 +1,7 @@
 package io.spike.cli.secret;
 
+import io.spike.api.EscapedIds;
+import io.spike.api.Rotation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationWaiter;
@@ -8,12 +10,15 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import java.util.List;
 
 /** The {@code spike secret rotate} command: has the rotation controller run a secret's rule now. */
 public final class SecretRotate extends ClusterVerb {
 
   private static final String REVOKE = "--revoke";
+
+  private static final String FORCE = "--force";
 
   public SecretRotate() {
     super(/* write= */ true);
@@ -26,7 +31,8 @@ public final class SecretRotate extends ClusterVerb {
             "Needs a rule from 'spike secret rotation set', and a running 'spike rotator'.",
             "Exits with 2 if the rotation fails or takes too long; the controller keeps trying.",
             "\nExample:\n  spike secret rotate tenants/acme/db --revoke")
-        .with(Flag.toggle("also invalidate the previous credential, as after a leak", REVOKE)));
+        .with(Flag.toggle("also invalidate the previous credential, as after a leak", REVOKE))
+        .with(Flag.toggle("rotate even if someone still holds the credential that this invalidates", FORCE)));
   }
 
   @Override
@@ -39,11 +45,25 @@ public final class SecretRotate extends ClusterVerb {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     RotationWaiter waiter = RotationWaiter.of(parsed);
     return client -> {
-      RotationGet.require(client, path);
+      Rotation rotation = RotationGet.require(client, path);
+      if (!parsed.has(REVOKE) && !parsed.has(FORCE))
+        requireNoHolders(client, rotation);
       if (!waiter.await(client, List.of(client.rotations().rotate(path, parsed.has(REVOKE))), console))
         return ExitCode.UNAVAILABLE;
       console.out().println("OK");
       return ExitCode.OK;
     };
+  }
+
+  /** A second rotation in a row would lock out whoever has not fetched the first one. */
+  private static void requireNoHolders(SpikeClient client, Rotation rotation) throws CommandException {
+    if (rotation.oldestValidVersion() == 0 || !rotation.id().isEmpty() || !ExposureWarnings.mayCheck(client))
+      return;
+    List<String> holders = client.rotations().holders(rotation.path()).holders().stream()
+        .map(holder -> EscapedIds.toReadable(holder.actor())).toList();
+    if (!holders.isEmpty())
+      throw new CommandException(ExitCode.CONFLICT, "Nothing was rotated: these identities have not read version "
+          + rotation.version() + " yet, and their credential would stop working. Use " + FORCE + " to rotate anyway.",
+          holders);
   }
 }
