@@ -179,7 +179,8 @@ class EnvFileTest {
     for (RawJson each : cases) {
       Map<String, RawJson> fields = each.members();
       String text = Objects.requireNonNull(fields.get("file")).text();
-      byte[] file = text.getBytes(fields.containsKey("encoding") ? Charset.forName(fields.get("encoding").text()) : UTF_8);
+      byte[] file = text
+          .getBytes(fields.containsKey("encoding") ? Charset.forName(fields.get("encoding").text()) : UTF_8);
       if (fields.containsKey("error")) {
         assertThatThrownBy(() -> read(file), text).hasMessage(fields.get("error").text());
         continue;
@@ -189,7 +190,8 @@ class EnvFileTest {
       err.reset();
       assertThat(read(file)).as(text).containsExactlyEntriesOf(expected);
       assertThat(err.toString(UTF_8).lines()).as(text).containsExactlyElementsOf(
-          Objects.requireNonNull(fields.get("notices")).elements().stream().map(notice -> "spike: " + notice.text()).toList());
+          Objects.requireNonNull(fields.get("notices")).elements().stream().map(notice -> "spike: " + notice.text())
+              .toList());
     }
   }
 

@@ -38,7 +38,8 @@ final class Targets {
     // One message for both, so that a rule's author does not learn of other tenants' targets.
     if (config == null || !config.paths().contains(rotation.path())) {
       throw new RotationException(
-          "the controller has no target '" + name + "' that lists this secret; check the name, or ask its operator to add it");
+          "the controller has no target '" + name
+              + "' that lists this secret; check the name, or ask its operator to add it");
     }
     Values admin = readAdmin(config.admin());
     return switch (config) {

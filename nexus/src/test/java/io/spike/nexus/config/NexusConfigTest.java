@@ -56,7 +56,8 @@ class NexusConfigTest {
     assertThatThrownBy(() -> read(listener, "--console-url=https://a/ui/")).hasMessageStartingWith("--console-url");
     assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=\""))
         .hasMessageStartingWith("--console-issuer");
-    assertThat(Objects.requireNonNull(read(listener, "--console-url=https://a", "--console-issuer=sso, partners").logins().console())
+    assertThat(Objects
+        .requireNonNull(read(listener, "--console-url=https://a", "--console-issuer=sso, partners").logins().console())
         .serve("GET", "/ui/config.json").body()).asString().contains("\"sso,partners\"");
     assertThatThrownBy(() -> read(listener, "--console-url=https://a", "--console-issuer=sso,"))
         .hasMessageContaining("separated by commas");
