@@ -15,7 +15,7 @@ final class SecretFile {
   /** Throws with the errors, calling the file {@code name}. */
   static SecretTree read(String name, String content) throws CommandException {
     if (content.isBlank())
-      throw CommandException.usage("nothing was changed: " + name + " is empty; check the command that produced it.");
+      throw CommandException.usage("Nothing was changed: " + name + " is empty; check the command that produced it.");
     boolean isYaml = !JSON_START.matcher(content).lookingAt();
     String text = isYaml ? YamlToJson.convert(name, content) : content;
     // In JSON, a value that is itself a sops file cannot be taken for this file's metadata. A dotenv file is a scalar.
