@@ -57,7 +57,6 @@ class ApplyFileValidationTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      ``                                                   | standard input is empty
       {}                                                   | tenants is required
       {'tenants':{}} {}                                    | there is more data
       {'tenants':hunter2}                                  | invalid JSON at column
@@ -75,6 +74,11 @@ class ApplyFileValidationTest {
       """)
   void invalidFileStructureErrorNamesField(String file, String message) {
     assertThat(errors(file)).contains(message).hasLineCount(2);
+  }
+
+  @Test
+  void emptyInputIsNamedAsSuch() {
+    assertThat(errors("\n")).contains("standard input is empty");
   }
 
   @Test

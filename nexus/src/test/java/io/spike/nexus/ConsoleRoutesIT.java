@@ -110,20 +110,20 @@ class ConsoleRoutesIT {
 
   @Test
   void onlySuperuserAndOwnPilotListTenantPolicies() throws Exception {
-    createSecret("listed");
-    String reader = grant("listed", "read");
-    String request = "{'tenant':'listed'}";
-    ok(superuser, Routes.POLICIES, "{'name':'listed-lister','spiffeidPattern':'^" + reader
+    createSecret("console-listed");
+    String reader = grant("console-listed", "read");
+    String request = "{'tenant':'console-listed'}";
+    ok(superuser, Routes.POLICIES, "{'name':'console-listed-lister','spiffeidPattern':'^" + reader
         + "$','pathPattern':'^spike/system/acl$','permissions':['list']}");
 
-    assertThat(ok(superuser, TENANT_POLICIES, request)).contains(reader).doesNotContain("listed-lister");
-    assertThat(ok(client(SCOPES + "listed"), TENANT_POLICIES, request)).contains(reader);
-    assertThat(ok(client(SCOPES + "listed/folder"), TENANT_POLICIES, request)).doesNotContain(reader);
-    for (String id : List.of(reader, SCOPES + "other", SCOPES + "listed/role/auditor")) {
+    assertThat(ok(superuser, TENANT_POLICIES, request)).contains(reader).doesNotContain("console-listed-lister");
+    assertThat(ok(client(SCOPES + "console-listed"), TENANT_POLICIES, request)).contains(reader);
+    assertThat(ok(client(SCOPES + "console-listed/folder"), TENANT_POLICIES, request)).doesNotContain(reader);
+    for (String id : List.of(reader, SCOPES + "other", SCOPES + "console-listed/role/auditor")) {
       assertThat(post(client(id), TENANT_POLICIES, request).status()).as(id).isEqualTo(401);
     }
-    assertThat(post(superuser, TENANT_POLICIES, "{'tenant':'listed-typo'}").status()).isEqualTo(404);
-    ok(superuser, Routes.POLICIES + "?action=delete", "{'id':'listed-lister'}");
+    assertThat(post(superuser, TENANT_POLICIES, "{'tenant':'console-listed-typo'}").status()).isEqualTo(404);
+    ok(superuser, Routes.POLICIES + "?action=delete", "{'id':'console-listed-lister'}");
   }
 
   @Test
