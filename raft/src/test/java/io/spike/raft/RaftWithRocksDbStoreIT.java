@@ -52,7 +52,9 @@ class RaftWithRocksDbStoreIT {
         settings -> settings.withSnapshots(1 << 30, 1000, 0).withSegmentBytes(64 << 10))) {
       try (Running first = start(cluster, directory, "node-1"); Running second = start(cluster, directory, "node-2")) {
         try (Running third = start(cluster, directory, "node-3")) {
-          // Without having joined the group, it would yield instead of installing a snapshot.
+          // Without data of the group's history, it would yield instead of installing a snapshot. A read alone is not
+          // enough if this node is the first leader: its successor then starts another history.
+          fill(third.node(), 1);
           third.node().confirmRead(TestCluster.soon()).join();
         }
         fill(first.node(), 500);
