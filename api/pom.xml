@@ -9,6 +9,11 @@
   <artifactId>spike-api</artifactId>
   <name>spike-api</name>
   <description>The wire contract: requests, answers, error codes, route names</description>
+  <properties>
+    <!-- Applications use this library on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
   <dependencies>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- Makes the reactor build the processor first, and recompile this module when it changes. -->

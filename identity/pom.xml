@@ -10,6 +10,9 @@
   <name>spike-identity</name>
   <description>SPIFFE: SVID source, trust bundles, roles, mTLS contexts; the development Workload API server</description>
   <properties>
+    <!-- Applications use this library on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <test.forks>2</test.forks>
   </properties>
   <dependencies>

@@ -40,7 +40,7 @@ final class FileExposure {
         open = Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE);
       }
       return open;
-    } catch (IOException | UnsupportedOperationException _) {
+    } catch (IOException | UnsupportedOperationException ignored) {
       // Loading the SVID reports a missing file, and some file systems have no POSIX permissions.
       return false;
     }

@@ -93,7 +93,7 @@ public final class FileSvidSource implements SvidSource {
       while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         reload(System.nanoTime());
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       close();
     }
   }

@@ -50,9 +50,9 @@ public final class HostTrust {
   public SSLContext context() {
     if (file != null) {
       try {
-        var _ = PemFiles.completeCertificates(file);
+        var unused = PemFiles.completeCertificates(file);
         context = ExternalTls.context(file, null, Map.of());
-      } catch (IOException _) {
+      } catch (IOException ignored) {
         // The file is probably being replaced.
       }
     }

@@ -62,7 +62,7 @@ public final class PeerVerifier {
   private static boolean hasCertificate(SSLSession session) {
     try {
       return session.getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException _) {
+    } catch (SSLPeerUnverifiedException ignored) {
       return false;
     }
   }

@@ -149,8 +149,8 @@ public final class PemFiles {
       return content;
     } catch (IOException e) {
       throw new IOException("'" + file + "' cannot be read: " + switch (e) {
-        case NoSuchFileException _ -> "no such file";
-        case AccessDeniedException _ -> "permission denied";
+        case NoSuchFileException ignored -> "no such file";
+        case AccessDeniedException ignored -> "permission denied";
         default -> e.getMessage();
       }, e);
     }

@@ -56,7 +56,7 @@ final class SpiffeCertificates {
         }
       }
       return null;
-    } catch (CertificateException _) {
+    } catch (CertificateException ignored) {
       return null;
     }
   }

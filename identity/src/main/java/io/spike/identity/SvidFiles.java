@@ -69,7 +69,7 @@ public record SvidFiles(Path certificate, Path key, Path bundle, Map<String, Pat
     try {
       Thread.sleep(RETRY_MILLIS);
       return true;
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       return false;
     }
@@ -165,7 +165,7 @@ public record SvidFiles(Path certificate, Path key, Path bundle, Map<String, Pat
         Arrays.fill(content, (byte) 0);
       }
       return fingerprint.toString();
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return "";
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this JDK", e);

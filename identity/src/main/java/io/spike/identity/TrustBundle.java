@@ -110,7 +110,7 @@ public final class TrustBundle {
       return;
     try {
       bundles = Map.of(trustDomain, PemFiles.completeCertificates(file));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The file is probably being replaced.
     }
   }

@@ -68,7 +68,7 @@ public final class WorkloadApi {
   private static void pause(Path socket, IOException cause) throws IdentityUnavailableException {
     try {
       Thread.sleep(RETRY_MILLIS);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       throw unavailable(socket, cause);
     }

@@ -79,7 +79,7 @@ public final class WorkloadSvidSource implements SvidSource {
         }
         wait(millis);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       throw WorkloadApi.unavailable(socket, new IOException("interrupted"));
     }
@@ -218,7 +218,7 @@ public final class WorkloadSvidSource implements SvidSource {
         for (long left = delay.toMillis(); !closed && left > 0; left = (until - System.nanoTime()) / 1_000_000) {
           wait(left);
         }
-      } catch (InterruptedException _) {
+      } catch (InterruptedException ignored) {
         closed = true;
       }
     }

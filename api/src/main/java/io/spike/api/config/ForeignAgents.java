@@ -45,7 +45,7 @@ public final class ForeignAgents {
   private static String commandLine() {
     try {
       return new String(Files.readAllBytes(Path.of("/proc/self/cmdline")), StandardCharsets.UTF_8);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return "";
     }
   }

@@ -52,7 +52,7 @@ public final class ForeignVariables {
   /** One warning, without a final period, for each such variable that is set, sorted by name. */
   public static List<String> warnings(Map<String, String> environment) {
     List<String> warnings = new ArrayList<>();
-    new TreeMap<>(environment).forEach((name, _) -> {
+    new TreeMap<>(environment).forEach((name, unused) -> {
       String reason = reason(name);
       if (reason != null) {
         warnings.add("ignoring variable " + name + ": " + reason);

@@ -111,7 +111,7 @@ public final class KubernetesContent implements AutoCloseable {
           data.put(key, binary.remove(key) ? decodeBase64(key, value) : value.clone());
         }
       }
-    } catch (BadMessageException _) {
+    } catch (BadMessageException ignored) {
       throw new InvalidException("the value is not a JSON object");
     }
     if (!binary.isEmpty()) {
@@ -132,7 +132,7 @@ public final class KubernetesContent implements AutoCloseable {
     byte[] encoded = Arrays.copyOf(compact, length);
     try {
       return Base64.getDecoder().decode(encoded);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       throw new InvalidException(
           "the key " + AttributeRules.quote(key) + " is listed in " + BASE64_KEYS + ", but its value is not base64");
     } finally {
@@ -201,7 +201,7 @@ public final class KubernetesContent implements AutoCloseable {
     }
     try (RawJson json = RawJson.parse(text)) {
       return isExpected.test(json);
-    } catch (BadMessageException _) {
+    } catch (BadMessageException ignored) {
       return false;
     }
   }
@@ -211,7 +211,7 @@ public final class KubernetesContent implements AutoCloseable {
     try {
       return start >= 0 && CertificateFactory.getInstance("X.509")
           .generateCertificate(new ByteArrayInputStream(pem, start, pem.length - start)) != null;
-    } catch (CertificateException _) {
+    } catch (CertificateException ignored) {
       return false;
     }
   }

@@ -97,7 +97,7 @@ final class BoundedLines implements AutoCloseable {
         left = written.awaitNanos(left);
       }
       return finishedCount >= upTo;
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       return false;
     } finally {
@@ -133,7 +133,7 @@ final class BoundedLines implements AutoCloseable {
     try {
       sink.write(text);
       return true;
-    } catch (IOException | RuntimeException _) {
+    } catch (IOException | RuntimeException ignored) {
       // The failure can only be reported through the gap line and the counter.
       return false;
     }

@@ -23,21 +23,22 @@ final class CustomKinds {
   /** The number of a payload in a log entry. */
   static final Kind<Integer> PART_NUMBER = range(1, "a number from 1 to 255");
   /** Accepts only one encoding of each value, so that a proof cannot be altered without changing its bytes. */
-  static final Kind<byte[]> CANONICAL_BASE64 = new Kind<>(new byte[0], (in, field, _) -> canonicalBase64(in, field),
+  static final Kind<byte[]> CANONICAL_BASE64 = new Kind<>(new byte[0],
+      (in, field, unused) -> canonicalBase64(in, field),
       JsonOutput::base64);
   /** Go's decryption returns null for an empty plaintext. */
   static final Kind<byte @Nullable []> PLAINTEXT = new Kind<>(null, Kind.BYTES.reader(),
       (out, bytes) -> out.base64(bytes == null || bytes.length == 0 ? null : bytes));
   /** The UTF-8 text of an object with values of any type, which appears in the message as that object. */
-  static final Kind<byte @Nullable []> JSON_OBJECT = new Kind<>(null, (in, field, _) -> in.object(field),
+  static final Kind<byte @Nullable []> JSON_OBJECT = new Kind<>(null, (in, field, unused) -> in.object(field),
       CustomKinds::writeObject);
 
   /** Go's {@code *[32]byte}. */
-  static final Kind<byte @Nullable []> SHARD = new Kind<>(null, (in, field, _) -> in.byteArray(field, 32),
+  static final Kind<byte @Nullable []> SHARD = new Kind<>(null, (in, field, unused) -> in.byteArray(field, 32),
       JsonOutput::byteArray);
   /** Shards by index. */
   static final Kind<@Nullable SortedMap<Integer, byte[]>> SHARDS = new Kind<>(null,
-      (in, field, _) -> readShards(in, field), CustomKinds::writeShards);
+      (in, field, unused) -> readShards(in, field), CustomKinds::writeShards);
   /** Versions by number. */
   static final Kind<SortedMap<Long, SecretVersion>> VERSIONS = new Kind<>(Collections.emptySortedMap(),
       CustomKinds::readVersions, CustomKinds::writeVersions);
@@ -88,7 +89,7 @@ final class CustomKinds {
       byte[] bytes = Base64.getDecoder().decode(text);
       if (Base64.getEncoder().encodeToString(bytes).equals(text))
         return bytes;
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       // Reported below, without the input.
     }
     throw new BadMessageException("field '" + field + "' is not padded base64");
@@ -124,7 +125,7 @@ final class CustomKinds {
     for (String number; (number = in.nextKey()) != null;) {
       try {
         versions.put(Long.parseLong(number), SecretVersionCodec.INSTANCE.read(in, field, null));
-      } catch (NumberFormatException _) {
+      } catch (NumberFormatException ignored) {
         throw new BadMessageException("field 'versions' has a name that is not a whole number");
       }
     }

@@ -172,7 +172,7 @@ final class JsonInput implements AutoCloseable {
       return old;
     try {
       return GoTime.parse(string(field, ""));
-    } catch (DateTimeException _) {
+    } catch (DateTimeException ignored) {
       throw new BadMessageException("field '" + field + "' is not an RFC 3339 timestamp");
     }
   }
@@ -201,7 +201,7 @@ final class JsonInput implements AutoCloseable {
       if (length % 4 == 0)
         return Base64.getDecoder().decode(digits);
       throw new BadMessageException("field '" + field + "' is not padded base64");
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       throw new BadMessageException("field '" + field + "' is not padded base64");
     } finally {
       Arrays.fill(text, (byte) 0);

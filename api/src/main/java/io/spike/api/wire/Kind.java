@@ -34,7 +34,8 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
   static final Kind<OptionalLong> CAS = new Kind<>(OptionalLong.empty(), Kind::cas,
       (out, cas) -> out.number(cas.orElseThrow()));
   /** Go's {@code []byte}. */
-  static final Kind<byte @Nullable []> BYTES = new Kind<>(null, (in, field, _) -> in.bytes(field), JsonOutput::base64);
+  static final Kind<byte @Nullable []> BYTES = new Kind<>(null, (in, field, unused) -> in.bytes(field),
+      JsonOutput::base64);
 
   /** Reads the current value. {@code old} is the field's previous value, which is kept for types that ignore null. */
   @FunctionalInterface
@@ -70,7 +71,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
     return new Kind<>(absent, (in, field, old) -> {
       try {
         return in.isNull() ? old : parse.apply(in.string(field, ""));
-      } catch (IllegalArgumentException _) {
+      } catch (IllegalArgumentException ignored) {
         throw new BadMessageException("field '" + field + "' has an unknown value");
       }
     }, (out, value) -> out.string(word.apply(value)));
@@ -78,7 +79,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
 
   /** An array, empty where it is null or absent. Its elements are read as fields are, null as absent ones. */
   static <E> Kind<List<E>> list(Kind<E> element) {
-    return new Kind<>(List.of(), (in, field, _) -> {
+    return new Kind<>(List.of(), (in, field, unused) -> {
       List<E> list = new ArrayList<>();
       if (in.beginArray(field)) {
         while (in.nextElement()) {
@@ -95,7 +96,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
 
   /** An object with arbitrary field names; empty if it is null or missing. */
   static <E> Kind<Map<String, E>> map(Kind<E> value) {
-    return new Kind<>(Map.of(), (in, field, _) -> {
+    return new Kind<>(Map.of(), (in, field, unused) -> {
       Map<String, E> map = new TreeMap<>();
       if (in.beginObject(field)) {
         for (String key; (key = in.nextKey()) != null;) {
@@ -118,7 +119,7 @@ record Kind<V extends @Nullable Object>(V absent, Reader<V> reader, Writer<V> wr
   private static Position position(JsonInput in, String field, Position old) throws BadMessageException {
     try {
       return in.isNull() ? old : Position.parse(in.string(field, ""));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       throw new BadMessageException("field '" + field + "' is not of the form <epoch>.<sequence>");
     }
   }

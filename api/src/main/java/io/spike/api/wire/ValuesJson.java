@@ -47,7 +47,7 @@ public final class ValuesJson {
         String key = next;
         in.forEachScalar(text -> each.accept(key, text));
       }
-    } catch (BadMessageException _) {
+    } catch (BadMessageException ignored) {
       // Without the cause, which may quote the value.
       throw new IllegalArgumentException("a stored value is not a JSON object");
     }
@@ -78,7 +78,7 @@ public final class ValuesJson {
       boolean same = Arrays.equals(compact, json);
       Arrays.fill(compact, (byte) 0);
       return same && (values.isObject() || values.isNull());
-    } catch (BadMessageException _) {
+    } catch (BadMessageException ignored) {
       return false;
     }
   }

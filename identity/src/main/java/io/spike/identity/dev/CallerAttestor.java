@@ -54,7 +54,7 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
       if (started.isPresent()) {
         SocketAddress address = accepted.remoteAddress();
         callers.put(address, new CallingProcess(credentials.uid(), credentials.pid(), started.getAsLong()));
-        accepted.closeFuture().addListener(_ -> callers.remove(address));
+        accepted.closeFuture().addListener(unused -> callers.remove(address));
       }
     } catch (IOException e) {
       LOG.warn("cannot identify the peer of a connection: {}", e.getMessage());

@@ -31,7 +31,7 @@ public record CallingProcess(int uid, long pid, long started) {
       // The second field is the program's name in parentheses and may hold anything, parentheses too.
       String[] fromState = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return OptionalLong.of(Long.parseLong(fromState[START_TIME_FIELD - STATE_FIELD]));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return OptionalLong.empty();
     }
   }

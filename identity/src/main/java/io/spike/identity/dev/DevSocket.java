@@ -50,7 +50,7 @@ public final class DevSocket implements AutoCloseable {
         LOG.warn("connections to {} did not close within {} s", path, CLOSE_SECONDS);
       }
       Files.deleteIfExists(path);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
       LOG.warn("the socket {} could not be removed: {}", path, e.getMessage());

@@ -122,7 +122,7 @@ public final class DevWorkloadApi implements AutoCloseable {
   private static boolean isListening(Path socket) {
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       return channel.connect(UnixDomainSocketAddress.of(socket));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false;
     }
   }

@@ -78,7 +78,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
         return Optional.empty();
       }
       return subject(decode(svid.substring(start + 1, end)), audience);
-    } catch (GeneralSecurityException | IllegalArgumentException _) {
+    } catch (GeneralSecurityException | IllegalArgumentException ignored) {
       return Optional.empty();
     }
   }

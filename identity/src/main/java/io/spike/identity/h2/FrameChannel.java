@@ -155,7 +155,7 @@ final class FrameChannel implements AutoCloseable {
     try {
       write(frame, System.nanoTime());
       return true;
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false;
     }
   }

@@ -320,7 +320,7 @@ public final class GrpcCall implements AutoCloseable {
     }
     try {
       return Integer.parseUnsignedInt(text);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw protocolError("grpc-status is not a number");
     }
   }

@@ -62,7 +62,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     }
     if (connection instanceof HTTP2Connection http2) {
       if (connection.getEndPoint().isOpen() && !http2.getSession().isClosed()) {
-        goAways.computeIfAbsent(http2, _ -> goAwayLater(http2, session));
+        goAways.computeIfAbsent(http2, unused -> goAwayLater(http2, session));
       }
     } else {
       closeWhenDue(connection.getEndPoint(), session, request, response);
@@ -93,7 +93,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     } else if (due < maxIdleMillis) {
       // The short idle timeout applies only between requests; a response may take longer.
       endPoint.setIdleTimeout(maxIdleMillis);
-      Request.addCompletionListener(request, _ -> endPoint.setIdleTimeout(Math.max(due, MIN_IDLE_MILLIS)));
+      Request.addCompletionListener(request, unused -> endPoint.setIdleTimeout(Math.max(due, MIN_IDLE_MILLIS)));
     }
   }
 
@@ -116,7 +116,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     long notAfter = leafExpiryMillis(session.getLocalCertificates());
     try {
       notAfter = Math.min(notAfter, leafExpiryMillis(session.getPeerCertificates()));
-    } catch (SSLPeerUnverifiedException _) {
+    } catch (SSLPeerUnverifiedException ignored) {
       // No client certificate: each request is authenticated separately, and a handshake costs more than most requests.
     }
     session.putValue(NOT_AFTER, notAfter);
