@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.tenant.TenantEvent;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
@@ -170,6 +171,7 @@ public final class SealManager implements LogStore.ApplyListener {
       current.close();
     }
     tenantHeldKeys.close();
+    log.clearCache();
   }
 
   /**
@@ -178,6 +180,9 @@ public final class SealManager implements LogStore.ApplyListener {
    */
   @Override
   public void onApplied(List<? extends StoredEntry> entries) {
+    if (entries.stream().anyMatch(each -> each.entry().event() instanceof TenantEvent.TenantErased)) {
+      log.clearCache();
+    }
     if (entries.stream().anyMatch(each -> each.entry().event() instanceof ClusterEvent.Sealed)) {
       wipe();
       return;

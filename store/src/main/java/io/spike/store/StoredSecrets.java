@@ -3,8 +3,6 @@ package io.spike.store;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -45,13 +43,12 @@ public final class StoredSecrets {
   /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
   public Optional<byte[]> value(Secret.Version version) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
-    Header header = log.requireEntry(version.sequence()).header();
-    return log.payload(version.sequence(), PayloadType.VALUE).map(stored -> {
+    return log.cachedValue(version.sequence()).map(stored -> {
       try {
-        return unsealedState.decryptor().value(header, stored);
+        return unsealedState.decryptor().value(stored.header(), stored.ciphertext());
       } catch (DecryptionException e) {
         // The keys may have been wiped meanwhile.
-        SealManager.requireKeys(unsealedState, header.tenant());
+        SealManager.requireKeys(unsealedState, stored.header().tenant());
         throw new IllegalStateException(
             "cannot decrypt the value in entry " + version.sequence() + ": " + e.getMessage(),
             e);

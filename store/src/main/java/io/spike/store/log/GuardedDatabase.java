@@ -1,5 +1,6 @@
 package io.spike.store.log;
 
+import io.spike.store.memory.MemoryBudget;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
@@ -7,6 +8,7 @@ import io.spike.store.rocks.Rows;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +28,7 @@ final class GuardedDatabase implements Rows {
 
   private final Path directory;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final RowCache cache = new RowCache(MemoryBudget.PROCESS.heapShare(64 * MemoryBudget.MIB));
   private @Nullable Database database;
   private volatile @Nullable StoreSnapshot openSnapshot;
 
@@ -65,6 +68,7 @@ final class GuardedDatabase implements Rows {
   void close() {
     lock.writeLock().lock();
     try {
+      cache.clear();
       StoreSnapshot current = openSnapshot;
       openSnapshot = null;
       if (current != null) {
@@ -106,6 +110,15 @@ final class GuardedDatabase implements Rows {
     }
   }
 
+  /** Like {@link #get}, for a row that requests read often. */
+  byte @Nullable [] getCached(Family family, byte[] key) {
+    return read(rows -> Optional.ofNullable(cache.get(family, key, () -> rows.get(family, key)))).orElse(null);
+  }
+
+  RowCache cache() {
+    return cache;
+  }
+
   List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     return read(rows -> rows.getAll(family, keys));
   }
@@ -125,7 +138,7 @@ final class GuardedDatabase implements Rows {
   }
 
   void write(List<Change> changes) throws IOException {
-    withReadLock(() -> requireOpen().write(changes));
+    withReadLock(() -> cache.write(changes, () -> requireOpen().write(changes)));
   }
 
   void flush() throws IOException {

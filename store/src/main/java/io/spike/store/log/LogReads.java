@@ -133,6 +133,34 @@ public abstract class LogReads {
             rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, RowKeys.payload(sequence, type)));
   }
 
+  /**
+   * An entry's header and its encrypted value.
+   *
+   * @param ciphertext not copied
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record StoredValue(Header header, byte[] ciphertext) {}
+
+  /** The value of the entry at {@code sequence}, which stays in memory for later requests; empty if it was removed. */
+  public Optional<StoredValue> cachedValue(long sequence) {
+    byte[] entry = rows.getCached(Family.ENTRIES, RowKeys.entry(sequence));
+    if (entry == null) {
+      throw new IllegalStateException("entry " + sequence + " is missing from the log");
+    }
+    return Optional.ofNullable(rows.getCached(Family.PAYLOADS, RowKeys.payload(sequence, PayloadType.VALUE)))
+        .map(ciphertext -> new StoredValue(EntryCodec.header(entry), ciphertext));
+  }
+
+  /** Wipes the rows that are kept in memory for requests. */
+  public void clearCache() {
+    rows.cache().clear();
+  }
+
+  /** The approximate size of those rows. */
+  public long cachedBytes() {
+    return rows.cache().bytes();
+  }
+
   /** The Merkle tree over all entries of {@link LogStore#state()}; entry n is leaf n - 1. Usable while the log grows. */
   public MerkleTree tree() {
     return new MerkleTree(new TiledNodes(rows));
@@ -159,7 +187,7 @@ public abstract class LogReads {
   }
 
   public Optional<Secret> secret(int tenant, BlindedName stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.SECRET, stream)))
+    return Optional.ofNullable(rows.getCached(Family.HEADS, RowKeys.head(tenant, Subject.SECRET, stream)))
         .map(Secret::decode);
   }
 
@@ -212,7 +240,7 @@ public abstract class LogReads {
 
   /** The stored head of a metadata record by its blinded name; empty if it was never written. */
   public Optional<byte[]> metadataHead(int tenant, BlindedName stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(tenant, Subject.NOTE, stream)));
+    return Optional.ofNullable(rows.getCached(Family.HEADS, RowKeys.head(tenant, Subject.NOTE, stream)));
   }
 
   /** Scans the blinded names of all of a tenant's metadata records. */
