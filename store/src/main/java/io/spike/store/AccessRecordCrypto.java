@@ -78,7 +78,7 @@ public final class AccessRecordCrypto {
           .filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
           .orElse(SYSTEM);
       return new EncryptedRecord(tenantNumber,
-          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, tenantNumber).encryptPending(content)));
+          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, tenantNumber).journalCipher().encrypt(content)));
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;
@@ -100,10 +100,15 @@ public final class AccessRecordCrypto {
   public byte[] decrypt(int tenant, byte[] encrypted) throws DecryptionException {
     byte[] ciphertext = Arrays.copyOfRange(encrypted, 1, encrypted.length);
     return switch (encrypted[0]) {
-      case BY_NAME_KEY -> SealManager.requireKeys(unsealed.get(), tenant).decryptPending(ciphertext);
+      case BY_NAME_KEY -> SealManager.requireKeys(unsealed.get(), tenant).journalCipher().decrypt(ciphertext);
       case BY_SEAL_TIME_KEY -> decryptBySealTimeKey(ciphertext);
       default -> throw new DecryptionException("unknown key type " + encrypted[0]);
     };
+  }
+
+  /** Drops the keys that a tenant's pending records have shared so far; later records get a new one. */
+  public void endBatch(int tenant) {
+    unsealed.get().keys().of(tenant).ifPresent(keys -> keys.journalCipher().endBatch());
   }
 
   /**

@@ -162,6 +162,7 @@ public final class JournalTask implements AutoCloseable {
         pending.addAll(records.subList(firstPending(records, 0), records.size()));
       }
     }
+    byTenant.keySet().forEach(store.accessRecords()::endBatch);
     if (!pending.isEmpty() && pending.size() == all.size()) {
       return;
     }

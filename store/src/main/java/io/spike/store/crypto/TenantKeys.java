@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -19,11 +18,10 @@ import java.util.TreeMap;
  */
 public final class TenantKeys implements AutoCloseable {
 
-  private static final int PENDING_ID_BYTES = 16;
-
   private final int tenant;
   private final SecretBytes nameKey;
   private final NavigableMap<Integer, EpochKeys> epochs;
+  private final JournalCipher journalCipher;
 
   /**
    * The keys derived from the tenant key of one epoch. Owns both.
@@ -58,6 +56,7 @@ public final class TenantKeys implements AutoCloseable {
   public TenantKeys(int tenant, SecretBytes nameKey, NavigableMap<Integer, EpochKeys> epochs) {
     this.tenant = tenant;
     this.nameKey = nameKey;
+    this.journalCipher = new JournalCipher(nameKey);
     this.epochs = new TreeMap<>(Integer::compareUnsigned);
     this.epochs.putAll(epochs);
   }
@@ -123,29 +122,9 @@ public final class TenantKeys implements AutoCloseable {
     return Crypto.hmac(nameKey, Labels.TOKEN.bytes(), claims);
   }
 
-  /**
-   * Encrypts a record that waits on this node's disk to be logged. Each record gets its own key, so no key is used
-   * often. That key is derived from the name key, which never rotates, so the record stays readable across rotations.
-   */
-  public byte[] encryptPending(byte[] content) {
-    byte[] id = Crypto.random(PENDING_ID_BYTES);
-    byte[] key = Crypto.hmac(nameKey, Labels.JOURNAL.bytes(), id);
-    try {
-      byte[] encrypted = new Crypto.Gcm(key).encrypt(id, content);
-      return ByteBuffer.allocate(PENDING_ID_BYTES + encrypted.length).put(id).put(encrypted).array();
-    } finally {
-      Crypto.wipe(key);
-    }
-  }
-
-  public byte[] decryptPending(byte[] encrypted) throws DecryptionException {
-    byte[] id = Arrays.copyOf(encrypted, PENDING_ID_BYTES);
-    byte[] key = Crypto.hmac(nameKey, Labels.JOURNAL.bytes(), id);
-    try {
-      return new Crypto.Gcm(key).decrypt(id, encrypted, PENDING_ID_BYTES);
-    } finally {
-      Crypto.wipe(key);
-    }
+  /** Encrypts the tenant's audit records until they are in the log; usable until this object is closed. */
+  public JournalCipher journalCipher() {
+    return journalCipher;
   }
 
   /** HMAC(name key, summary ‖ u8 table ‖ text): a name in the key of a summary row. */
@@ -172,6 +151,7 @@ public final class TenantKeys implements AutoCloseable {
   @Override
   public void close() {
     nameKey.close();
+    journalCipher.endBatch();
     epochs.values().forEach(EpochKeys::close);
   }
 }

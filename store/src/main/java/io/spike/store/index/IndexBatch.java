@@ -52,10 +52,16 @@ final class IndexBatch {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::indexRowCipher);
     Map<ByteBuffer, List<IndexedRecord>> blocks = new HashMap<>();
     Map<ByteBuffer, List<IndexedRecord>> secondaryIndexRows = new HashMap<>();
+    Map<ByteBuffer, List<SharedRequestRows.Item>> sharedRequestRows = new HashMap<>();
     for (IndexedRecord record : entryRecords) {
+      BlindedName request = requests.apply(record);
       recordsAt(RecordBlock.key(record.position()), blocks).add(record);
-      for (SecondaryIndex secondaryIndex : secondaryIndexes(record, requests.apply(record))) {
+      for (SecondaryIndex secondaryIndex : secondaryIndexes(record, request)) {
         recordsAt(secondaryIndex.key(record.position()), secondaryIndexRows).add(record);
+      }
+      if (SharedRequestRows.holds(record)) {
+        SharedRequestRows.Item item = new SharedRequestRows.Item(request, record.position());
+        recordsAt(SharedRequestRows.key(record.tenant(), item), sharedRequestRows).add(item);
       }
       addToTotals(record, totals);
     }
@@ -67,9 +73,11 @@ final class IndexBatch {
         RecordBlock.encrypt(key.array(), block, cipher))));
     secondaryIndexRows
         .forEach((key, records) -> rows.add(new IndexDatabase.Row(key.array(), SecondaryIndex.row(records))));
+    sharedRequestRows
+        .forEach((key, items) -> rows.add(new IndexDatabase.Row(key.array(), SharedRequestRows.row(first.tenant(), items))));
   }
 
-  private static List<IndexedRecord> recordsAt(byte[] row, Map<ByteBuffer, List<IndexedRecord>> rows) {
+  private static <T> List<T> recordsAt(byte[] row, Map<ByteBuffer, List<T>> rows) {
     return rows.computeIfAbsent(ByteBuffer.wrap(row), _ -> new ArrayList<>(2));
   }
 
@@ -112,7 +120,9 @@ final class IndexBatch {
       indexes.add(new SecondaryIndex(SecondaryIndex.ACTOR, names.blind(SecondaryIndex.ACTOR, access.presenter())));
     }
     indexes.add(new SecondaryIndex(SecondaryIndex.PATH, names.blind(SecondaryIndex.PATH, access.path())));
-    indexes.add(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()));
+    if (!SharedRequestRows.holds(record)) {
+      indexes.add(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()));
+    }
     for (String folder : SecondaryIndex.folders(access.path())) {
       indexes.add(new SecondaryIndex(SecondaryIndex.FOLDER, names.blind(SecondaryIndex.FOLDER, folder)));
     }
@@ -129,7 +139,12 @@ final class IndexBatch {
     Map<ByteBuffer, Totals> removed = new HashMap<>();
     for (IndexedRecord record : entryRecords) {
       deleted.add(ByteBuffer.wrap(RecordBlock.key(record.position())));
-      secondaryIndexes(record, requests.apply(record))
+      BlindedName request = requests.apply(record);
+      if (SharedRequestRows.holds(record)) {
+        deleted.add(
+            ByteBuffer.wrap(SharedRequestRows.key(record.tenant(), new SharedRequestRows.Item(request, record.position()))));
+      }
+      secondaryIndexes(record, request)
           .forEach(secondaryIndex -> deleted.add(ByteBuffer.wrap(secondaryIndex.key(record.position()))));
       addToTotals(record, removed);
     }

@@ -21,7 +21,7 @@ final class IndexPurger {
   private static final byte[] COMPACTED_COUNTER_KEY = {'y', 1};
   private static final Set<Byte> TABLES_WITH_TENANT = Set.of(RecordBlock.TABLE, SecondaryIndex.TIME,
       SecondaryIndex.ACTOR, SecondaryIndex.PATH, SecondaryIndex.FOLDER,
-      SecondaryIndex.REQUEST, SecondaryIndex.GAP, SecondaryIndex.OVERFLOW);
+      SecondaryIndex.REQUEST, SharedRequestRows.TABLE, SecondaryIndex.GAP, SecondaryIndex.OVERFLOW);
   private static final Set<Byte> TOTALS_TABLES = Set.of(Totals.USES_TABLE, Totals.GRANTS_TABLE);
   private static final int MAX_ROWS = 10_000;
 

@@ -4,6 +4,7 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
+import io.spike.store.entry.BlindedName;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.rocks.IndexDatabase;
 import java.nio.ByteBuffer;
@@ -147,12 +148,14 @@ final class IndexScanner {
     for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
       Optional<TenantKeys> keys = unsealedState.keys().of(tenant);
       if (keys.isPresent()) {
-        Chunk chunk = scanByTime(
-            new SecondaryIndex(SecondaryIndex.REQUEST, keys.get().blindRequestId(filter.request()).high()), filter,
-            after, limit);
-        positions.addAll(chunk.positions);
-        if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
-          end = chunk.last;
+        BlindedName request = keys.get().blindRequestId(filter.request());
+        for (Chunk chunk : List.of(
+            scanByTime(new SecondaryIndex(SecondaryIndex.REQUEST, request.high()), filter, after, limit),
+            scanSharedRows(tenant, request, filter, after, limit))) {
+          positions.addAll(chunk.positions);
+          if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
+            end = chunk.last;
+          }
         }
       }
     }
@@ -226,7 +229,7 @@ final class IndexScanner {
     List<ScannedPosition> scanned = new ArrayList<>();
     // Several entries may have records in the same time bucket; they are sorted together.
     List<ScannedPosition> bucket = new ArrayList<>();
-    long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
+    long newest = newestTime(filter, after);
     rows.scan(secondaryIndex.prefix(), secondaryIndex.startKey(newest), (key, row) -> {
       List<IndexedRecord.Position> positions = SecondaryIndex.positions(key, row);
       if (!bucket.isEmpty()
@@ -236,8 +239,7 @@ final class IndexScanner {
       }
       boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), SecondaryIndex.tenant(row));
       for (IndexedRecord.Position position : positions) {
-        if (position.time() <= newest && position.time() >= filter.since()
-            && (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after, position) < 0)) {
+        if (isInRange(position, filter, after)) {
           bucket.add(new ScannedPosition(position, candidate));
         }
       }
@@ -246,6 +248,25 @@ final class IndexScanner {
     });
     flushTimeBucket(bucket, scanned);
     return Chunk.of(scanned, limit);
+  }
+
+  private Chunk scanSharedRows(int tenant, BlindedName request, AuditFilter filter,
+      IndexedRecord.@Nullable Position after, int limit) {
+    return Chunk.of(SharedRequestRows
+        .find(rows, tenant, request, newestTime(filter, after), filter.since(),
+            position -> isInRange(position, filter, after), limit)
+        .stream().map(position -> new ScannedPosition(position, filter.matchesEntry(position.sequence(), tenant)))
+        .toList(), limit);
+  }
+
+  private static long newestTime(AuditFilter filter, IndexedRecord.@Nullable Position after) {
+    return after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
+  }
+
+  private static boolean isInRange(IndexedRecord.Position position, AuditFilter filter,
+      IndexedRecord.@Nullable Position after) {
+    return position.time() <= newestTime(filter, after) && position.time() >= filter.since()
+        && (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after, position) < 0);
   }
 
   private static void flushTimeBucket(List<ScannedPosition> bucket, List<ScannedPosition> scanned) {

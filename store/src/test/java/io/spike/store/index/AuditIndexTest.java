@@ -2,6 +2,7 @@ package io.spike.store.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
@@ -234,6 +235,48 @@ class AuditIndexTest {
     }
   }
 
+  @Test
+  void requestsThatShareRowsAreFoundAcrossEntriesAndTimes() throws Exception {
+    Random random = new Random(7);
+    Map<String, List<Long>> timesByRequest = new HashMap<>();
+    for (int entry = 0; entry < 4; entry++) {
+      AccessRecord[] records = new AccessRecord[200];
+      for (int i = 0; i < records.length; i++) {
+        long time = 1 + random.nextLong(Duration.ofSeconds(5).toNanos());
+        String request = "r" + random.nextInt(40);
+        records[i] = new AccessRecord(APP, "secret get", "db", READER, "", request, time, "");
+        timesByRequest.computeIfAbsent(request, _ -> new ArrayList<>()).add(time);
+      }
+      recordAccesses(entry % 2 == 0 ? pepsi : 0, records);
+    }
+    awaitIndex();
+    long since = Duration.ofMillis(1500).toNanos();
+    long until = Duration.ofMillis(3700).toNanos();
+    timesByRequest.forEach((request, times) -> {
+      times.sort(Comparator.reverseOrder());
+      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", request, "", 0, 0, 0, 0), 3)).isEqualTo(times);
+      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", request, "", since, until, 0, 0), 100))
+          .isEqualTo(times.stream().filter(time -> time >= since && time < until).toList());
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"expired", "erased"})
+  void sharedRequestRowsAreRemovedWithTheirRecords(String how) throws Exception {
+    toLevel3();
+    long entry = recordAccesses(pepsi, LongStream.rangeClosed(1, 500)
+        .mapToObj(time -> read(APP, "tenants/pepsi/db", 1, time)).toArray(AccessRecord[]::new));
+    assertThat(storedRows(Set.of(SharedRequestRows.TABLE))).hasSizeBetween(1, 16);
+
+    if (how.equals("erased")) {
+      f.accept(f.encrypt(0, Mutation.of("pepsi", new TenantEvent.TenantErased(pepsi))));
+    } else {
+      expire(entry);
+    }
+    catchUp();
+    assertThat(reopenAndRead(Set.of(SharedRequestRows.TABLE))).isEmpty();
+  }
+
   private void toLevel3() {
     while (f.store.state().requireCluster().featureLevel() < 3) {
       f.accept(f.store.controlProposals().raiseFeatureLevel(StoreFixture.ALICE));
@@ -244,6 +287,10 @@ class AuditIndexTest {
   private List<IndexDatabase.Row> storedRows(Set<Byte> tables) throws Exception {
     awaitIndex();
     f.store.projections().close();
+    return reopenAndRead(tables);
+  }
+
+  private List<IndexDatabase.Row> reopenAndRead(Set<Byte> tables) throws IOException {
     index.close();
     List<IndexDatabase.Row> found = new ArrayList<>();
     try (IndexDatabase rows = IndexDatabase.open(directory.resolve("audit"))) {
