@@ -40,6 +40,7 @@ import io.spike.raft.peer.PeerName;
 import io.spike.raft.peer.PeerService;
 import io.spike.raft.peer.SelfReport;
 import io.spike.raft.peer.Transport;
+import io.spike.raft.ratis.CommitDemand;
 import io.spike.raft.ratis.RatisGroup;
 import io.spike.raft.ratis.RatisServers;
 import io.spike.raft.ratis.RatisSettings;
@@ -158,7 +159,9 @@ final class NodeComponents {
         settings.snapshotBytesPerSecond(), receivedFiles, peer -> connect(member(peer), tls)), replica, waiters);
     clockGuard = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
     clockPoller = new ClockPoller(clockGuard, members.clients(), executor);
-    batcher = new Batcher(entry -> group().append(entry), () -> !closing && group().isReadyLeader(),
+    // Appending takes Ratis' locks, and proposals also arrive on the event loop.
+    batcher = new Batcher(entry -> CompletableFuture.completedFuture(entry).thenComposeAsync(group()::append, executor),
+        () -> !closing && group().isReadyLeader(),
         () -> clockPoller.nextTimestamp(group().term()),
         (task, time) -> timer.schedule(() -> executor.execute(task), time.toNanos(), TimeUnit.NANOSECONDS), executor);
     retrier = new RequestRetrier(executor, timer);
@@ -180,16 +183,21 @@ final class NodeComponents {
         executor);
     files = new RaftFiles(settings, directory.log(), snapshotInstaller, snapshots, receivedFiles);
     SnapshotService snapshotService = new SnapshotService(snapshotDirectory, snapshots::takeSnapshotAfter);
+    CommitDemand commitDemand = new CommitDemand(() -> group().commitIndex());
+    PeerService peerService = new PeerService(history, executor, (caller, kind, request) -> switch (kind) {
+      case PROPOSE, READ_INDEX -> commitDemand.track(caller, () -> rpcHandler().handle(kind, request));
+      default -> rpcHandler().handle(kind, request);
+    });
     RaftGroupId groupId = RaftGroupId.valueOf(settings.groupId());
     try {
       server = RaftServer.newBuilder().setServerId(self.id())
           .setGroup(RaftGroup.valueOf(groupId, initialVoters()))
           .setStateMachine(stateMachine).setProperties(RatisSettings.of(settings))
           .setParameters(
-              Transport.parameters(settings, self, identity, isPeer, addresses, emptyStartCheck::isStillAlone, history,
+              commitDemand.addTo(Transport.parameters(settings, self, identity, isPeer, addresses, emptyStartCheck::isStillAlone, history,
                   () -> group().term(),
-                  List.of(new PeerService(history, (kind, request) -> rpcHandler().handle(kind, request)).definition(),
-                      ServerInterceptors.intercept(snapshotService.definition(), Grpc.requireSameHistory(history)))))
+                  List.of(peerService.definition(),
+                      ServerInterceptors.intercept(snapshotService.definition(), Grpc.requireSameHistory(history))))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
     } catch (IOException | RuntimeException e) {
       stopOwnThreads();
@@ -224,7 +232,7 @@ final class NodeComponents {
         () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT),
         snapshots,
         snapshotInstaller, joinAnnouncer, () -> closing);
-    rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group,
+    rpcHandler = new PeerRpcHandler(settings, this::selfReport, () -> selfReport(new byte[0]), directory.log(), batcher, reads, applicationRpc, group,
         members,
         announcements,
         membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector,
@@ -241,7 +249,7 @@ final class NodeComponents {
 
   private PeerChannel connect(Member member, SslContext tls) {
     return new PeerChannel(addresses.target(member.id(), member.raftAddress()), tls,
-        Grpc.addressedTo(settings.groupId(), member.id()), history::current);
+        Grpc.addressed(settings.groupId(), settings.self(), member.id()), history::current);
   }
 
   private @Nullable String address(String name) {
@@ -277,8 +285,10 @@ final class NodeComponents {
     selfCheck.copyMetaFiles();
     members.onConfiguration(group.members());
     deadLeaderDetector.start();
-    timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
-    timer.scheduleWithFixedDelay(retrier::expire, 20, 20, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(() -> {
+      waiters.expire();
+      retrier.expire();
+    }, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(selfCheck::run), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(historyExchange::exchangeReports), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
@@ -290,11 +300,14 @@ final class NodeComponents {
   }
 
   private SelfReport selfReport() {
+    return selfReport(statusSupplier.get());
+  }
+
+  private SelfReport selfReport(byte[] status) {
     long clock = ClockGuard.toEpochNanos(settings.clock().instant());
     // Read the term last: it must be no older than the rest.
     Role role = group.role();
-    return new SelfReport(self.generation(), group.term(), role, replica.appliedPosition().index(), clock,
-        statusSupplier.get());
+    return new SelfReport(self.generation(), group.term(), role, replica.appliedPosition().index(), clock, status);
   }
 
   /** See {@link RaftNode#fence}. */

@@ -165,6 +165,11 @@ public final class RaftNode implements AutoCloseable {
     return components.historyExchange.status();
   }
 
+  /** The problem of {@link #historyStatus} if this node must not serve. Cheap enough for every request. */
+  public Optional<String> findHistoryConflict() {
+    return components.historyExchange.findConflict();
+  }
+
   /**
    * Completes, with the reason, if this node has no data and meets a node that has data from a separately founded
    * cluster (another history). It then refuses all peers, and its owner must close it and start it again through

@@ -48,6 +48,7 @@ public final class NodeState {
   private volatile Optional<DiskReserveTask> diskReserve = Optional.empty();
   private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
   private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
+  private volatile Supplier<Optional<String>> historyConflict = Optional::empty;
   private volatile Supplier<Optional<String>> identityProblem = Optional::empty;
   private volatile Supplier<String> members = () -> "";
   private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
@@ -98,6 +99,7 @@ public final class NodeState {
   /** From now on, asks Raft whether the cluster already has data and whether this node's log conflicts with it. */
   public void useHistory(RaftNode raft) {
     history = () -> Optional.of(raft.historyStatus());
+    historyConflict = raft::findHistoryConflict;
   }
 
   /** From now on, this node is not serving while its SVID is unusable. */
@@ -213,7 +215,7 @@ public final class NodeState {
 
   /** Why the node is not serving, as a clause; empty if it is. */
   public String notServingReason() {
-    Optional<String> problem = identityProblem.get().or(this::raftHistoryConflict);
+    Optional<String> problem = identityProblem.get().or(historyConflict);
     if (problem.isPresent()) {
       return problem.get();
     }
@@ -232,11 +234,7 @@ public final class NodeState {
 
   /** Why an unsealed node must not serve. */
   private Optional<String> obstacle() {
-    return raftHistoryConflict().or(components.pendingErasureReason);
-  }
-
-  private Optional<String> raftHistoryConflict() {
-    return history.get().filter(HistoryStatus::mustNotServe).map(HistoryStatus::problem);
+    return historyConflict.get().or(components.pendingErasureReason);
   }
 
   /** Like {@link #notServingReason()}, plus warnings that apply while serving. */

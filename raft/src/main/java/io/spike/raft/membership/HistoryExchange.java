@@ -128,6 +128,21 @@ public final class HistoryExchange {
             : own.hasData() ? "holds the data of another cluster history" : "holds the cluster's data");
   }
 
+  /** The problem for which this node must not serve, if any. Cheap enough for every request. */
+  public Optional<String> findConflict() {
+    History own = history.current();
+    for (ReceivedReport each : received.values()) {
+      if (isForeign(own, each.report())) {
+        return Optional.of(status()).filter(HistoryStatus::mustNotServe).map(HistoryStatus::problem);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isForeign(History own, HistoryReport report) {
+    return report.history().hasData() && !own.matches(report.history());
+  }
+
   /** Makes no network call. */
   public HistoryStatus status() {
     History own = history.current();
@@ -135,8 +150,7 @@ public final class HistoryExchange {
     List<String> unconfirmed = members.clients().keySet().stream().filter(
         member -> reports.stream().noneMatch(report -> report.node().equals(member) && !report.history().hasData()))
         .toList();
-    List<HistoryReport> foreign = reports.stream()
-        .filter(report -> report.history().hasData() && !own.matches(report.history())).toList();
+    List<HistoryReport> foreign = reports.stream().filter(report -> isForeign(own, report)).toList();
     boolean leaderless = group.leader() == null;
     boolean mustNotServe = !foreign.isEmpty() && (leaderless || foreign.stream().anyMatch(this::leadsThisNode));
     String problem = foreign.isEmpty()

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupAdapter implements Reads.Node, SnapshotTaker.Group {
 
+  private static final byte[] WITHOUT_STATUS = {1};
+
   private final Supplier<RatisGroup> group;
   private final ReplicaStateMachine stateMachine;
   private final Members members;
@@ -100,7 +102,7 @@ public final class GroupAdapter implements Reads.Node, SnapshotTaker.Group {
       return noLeader("node " + peer + " has no known address");
     }
     long sentAt = System.nanoTime();
-    return client.send(PeerRpc.Kind.TERM, new byte[0], timeout).thenCompose(content -> {
+    return client.send(PeerRpc.Kind.TERM, WITHOUT_STATUS, timeout).thenCompose(content -> {
       SelfReport report = clockPoller.recordResponse(voter.name(), content, sentAt);
       return report.generation() == voter.generation()
           ? CompletableFuture.completedFuture(report.term())

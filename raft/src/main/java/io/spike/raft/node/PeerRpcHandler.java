@@ -31,12 +31,13 @@ import java.util.function.Supplier;
 /**
  * Dispatches each peer RPC to the responsible component. Thread-safe.
  *
- * @param selfReport this node's role, term, applied index and clock
+ * @param selfReport this node's role, term, applied index, clock and application status
+ * @param briefReport the same without the application status
  * @param logDirectory Ratis' {@code current} directory
  * @param closing whether this node is shutting down and no longer serves requests
  * @param executor runs blocking work
  */
-public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfReport, Path logDirectory, Batcher batcher,
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfReport, Supplier<SelfReport> briefReport, Path logDirectory, Batcher batcher,
     Reads reads,
     ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements announcements,
     MembershipRequests membershipRequests,
@@ -51,7 +52,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfRep
           .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " is shutting down"));
     }
     return switch (kind) {
-      case TERM -> CompletableFuture.completedFuture(selfReport.get().encode());
+      case TERM -> CompletableFuture.completedFuture((content.length == 0 ? selfReport : briefReport).get().encode());
       case PROPOSE -> batcher.submit(content);
       case READ_INDEX -> reads.handleReadIndex(content);
       case NUDGE -> {

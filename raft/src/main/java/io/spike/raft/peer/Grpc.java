@@ -40,6 +40,8 @@ public final class Grpc {
   private static final Metadata.Key<String> TARGET_HEADER = Metadata.Key.of("spike-to",
       Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Metadata.Key<String> CALLER_HEADER = Metadata.Key.of("spike-from",
+      Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> HISTORY_HEADER = Metadata.Key.of("spike-history",
       Metadata.ASCII_STRING_MARSHALLER);
 
@@ -51,6 +53,18 @@ public final class Grpc {
     headers.put(GROUP_HEADER, group.toString());
     headers.put(TARGET_HEADER, node);
     return headers;
+  }
+
+  /** The same with the caller's name. */
+  public static Metadata addressed(UUID group, String from, String to) {
+    Metadata headers = addressedTo(group, to);
+    headers.put(CALLER_HEADER, from);
+    return headers;
+  }
+
+  /** The name that the caller gives itself; null for an older version. */
+  static @Nullable String readCaller(Metadata headers) {
+    return headers.get(CALLER_HEADER);
   }
 
   /** The header that states the caller's history, the ID of its Raft log. */

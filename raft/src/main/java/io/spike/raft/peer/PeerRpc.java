@@ -16,7 +16,10 @@ public final class PeerRpc {
 
   /** Request kinds; the numbers are part of the wire format. */
   public enum Kind {
-    /** Requests the peer's term and status. Response: a {@link SelfReport}. */
+    /**
+     * Requests the peer's term and status. Content: one byte to omit the application's status, which older nodes ignore.
+     * Response: a {@link SelfReport}.
+     */
     TERM(1),
     /** Forwards a proposal to the leader. Response: its outcome. */
     PROPOSE(2),

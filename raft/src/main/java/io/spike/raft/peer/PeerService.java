@@ -7,7 +7,8 @@ import io.spike.raft.model.UnavailableException.Reason;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BiFunction;
+import java.util.concurrent.Executor;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -16,19 +17,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the node-to-node RPC stream that {@link PeerClient} opens, and passes each request to a handler. Thread-safe.
+ * Serves the node-to-node RPC stream that {@link PeerClient} opens, and passes each request to a handler. The requests
+ * that every read and write makes are handled on the event loop, since a switch to another thread costs more than they
+ * do. Thread-safe.
  */
 public final class PeerService {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
-  private final BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> handler;
-
   private final LocalHistory history;
+  private final Executor executor;
+  private final Handler handler;
 
-  /** @param handler must not block; fails with {@link UnavailableException} */
-  public PeerService(LocalHistory history, BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> handler) {
+  /** Handles one request. */
+  @FunctionalInterface
+  public interface Handler {
+    /**
+     * Must not block; fails with {@link UnavailableException}.
+     *
+     * @param caller the name that the peer gives itself; null for an older version
+     */
+    CompletableFuture<byte[]> handle(@Nullable String caller, PeerRpc.Kind kind, byte[] content);
+  }
+
+  /** @param executor starts the other requests, those of one stream in order */
+  public PeerService(LocalHistory history, Executor executor, Handler handler) {
     this.history = history;
+    this.executor = executor;
     this.handler = handler;
   }
 
@@ -36,7 +51,7 @@ public final class PeerService {
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.PEERS_SERVICE).addMethod(Grpc.STREAM_METHOD,
         (call, headers) -> ServerCalls
-            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.readHistory(headers)))
+            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.readCaller(headers), Grpc.readHistory(headers)))
             .startCall(call, headers))
         .build();
   }
@@ -45,10 +60,13 @@ public final class PeerService {
     /** Not thread-safe, so every use holds the lock; responses come from many threads. */
     private final StreamObserver<byte[]> out;
     private final @Nullable History callerHistory;
+    private final @Nullable String caller;
+    private final Executor inOrder = MoreExecutors.newSequentialExecutor(executor);
     private final Object lock = new Object();
     private boolean ended;
 
-    Session(StreamObserver<byte[]> out, @Nullable History callerHistory) {
+    Session(StreamObserver<byte[]> out, @Nullable String caller, @Nullable History callerHistory) {
+      this.caller = caller;
       this.out = out;
       this.callerHistory = callerHistory;
     }
@@ -64,12 +82,22 @@ public final class PeerService {
         reply(PeerRpc.response(id, PeerRpc.Status.UNSUPPORTED, new byte[0]));
         return;
       }
+      byte[] content = PeerRpc.content(request);
+      if (kind == PeerRpc.Kind.PROPOSE || kind == PeerRpc.Kind.READ_INDEX
+          || kind == PeerRpc.Kind.TERM && content.length > 0) {
+        respond(id, kind, content);
+      } else {
+        inOrder.execute(() -> respond(id, kind, content));
+      }
+    }
+
+    private void respond(long id, PeerRpc.Kind kind, byte[] request) {
       handle(kind, request).whenComplete((content, error) -> reply(error == null
           ? PeerRpc.response(id, PeerRpc.Status.OK, content)
           : PeerRpc.refusal(id, toUnavailable(error))));
     }
 
-    private CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] request) {
+    private CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] content) {
       Optional<String> historyMismatch = kind == PeerRpc.Kind.HISTORY
           ? Optional.empty()
           : history.findRefusal(callerHistory);
@@ -77,7 +105,7 @@ public final class PeerService {
         return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, historyMismatch.get()));
       }
       try {
-        return handler.apply(kind, PeerRpc.content(request));
+        return handler.handle(caller, kind, content);
       } catch (RuntimeException e) {
         // If this propagated, it would close the stream and fail every other request on it.
         return CompletableFuture.failedFuture(e);

@@ -11,7 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
+import org.jspecify.annotations.Nullable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -75,7 +80,7 @@ public final class Transport {
           ServerInterceptors.intercept(service, Grpc.requireTarget(settings.groupId(), settings.self()))));
       InboundConnections connections = new InboundConnections(server);
       // The last interceptor runs first.
-      return builder.intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, startedAlone))
+      return builder.callExecutor(new StreamOnEventLoop()).intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, startedAlone))
           .intercept(new PeerGuard(new PeerVerifier(identity), isPeer, connections))
           .protocolNegotiator(connections)
           .maxConnectionAge(maxAgeNanos, TimeUnit.NANOSECONDS)
@@ -100,6 +105,16 @@ public final class Transport {
     Duration remainingValidity = Duration.between(Instant.now(), identity.chain().getFirst().getNotAfter().toInstant());
     // 0 would mean no limit.
     context.sessionContext().setSessionTimeout((int) Math.clamp(remainingValidity.toSeconds() / 4, 1, 3600));
+  }
+
+  /** Ratis' own calls and the snapshot service block, so they stay on gRPC's thread pool. */
+  private static final class StreamOnEventLoop implements ServerCallExecutorSupplier {
+    @Override
+    public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+      return call.getMethodDescriptor().getFullMethodName().equals(Grpc.STREAM_METHOD.getFullMethodName())
+          ? Runnable::run
+          : null;
+    }
   }
 
   private record SessionLimit(SslContext context) implements Consumer<Identity> {

@@ -3,6 +3,7 @@ package io.spike.raft.ratis;
 import io.spike.raft.history.HistoryHeader;
 import io.spike.raft.history.LocalHistory;
 import io.spike.raft.history.LogEntries;
+import io.spike.raft.peer.PeerName;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -24,39 +25,58 @@ import org.jspecify.annotations.Nullable;
  * two workarounds for Ratis 3.3.0.
  *
  * <p>Ratis sends the commit index only with the next entry or heartbeat, so a follower applies the last write of a burst up to a
- * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately.
+ * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately if a
+ * request is {@linkplain CommitDemand waiting} for it, and otherwise after a few milliseconds without a next entry.
  *
  * <p>A follower whose snapshot ends where the leader's log begins needs no other snapshot, and says so. Ratis keeps asking it to
  * install one, and sends it no entries until that part of the log is purged.
  */
 final class FollowerAppender extends GrpcLogAppender {
 
-  private final ReplicaStateMachine stateMachine;
+  private static final long NOTICE_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final CommitDemand commitDemand;
   private final LocalHistory history;
   /** Ratis creates new appenders for each leadership. */
   private final long term;
   private final Wakeup wakeup = new Wakeup();
-  /** Used by the appender's thread only. */
+  private final CommitDemand.Follower demand = new CommitDemand.Follower(wakeup::signal);
+  /** This and the next field are used by the appender's thread only. */
   private long lastSentCommitIndex = RaftLog.INVALID_LOG_INDEX;
+  /** When a delayed commit index must be sent, by {@link System#nanoTime}; null if none is delayed. */
+  private @Nullable Long noticeDueNanos;
 
   FollowerAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower,
-      ReplicaStateMachine stateMachine,
-      LocalHistory history) {
+      CommitDemand commitDemand, LocalHistory history) {
     super(server, state, follower);
-    this.stateMachine = stateMachine;
+    this.commitDemand = commitDemand;
     this.history = history;
     this.term = server.getInfo().getCurrentTerm();
   }
 
   @Override
   public void run() throws IOException {
-    Runnable listener = wakeup::signal;
-    stateMachine.addApplyListener(listener);
+    String name = PeerName.of(getFollowerId()).name();
+    commitDemand.add(name, demand);
     try {
       super.run();
     } finally {
-      stateMachine.removeApplyListener(listener);
+      commitDemand.remove(name, demand);
     }
+  }
+
+  /** Ratis calls this after each round, even one in which it asked for no request. */
+  @Override
+  public long getWaitTimeMs() {
+    long known = Math.max(lastSentCommitIndex, getFollower().getCommitIndex());
+    demand.onSent(known);
+    if (known >= getRaftLog().getLastCommittedIndex()) {
+      noticeDueNanos = null;
+    }
+    Long due = noticeDueNanos;
+    return due == null
+        ? super.getWaitTimeMs()
+        : Math.min(super.getWaitTimeMs(), Math.max(0, TimeUnit.NANOSECONDS.toMillis(due - System.nanoTime())) + 1);
   }
 
   @Override
@@ -90,12 +110,23 @@ final class FollowerAppender extends GrpcLogAppender {
     boolean commitIndexDue = commit > Math.max(lastSentCommitIndex, getFollower().getCommitIndex())
         && !hasPendingDataRequests();
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-    if (!commitIndexDue) {
-      return request;
+    if (commitIndexDue) {
+      if (request == null && canDelayNotice()) {
+        return null;
+      }
+      // If this request is lost, the next regular heartbeat carries the commit index.
+      lastSentCommitIndex = commit;
+      request = request != null ? request : super.newAppendEntriesRequest(callId, true);
     }
-    // If this request is lost, the next regular heartbeat carries the commit index.
-    lastSentCommitIndex = commit;
-    return request != null ? request : super.newAppendEntriesRequest(callId, true);
+    noticeDueNanos = null;
+    return request;
+  }
+
+  private boolean canDelayNotice() {
+    long now = System.nanoTime();
+    long due = noticeDueNanos == null ? now + NOTICE_DELAY_NANOS : noticeDueNanos;
+    noticeDueNanos = due;
+    return due - now > 0 && !demand.isWaiting();
   }
 
   @Override

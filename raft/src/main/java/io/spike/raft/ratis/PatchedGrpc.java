@@ -15,6 +15,8 @@ import org.apache.ratis.server.leader.LogAppender;
 /** Ratis' gRPC transport with {@link ResolvingGrpcServices} and {@link FollowerAppender}. Ratis instantiates it by class name. */
 final class PatchedGrpc implements RpcType {
 
+  static final String COMMIT_DEMAND_KEY = "spike.commit-demand";
+
   @Override
   public String name() {
     return PatchedGrpc.class.getName();
@@ -35,8 +37,9 @@ final class PatchedGrpc implements RpcType {
       @Override
       public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         // The benchmark's baseline runs plain Ratis with the same settings and a state machine of its own.
-        return server.getStateMachine() instanceof ReplicaStateMachine machine
-            ? new FollowerAppender(server, state, follower, machine, Transport.history(parameters))
+        return server.getStateMachine() instanceof ReplicaStateMachine
+            ? new FollowerAppender(server, state, follower,
+ parameters.getNonNull(COMMIT_DEMAND_KEY, CommitDemand.class), Transport.history(parameters))
             : super.newLogAppender(server, state, follower);
       }
     };

@@ -25,6 +25,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -223,7 +224,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
         .setMessage(entry).build();
     CompletableFuture<RaftClientReply> reply;
     try {
-      reply = server.submitClientRequestAsync(request);
+      // The server's own method would switch to another thread and wait for it.
+      reply = ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(toAppendFailure(e));
     }

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -85,7 +84,6 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
   private final AtomicLong snapshotsInstalled = new AtomicLong();
-  private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
   /** Guarded by lock: a snapshot is about to replace the replica. */
   private boolean paused;
   /** Guarded by lock. */
@@ -113,20 +111,6 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Whether elections have failed for several seconds. */
   public boolean isLeaderless() {
     return leaderless;
-  }
-
-  /** The listener runs after each applied entry and must not block. */
-  void addApplyListener(Runnable listener) {
-    applyListeners.add(listener);
-  }
-
-  void removeApplyListener(Runnable listener) {
-    applyListeners.remove(listener);
-  }
-
-  private void applied() {
-    events.onApplied();
-    applyListeners.forEach(Runnable::run);
   }
 
   /** Bytes of proposals applied since the last snapshot. */
@@ -187,7 +171,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     } finally {
       lock.unlock();
     }
-    applied();
+    events.onApplied();
     return CompletableFuture.completedFuture(Message.valueOf(UnsafeByteOperations.unsafeWrap(outcomes)));
   }
 
@@ -215,7 +199,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     } finally {
       lock.unlock();
     }
-    applied();
+    events.onApplied();
   }
 
   @Override
@@ -270,7 +254,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       lock.unlock();
     }
     events.onSnapshotInstallEnded();
-    applied();
+    events.onApplied();
   }
 
   private void syncAppliedPosition() throws IOException {

@@ -71,7 +71,7 @@ final class ConfirmedReads {
 
   /**
    * @param commitIndex the highest Raft index that this node knows to be committed
-   * @param executor completes the futures
+   * @param executor starts the next round
    */
   ConfirmedReads(String self, Group group, LongSupplier commitIndex, Executor executor,
       ScheduledExecutorService timer) {
@@ -272,7 +272,7 @@ final class ConfirmedReads {
         // Not recursive: a single-node group completes its rounds immediately.
         executor.execute(() -> startRound(next));
       }
-      executor.execute(() -> completeReads(readIndex, failure));
+      completeReads(readIndex, failure);
     }
   }
 }

@@ -31,7 +31,7 @@ final class FollowerReads {
 
   /**
    * @param leaderRpc sends the request with a timeout; fails with {@link UnavailableException}
-   * @param executor completes the futures
+   * @param executor sends the next request
    */
   FollowerReads(Function<Duration, CompletableFuture<Long>> leaderRpc, Executor executor) {
     this.leaderRpc = leaderRpc;
@@ -69,9 +69,22 @@ final class FollowerReads {
       return;
     }
     requestReadIndex().whenComplete((index, error) -> {
-      executor.execute(this::sendNextRequest);
-      executor.execute(() -> completeReads(batch, index, error));
+      if (endRequest()) {
+        executor.execute(this::sendNextRequest);
+      }
+      completeReads(batch, index, error);
     });
+  }
+
+  /** Returns whether more reads are waiting; the caller must then send the next request. */
+  private boolean endRequest() {
+    lock.lock();
+    try {
+      requestInFlight = !waiting.isEmpty();
+      return requestInFlight;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private CompletableFuture<Long> requestReadIndex() {

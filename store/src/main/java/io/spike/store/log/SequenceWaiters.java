@@ -1,6 +1,8 @@
 package io.spike.store.log;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,19 +36,20 @@ final class SequenceWaiters {
 
   /** Completes the waiters on another thread, since this is the apply thread. */
   void advanceTo(long sequence) {
+    List<CompletableFuture<@Nullable Void>> reached = new ArrayList<>();
     lock.lock();
     try {
       appliedSequence = sequence;
       for (Waiter first = waiting.peek(); first != null && first.sequence <= sequence; first = waiting.peek()) {
         waiting.remove();
-        first.done.completeAsync(SequenceWaiters::nothing);
+        reached.add(first.done);
       }
     } finally {
       lock.unlock();
     }
-  }
-
-  private static @Nullable Void nothing() {
-    return null;
+    if (!reached.isEmpty()) {
+      // Most waiters are virtual threads, which then continue on the same carrier.
+      Thread.startVirtualThread(() -> reached.forEach(waiter -> waiter.complete(null)));
+    }
   }
 }
