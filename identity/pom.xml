@@ -21,7 +21,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.spiffe</groupId><artifactId>java-spiffe-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.spiffe</groupId><artifactId>grpc-netty-linux</artifactId><optional>true</optional></dependency>

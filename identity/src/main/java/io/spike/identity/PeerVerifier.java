@@ -2,7 +2,9 @@ package io.spike.identity;
 
 import io.spike.identity.VerifiedPeerCache.Peer;
 import io.spike.identity.SpiffeCertificates.Direction;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.util.Arrays;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -40,7 +42,11 @@ public final class PeerVerifier {
     Object cached = session.getValue(CACHE_KEY);
     Peer peer = cached instanceof Peer known && known.isValidFor(ownIdentity) ? known : null;
     if (peer == null) {
-      if (NO_CERTIFICATE.equals(cached) || !hasCertificate(session)) {
+      if (NO_CERTIFICATE.equals(cached)) {
+        // Storing it again would make the JDK send a new session ticket with every response.
+        throw new PeerRefusedException(NO_CERTIFICATE);
+      }
+      if (!hasCertificate(session)) {
         session.putValue(CACHE_KEY, NO_CERTIFICATE);
         throw new PeerRefusedException(NO_CERTIFICATE);
       }
@@ -85,10 +91,10 @@ public final class PeerVerifier {
 
   static X509Certificate[] chain(SSLSession session) throws PeerRefusedException {
     try {
-      if (session.getPeerCertificates() instanceof X509Certificate[] chain) {
-        return chain;
-      }
-      throw new PeerRefusedException("the peer's certificate is not X.509");
+      Certificate[] chain = session.getPeerCertificates();
+      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
+    } catch (ArrayStoreException e) {
+      throw new PeerRefusedException("the peer's certificate is not X.509", e);
     } catch (SSLPeerUnverifiedException e) {
       throw new PeerRefusedException(NO_CERTIFICATE, e);
     }

@@ -32,10 +32,7 @@ public final class Tls {
   /** Like the other {@code server}; clients that request a name of {@code certificate} get it instead of the SVID. */
   public static SSLContext server(SvidSource source, Predicate<SpiffeId> peers,
       @Nullable ServerCertificate certificate) {
-    KeyManager keys = certificate == null
-        ? keyManager(source)
-        : new ServerNameKeyManager(certificate, keyManager(source));
-    SSLContext context = context(new KeyManager[]{keys}, trustManager(source, peers));
+    SSLContext context = context(new KeyManager[]{serverKeyManager(source, certificate)}, trustManager(source, peers));
     SessionLimit limit = new SessionLimit(context.getServerSessionContext(), false);
     limit.accept(source.current());
     source.onChange(limit);
@@ -97,6 +94,11 @@ public final class Tls {
   /** Presents the latest SVID of {@code source} in every full handshake. */
   public static X509ExtendedKeyManager keyManager(SvidSource source) {
     return new SvidKeyManager(source);
+  }
+
+  /** Like {@link #keyManager}; clients that request a name of {@code certificate} get it instead of the SVID. */
+  public static X509ExtendedKeyManager serverKeyManager(SvidSource source, @Nullable ServerCertificate certificate) {
+    return certificate == null ? keyManager(source) : new ServerNameKeyManager(certificate, keyManager(source));
   }
 
   /** Verifies chains against the latest bundles of {@code source}, then checks the ID with {@code peers}. */

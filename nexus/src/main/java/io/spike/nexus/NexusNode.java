@@ -51,6 +51,7 @@ import io.spike.nexus.feature.NodeContext;
 import io.spike.nexus.feature.PolicyFeature;
 import io.spike.nexus.feature.SecretFeature;
 import io.spike.nexus.feature.TenantFeature;
+import io.spike.nexus.http.BoringSsl;
 import io.spike.nexus.http.ConsoleHandler;
 import io.spike.nexus.http.Router;
 import io.spike.nexus.inspect.AccessRules;
@@ -335,13 +336,15 @@ public final class NexusNode implements AutoCloseable {
 
     // Open the ports last, when everything is ready for requests.
     http = components.add(MtlsServer
-        .start(MtlsServer.Settings.of("nexus", config.bind(), identity, _ -> true, Limits.MAX_BODY_BYTES),
+        .start(MtlsServer.Settings.of("nexus", config.bind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
+            .withMaxBlockingTasks(Router.MAX_THREADS),
             router));
     vaultHttp = config.logins().vaultBind() == null || config.isLite()
         ? Optional.empty()
         : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
-            .withStrangers(), certificate.orElse(null),
+            .withMaxBlockingTasks(Router.MAX_THREADS).withStrangers(), certificate.orElse(null),
+            config.logins().nativeTls() ? BoringSsl.load().orElse(null) : null,
             ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.

@@ -135,8 +135,10 @@ class ArchitectureTest {
       .resideInAPackage("io.spike.nexus.issuer..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP);
 
+  /** BoringSSL comes in Ratis' jar of third-party libraries. */
   @ArchTest
-  static final ArchRule SERVER_DOES_NOT_USE_RATIS_ROCKSDB_OR_SPIFFE_LIBRARY_DIRECTLY = noClasses().should()
+  static final ArchRule SERVER_DOES_NOT_USE_RATIS_ROCKSDB_OR_SPIFFE_LIBRARY_DIRECTLY = noClasses().that()
+      .doNotHaveSimpleName("BoringSsl").should()
       .dependOnClassesThat()
       .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..")
       .orShould().dependOnClassesThat(

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.TokenSource;
@@ -99,9 +101,12 @@ class ServerCertificateIT {
     assertThat(certificate.leaf()).isEqualTo(next.leaf());
   }
 
-  @Test
-  void listenerSelectsCertificateByNameAndReloadsIt() throws Exception {
-    try (TestCluster cluster = TestCluster.ready(directory.resolve("data"), 1, authority.nodeVariables())) {
+  @ParameterizedTest
+  @ValueSource(strings = {"jdk", "native"})
+  void listenerSelectsCertificateByNameAndReloadsIt(String tls) throws Exception {
+    Map<String, String> variables = new HashMap<>(authority.nodeVariables());
+    variables.put("SPIKE_NEXUS_TOKEN_LISTENER_TLS", tls);
+    try (TestCluster cluster = TestCluster.ready(directory.resolve("data"), 1, variables)) {
       RawHttps admin = cluster.client(0, TestCluster.SUPERUSER);
       TokenSource token = TokenSource
           .of(text(call(admin, 200, "POST", "auth/cert/login", "{}"), "auth", "client_token"));

@@ -24,8 +24,7 @@ final class CoalescedResponses extends SslConnectionFactory {
 
   @Override
   protected SslConnection newSslConnection(Connector connector, EndPoint endPoint, SSLEngine engine) {
-    return new SslConnection(connector.getByteBufferPool(), connector.getExecutor(), getSslContextFactory(), endPoint,
-        engine, isDirectBuffersForEncryption(), isDirectBuffersForDecryption()) {
+    return new PortableSslConnection(this, connector, endPoint, engine) {
       @Override
       protected SslEndPoint newSslEndPoint() {
         return new SslEndPoint() {

@@ -10,7 +10,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLParameters;
-import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.http2.WindowRateControl;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.server.Handler;
@@ -19,7 +20,6 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,10 @@ public final class MtlsServer implements AutoCloseable {
   static final String MAX_BODY = "io.spike.identity.http.maxBody";
 
   private static final int ACCEPTORS = 1;
-  private static final int SELECTORS = 2;
+  private static final int MAX_SELECTORS = 2;
+  private static final int HALF_OF_CPUS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+  /** Beyond the JDK's default of 50, the kernel drops connection attempts, and clients retry only after a second. */
+  private static final int ACCEPT_BACKLOG = 4096;
   private static final int MAX_STREAMS = 1024;
   /**
    * How many frames that cost the server more than the client are allowed per second before the connection is closed.
@@ -92,6 +95,12 @@ public final class MtlsServer implements AutoCloseable {
           maxIoThreads, maxBlockingTasks, grace, strangers);
     }
 
+    /** Returns a copy with the given limit of concurrent blocking tasks. */
+    public Settings withMaxBlockingTasks(int max) {
+      return new Settings(name, bind, source, handshakePeers, maxBodyBytes, maxConnectionAge, idleTimeout,
+          maxIoThreads, max, gracePeriod, strangers);
+    }
+
     /** Returns a copy that makes the client certificate optional. */
     public Settings withStrangers() {
       return new Settings(name, bind, source, handshakePeers, maxBodyBytes, maxConnectionAge, idleTimeout,
@@ -112,6 +121,12 @@ public final class MtlsServer implements AutoCloseable {
   /** Like the other {@code start}; clients that request a name of {@code certificate} get it instead of the SVID. */
   public static MtlsServer start(Settings settings, @Nullable ServerCertificate certificate, Handler handler)
       throws IOException {
+    return start(settings, certificate, null, handler);
+  }
+
+  /** Like the other {@code start}, with another TLS implementation; null selects the JDK's. */
+  public static MtlsServer start(Settings settings, @Nullable ServerCertificate certificate,
+      @Nullable TlsProvider provider, Handler handler) throws IOException {
     ConnectionRetirement retiring = new ConnectionRetirement(settings.maxConnectionAge, settings.idleTimeout);
     retiring.setHandler(handler);
     Server server = RunningServer.newServer(settings.name, settings.maxIoThreads, settings.maxBlockingTasks,
@@ -119,14 +134,7 @@ public final class MtlsServer implements AutoCloseable {
     server.setAttribute(VERIFIER, new PeerVerifier(settings.source));
     server.setAttribute(MAX_BODY, settings.maxBodyBytes);
 
-    SslContextFactory.Server tls = new SslContextFactory.Server();
-    tls.setSslContext(Tls.server(settings.source, settings.handshakePeers, certificate));
-    tls.setNeedClientAuth(!settings.strangers);
-    tls.setWantClientAuth(settings.strangers);
-    SSLParameters allowed = settings.strangers ? Tls.parametersForStrangers() : Tls.parameters();
-    tls.setIncludeProtocols(allowed.getProtocols());
-    tls.setIncludeCipherSuites(allowed.getCipherSuites());
-
+    EngineFactory tls = new EngineFactory(engines(settings, certificate, provider));
     HttpConfiguration configuration = RunningServer.newConfiguration();
     // No check of host names: an SVID holds none.
     configuration.addCustomizer(new SecureRequestCustomizer(false));
@@ -134,13 +142,37 @@ public final class MtlsServer implements AutoCloseable {
     HTTP2ServerConnectionFactory http2 = new HTTP2ServerConnectionFactory(configuration);
     http2.setMaxConcurrentStreams(MAX_STREAMS);
     http2.setRateControlFactory(new WindowRateControl.Factory(MAX_RESETS));
-    ALPNServerConnectionFactory alpn = new ALPNServerConnectionFactory();
-    alpn.setDefaultProtocol(http1.getProtocol());
-    ServerConnector connector = new ServerConnector(server, ACCEPTORS, SELECTORS,
-        new CoalescedResponses(tls, alpn.getProtocol()), alpn, http2, http1);
+    Handshakes handshakes = new Handshakes(new HandshakeQueue(settings.name, HALF_OF_CPUS, System::nanoTime));
+    ServerConnector connector = new ServerConnector(server, ACCEPTORS, Math.min(HALF_OF_CPUS, MAX_SELECTORS),
+        new CoalescedResponses(tls, handshakes.getProtocol()), handshakes, http2, http1);
+    connector.setAcceptQueueSize(ACCEPT_BACKLOG);
+    connector.addEventListener(tls);
     connector.addBean(retiring);
     connector.setIdleTimeout(settings.idleTimeout.toMillis());
     return new MtlsServer(RunningServer.start(server, connector, settings.bind));
+  }
+
+  private static TlsProvider.Engines engines(Settings settings, @Nullable ServerCertificate certificate,
+      @Nullable TlsProvider provider) throws IOException {
+    SSLParameters parameters = settings.strangers ? Tls.parametersForStrangers() : Tls.parameters();
+    if (settings.strangers) {
+      parameters.setWantClientAuth(true);
+    } else {
+      parameters.setNeedClientAuth(true);
+    }
+    parameters.setUseCipherSuitesOrder(true);
+    parameters.setApplicationProtocols(Handshakes.PROTOCOLS.toArray(String[]::new));
+    if (provider != null) {
+      return provider.open(Tls.serverKeyManager(settings.source, certificate),
+          Tls.trustManager(settings.source, settings.handshakePeers), parameters);
+    }
+    SSLContext context = Tls.server(settings.source, settings.handshakePeers, certificate);
+    return () -> {
+      SSLEngine engine = context.createSSLEngine();
+      engine.setUseClientMode(false);
+      engine.setSSLParameters(parameters);
+      return engine;
+    };
   }
 
   /** The bound port, also when port 0 was requested. */

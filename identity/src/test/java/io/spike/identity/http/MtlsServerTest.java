@@ -3,6 +3,9 @@ package io.spike.identity.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.Socket;
+import java.net.InetAddress;
+import java.util.Collections;
 import io.spike.identity.Tls;
 import io.spike.identity.dev.DevAuthority;
 import io.spike.identity.dev.DevSvidSource;
@@ -89,6 +92,40 @@ class MtlsServerTest {
             .sslParameters(new SSLParameters(null, new String[]{"TLSv1.2"})).build()) {
       assertThatThrownBy(() -> get(client, server.port())).isInstanceOf(IOException.class);
       assertThatThrownBy(() -> get(old, server.port())).isInstanceOf(SSLException.class);
+    }
+  }
+
+  @Test
+  void stalledHandshakesDoNotBlockOthers() throws Exception {
+    List<Socket> stalled = new ArrayList<>();
+    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho());
+        HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_1_1)) {
+      for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors(); i++) {
+        stalled.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+        // The start of a handshake record whose rest never comes.
+        stalled.getLast().getOutputStream().write(new byte[]{22, 3, 1, 1, 0, 1});
+      }
+      assertThat(get(client, server.port()).statusCode()).isEqualTo(200);
+    } finally {
+      for (Socket socket : stalled) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
+  void responsesWithoutClientCertificateCarryNoFurtherSessionTickets() throws Exception {
+    SSLContext context = anonymous();
+    try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus).withStrangers(), new PeerEcho());
+        RawClient client = new RawClient(context, server.port())) {
+      // A ticket follows the response that caused it, and the client keeps a session for each.
+      client.get();
+      client.get();
+      int sessions = Collections.list(context.getClientSessionContext().getIds()).size();
+      for (int i = 0; i < 5; i++) {
+        client.get();
+      }
+      assertThat(Collections.list(context.getClientSessionContext().getIds())).hasSize(sessions);
     }
   }
 

@@ -107,14 +107,15 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param jwtTenant the tenant to which JWT logins are confined
    * @param console the web console on the token listener; null to disable
    * @param certificate an ordinary certificate for the token listener; null to present only the SVID
+   * @param nativeTls whether the token listener uses BoringSSL instead of the JDK's TLS
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience,
-      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate) {
+      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate, boolean nativeTls) {
 
-    /** Without a server certificate. */
+    /** With the JDK's TLS, and without a server certificate. */
     public Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience, String jwtTenant,
         @Nullable ConsoleSite console) {
-      this(vaultBind, tokenTtl, jwtAudience, jwtTenant, console, null);
+      this(vaultBind, tokenTtl, jwtAudience, jwtTenant, console, null, false);
     }
   }
 
@@ -135,7 +136,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     }
     return new Logins(
         sources.get(Setting.VAULT_PORT) == null ? null : ServerSettings.address(sources, Setting.VAULT_PORT),
-        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources), certificate(sources));
+        sources.duration(Setting.TOKEN_TTL), audience, tenant, console(sources), certificate(sources),
+        sources.oneOf(Setting.TOKEN_TLS, List.of("jdk", "native")).equals("native"));
   }
 
   private static ServerCertificate.@Nullable Files certificate(Sources sources) throws ConfigException {

@@ -48,6 +48,8 @@ final class Setting {
   static final ServerSetting HEALTH_PORT = new ServerSetting("SPIKE_NEXUS_HEALTH_PORT", "--health-port", null);
   /** The token listener, for clients without a certificate; off when unset. */
   static final ServerSetting VAULT_PORT = new ServerSetting("SPIKE_NEXUS_VAULT_PORT", "--vault-port", null);
+  /** The TLS implementation of the token listener. */
+  static final ServerSetting TOKEN_TLS = new ServerSetting("SPIKE_NEXUS_TOKEN_LISTENER_TLS", "--token-listener-tls", "jdk");
   /** The PEM chain of an ordinary certificate for the token listener. */
   static final ServerSetting SERVER_CERT = new ServerSetting("SPIKE_NEXUS_SERVER_CERT_FILE", "--server-cert-file",
       null);
@@ -132,7 +134,7 @@ final class Setting {
       ServerSetting.trustRoot("SPIKE_TRUST_ROOT_LITE_WORKLOAD", "--trust-root-lite-workload"),
       TLS_PORT, DATA_DIR, KEEPER_PEERS, KEEPER_UPDATE_INTERVAL, SHARES, THRESHOLD, MAX_SHARE_COUNT, BACKEND_STORE,
       MAX_VERSIONS, NODE, MEMBERS, CLUSTER, HEALTH_PORT, MAX_CIPHERTEXT, VAULT_PORT, TOKEN_TTL, JWT_AUDIENCE,
-      SERVER_CERT, SERVER_KEY,
+      SERVER_CERT, SERVER_KEY, TOKEN_TLS,
       JWT_TENANT, CONSOLE_URL, CONSOLE_ISSUER, AUTO_CREATE_TENANTS, SNAPSHOT_ENTRIES,
       KEPT_ENTRIES, SEGMENT_BYTES, ROOT_ROTATION_INTERVAL, TENANT_ROTATION_INTERVAL, ERASURE_INTERVAL, PRUNING_DELAY,
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,

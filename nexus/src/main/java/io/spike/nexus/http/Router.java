@@ -25,9 +25,13 @@ import org.slf4j.MDC;
 /**
  * Dispatches each request to the API that handles its path, and runs the matched route in the {@link Pipeline}.
  *
- * <p>The router does not block; each routed request runs on its own virtual thread.
+ * <p>Each request runs on a virtual thread: usually the one on which Jetty has parsed it, which saves several thread
+ * switches.
  */
-public final class Router extends Handler.Abstract.NonBlocking {
+public final class Router extends Handler.Abstract {
+
+  /** The threads that a server must allow: more than the admitted requests, so that the others are refused at once. */
+  public static final int MAX_THREADS = 2 * AdmissionControl.MAX_REQUESTS;
 
   private static final int TOO_MANY_REQUESTS = 429;
 
@@ -93,15 +97,24 @@ public final class Router extends Handler.Abstract.NonBlocking {
           .admit(
               match.route().streamed() || METHODS_WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
       Callback onResponse = Callback.from(ticket::close, callback);
-      try {
-        MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, onResponse));
-      } catch (RejectedExecutionException e) {
-        onResponse.failed(e);
+      Runnable task = () -> exchange.run(match, deadline, ticket, onResponse);
+      if (Thread.currentThread().isVirtual()) {
+        task.run();
+      } else {
+        dispatch(request, task, onResponse);
       }
     } catch (Failure refusal) {
       exchange.refuse(refusal, callback);
     }
     return true;
+  }
+
+  private static void dispatch(Request request, Runnable task, Callback callback) {
+    try {
+      MtlsRequest.virtualThreads(request).execute(task);
+    } catch (RejectedExecutionException e) {
+      callback.failed(e);
+    }
   }
 
   /** One request and its response. */

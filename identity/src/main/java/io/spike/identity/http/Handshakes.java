@@ -1,0 +1,77 @@
+package io.spike.identity.http;
+
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.io.AbstractConnection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.io.ssl.SslHandshakeListener;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.NegotiatingServerConnection;
+import org.eclipse.jetty.server.NegotiatingServerConnectionFactory;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
+
+/**
+ * Runs each connection's TLS handshake in the {@link HandshakeQueue}, then hands it to the HTTP version that ALPN
+ * selected. Jetty's own ALPN connection hands over after the first step, and supports only the TLS providers that it
+ * knows.
+ */
+final class Handshakes extends NegotiatingServerConnectionFactory {
+
+  /** In order of preference. */
+  static final List<String> PROTOCOLS = List.of("h2", "http/1.1");
+
+  private final HandshakeQueue queue;
+
+  Handshakes(HandshakeQueue queue) {
+    super("alpn", PROTOCOLS.toArray(String[]::new));
+    this.queue = queue;
+    setDefaultProtocol(PROTOCOLS.getLast());
+    addBean(queue);
+  }
+
+  @Override
+  protected AbstractConnection newServerConnection(Connector connector, EndPoint endPoint, SSLEngine engine,
+      List<String> protocols, String defaultProtocol) {
+    SslConnection tls = ((SslConnection.SslEndPoint) endPoint).getSslConnection();
+    Handshake handshake = new Handshake(connector, tls, protocols, defaultProtocol);
+    tls.addHandshakeListener(handshake);
+    return handshake;
+  }
+
+  private final class Handshake extends NegotiatingServerConnection implements SslHandshakeListener {
+
+    private final SslConnection tls;
+    private final Callback onInput = Callback.from(InvocationType.NON_BLOCKING, this::enqueue,
+        this::onFillInterestedFailed);
+
+    Handshake(Connector connector, SslConnection tls, List<String> protocols, String defaultProtocol) {
+      super(connector, tls.getSslEndPoint(), tls.getSSLEngine(), protocols, defaultProtocol);
+      this.tls = tls;
+    }
+
+    @Override
+    public void fillInterested() {
+      getEndPoint().fillInterested(onInput);
+    }
+
+    private void enqueue() {
+      queue.submit(tls.getBytesOut() > 0, this::step, () -> tls.getEndPoint().close());
+    }
+
+    private void step() {
+      try {
+        onFillable();
+      } catch (RuntimeException e) {
+        tls.getEndPoint().close(e);
+      }
+    }
+
+    @Override
+    public void handshakeSucceeded(Event event) {
+      String selected = getSSLEngine().getApplicationProtocol();
+      setProtocol(selected == null || selected.isEmpty() ? getDefaultProtocol() : selected);
+    }
+  }
+}
