@@ -21,11 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the servers' AOT cache of classes and method profiles, which shortens startup and JIT warm-up. One node of a
+ * Builds the servers' AOT cache of loaded and linked classes, which shortens startup. One node of a
  * development cluster records a training run as leader and follower. The cache is ignored by other JVMs and after any jar changes.
  */
 final class ServerTraining {
@@ -41,6 +42,8 @@ final class ServerTraining {
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
   /** Below Linux's ephemeral ports, which any outgoing connection could use. */
   private static final String PORT = "22000";
+  /** Code that is optimized from the profiles of a training run stays slower than with a node's own (ADR-0064). */
+  private static final List<String> NO_PROFILES = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTRecordTraining");
   private static final Logger LOG = LoggerFactory.getLogger(ServerTraining.class);
 
   private ServerTraining() {}
@@ -66,7 +69,7 @@ final class ServerTraining {
           "dev", "--data",
           workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
       createCache(
-          withArguments(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
+          withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
           workDirectory);
     } finally {
       Trees.delete(workDirectory);
@@ -82,14 +85,10 @@ final class ServerTraining {
     return all;
   }
 
-  /**
-   * The JVM options for recording. The cache marks the methods that reached the optimizing compiler, so its thresholds
-   * are lowered until a short run gets the request path there.
-   */
+  /** The JVM options for recording. */
   static List<String> recordingOptions(String configuration) {
-    return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration, "-XX:Tier3InvocationThreshold=50",
-        "-XX:Tier0InvokeNotifyFreqLog=5", "-XX:Tier3InvokeNotifyFreqLog=5", "-XX:Tier4InvocationThreshold=60",
-        "-XX:Tier3DelayOn=100000", "-XX:Tier3LoadFeedback=100000", "-XX:Tier4LoadFeedback=100000");
+    return Stream.concat(Stream.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration), NO_PROFILES.stream())
+        .toList();
   }
 
   /** Starts the cluster, sends it requests and stops it. */
@@ -121,15 +120,15 @@ final class ServerTraining {
             .withOnly(List.of(URI.create(cluster.addresses().getFirst()))));
         SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
       client.put("tenants/acme/db/0", values);
-      recordProfiles(cluster, client, recordingNodeClient, values);
+      sendRequests(cluster, client, recordingNodeClient, values);
       makeRecordingNodeLeader(cluster, client, values);
     } catch (SpikeException e) {
       throw new IOException("the training cluster did not respond: " + e.getMessage(), e);
     }
   }
 
-  /** Puts load on the recording node in both roles. A failure, as on a very busy machine, leaves a usable cache. */
-  private static void recordProfiles(DevFile cluster, SpikeClient client, SpikeClient recordingNodeClient,
+  /** Sends requests to the recording node in both roles. A failure, as on a very busy machine, leaves a usable cache. */
+  private static void sendRequests(DevFile cluster, SpikeClient client, SpikeClient recordingNodeClient,
       SecretValues values) throws InterruptedException {
     try {
       TrainingLoad load = new TrainingLoad(recordingNodeClient, values, cluster.vault(),
@@ -139,7 +138,7 @@ final class ServerTraining {
       transferLeadership(client, "nexus-2");
       load.send();
     } catch (IOException | SpikeException | BadMessageException e) {
-      LOG.warn("the AOT cache lacks some method profiles, so nodes will warm up more slowly: {}", e.getMessage());
+      LOG.warn("the AOT cache lacks some classes, so a node's first requests will be slower: {}", e.getMessage());
     }
   }
 

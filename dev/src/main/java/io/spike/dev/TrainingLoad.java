@@ -11,45 +11,29 @@ import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/**
- * Sends the requests from which the JVM's AOT cache records a node's method profiles: the common ones of the native API
- * and the Vault-compatible API.
- */
+/** Sends the common requests of the native and the Vault-compatible API, so that the AOT cache has their classes. */
 final class TrainingLoad {
 
+  /** Concurrent requests use other classes than a single one, for batching and for shared connections. */
   private static final int CLIENTS = 8;
-  private static final int SECRETS = 50;
-  private static final int CONCURRENT_ROUNDS = 150;
-  private static final int SEQUENTIAL_WRITES = 100;
-  private static final int HANDSHAKES = 60;
   private static final int TIMEOUT_MILLIS = 30_000;
-  /** Per step. A slow machine gets fewer profiles rather than a slower build. */
-  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final SpikeClient client;
   private final SecretValues values;
   private final String vault;
   private final String token;
-  private final Path bundle;
-  private final SSLSocketFactory keepAliveTls;
-
-  /** One repetition of a step. */
-  @FunctionalInterface
-  private interface Step {
-    void run(String path) throws IOException;
-  }
+  private final SSLSocketFactory tls;
 
   /** @param vault the address of the node's Vault-compatible API */
   TrainingLoad(SpikeClient client, SecretValues values, String vault, String token, Path bundle) throws IOException {
@@ -57,36 +41,21 @@ final class TrainingLoad {
     this.values = values;
     this.vault = vault;
     this.token = token;
-    this.bundle = bundle;
-    this.keepAliveTls = newTls();
+    this.tls = ExternalTls.context(bundle, null, Map.of()).getSocketFactory();
   }
 
   void send() throws IOException, InterruptedException {
-    repeat(CLIENTS, CONCURRENT_ROUNDS, path -> {
+    List<Callable<String>> clients = IntStream.range(0, CLIENTS).<Callable<String>>mapToObj(i -> () -> {
+      String path = "db/" + i;
       client.put("tenants/acme/" + path, values);
-      sendVaultKvRequest(path, true, keepAliveTls);
-      for (int i = 0; i < 2; i++) {
-        try (SecretValues _ = client.get("tenants/acme/" + path)) {
-          sendVaultKvRequest(path, false, keepAliveTls);
-        }
+      sendVaultKvRequest(path, true);
+      try (SecretValues _ = client.get("tenants/acme/" + path)) {
+        sendVaultKvRequest(path, false);
       }
-    });
-    // Code that runs once per Raft entry or connection is rare under concurrent load.
-    repeat(1, SEQUENTIAL_WRITES, path -> client.put(path, values));
-    repeat(2, HANDSHAKES, path -> sendVaultKvRequest(path, false, newTls()));
-  }
-
-  private static void repeat(int threads, int times, Step step) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + STEP_TIMEOUT.toNanos();
-    AtomicInteger next = new AtomicInteger();
-    Callable<Integer> work = () -> {
-      for (int i; (i = next.getAndIncrement()) < times && System.nanoTime() - deadline < 0;) {
-        step.run("db/" + i % SECRETS);
-      }
-      return 0;
-    };
-    try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
-      for (Future<Integer> result : pool.invokeAll(Collections.nCopies(threads, work))) {
+      return path;
+    }).toList();
+    try (ExecutorService pool = Executors.newFixedThreadPool(CLIENTS)) {
+      for (Future<String> result : pool.invokeAll(clients)) {
         result.get();
       }
     } catch (ExecutionException e) {
@@ -94,12 +63,7 @@ final class TrainingLoad {
     }
   }
 
-  /** A new context has no connection to reuse and no session to resume. */
-  private SSLSocketFactory newTls() throws IOException {
-    return ExternalTls.context(bundle, null, Map.of()).getSocketFactory();
-  }
-
-  private void sendVaultKvRequest(String path, boolean write, SSLSocketFactory tls) throws IOException {
+  private void sendVaultKvRequest(String path, boolean write) throws IOException {
     HttpsURLConnection request = (HttpsURLConnection) URI.create(vault + "/v1/secret/data/" + path).toURL()
         .openConnection(Proxy.NO_PROXY);
     request.setSSLSocketFactory(tls);
