@@ -41,13 +41,13 @@ final class AlternatingRunner {
       double perSecond) throws BenchException, InterruptedException {
     Map<SystemUnderTest.Case, Round> warmUps = new LinkedHashMap<>();
     Map<SystemUnderTest.Case, Round> results = new LinkedHashMap<>();
-    try (SystemUnderTest.Handle handle = subject.open()) {
+    try (SystemUnderTest.Handle _ = subject.open()) {
       for (SystemUnderTest.Case each : subject.cases()) {
-        warmUps.put(each, runLoad(handle, each, inFlight, warmUp.dividedBy(subject.cases().size()), perSecond));
+        warmUps.put(each, runLoad(each, inFlight, warmUp.dividedBy(subject.cases().size()), perSecond));
       }
       for (Map.Entry<SystemUnderTest.Case, Round> warmedUpCase : warmUps.entrySet()) {
         ResourceUsage.Meter meter = new ResourceUsage.Meter(subject.servers().get(), subject.directory());
-        Round round = runLoad(handle, warmedUpCase.getKey(), inFlight, measured, perSecond);
+        Round round = runLoad(warmedUpCase.getKey(), inFlight, measured, perSecond);
         results.put(warmedUpCase.getKey(),
             meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmedUpCase.getValue()));
       }
@@ -55,10 +55,9 @@ final class AlternatingRunner {
     return results;
   }
 
-  private static Round runLoad(SystemUnderTest.Handle handle, SystemUnderTest.Case load, int inFlight, Duration time,
+  private static Round runLoad(SystemUnderTest.Case load, int inFlight, Duration time,
       double perSecond)
       throws InterruptedException {
-    handle.beforeLoad();
     int clients = load.clients().applyAsInt(inFlight);
     return perSecond > 0
         ? LoadGenerator.runAtFixedRate(clients, perSecond, Duration.ZERO, time, load.operation())

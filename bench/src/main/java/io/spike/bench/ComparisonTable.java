@@ -12,16 +12,18 @@ final class ComparisonTable {
 
   private final Report report;
   private final List<String> clusters;
+  private final int nodes;
   private final int concurrency;
 
-  ComparisonTable(Report report, List<String> clusters, int concurrency) {
+  ComparisonTable(Report report, List<String> clusters, int nodes, int concurrency) {
+    this.nodes = nodes;
     this.concurrency = concurrency;
     this.report = report;
     this.clusters = List.copyOf(clusters);
   }
 
   String text() {
-    return String.join(System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
+    return String.join(System.lineSeparator(), (nodes == 1 ? "One node" : nodes + " nodes") + " each, warm" + System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
         section("p99 latency, ms", "%.1f", round -> round.latencyMillis(99), false),
         section("Server CPU per request, ms", "%.2f",
             round -> perRequest(round, used -> used.serverCpuTime().toMillis()),
@@ -59,7 +61,7 @@ final class ComparisonTable {
   }
 
   private Optional<Measurement> figure(KvWorkload workload, String cluster, ToDoubleFunction<Round> measure) {
-    return report.series(workload.reportKey(cluster))
+    return report.series(workload.reportKey(cluster, nodes))
         .map(series -> Measurement.of(series, measure)).filter(figure -> !Double.isNaN(figure.value()));
   }
 

@@ -122,6 +122,11 @@ final class EtcdKvCluster implements KvCluster, KvCluster.Client {
   }
 
   @Override
+  public int nodes() {
+    return 3;
+  }
+
+  @Override
   public boolean supports(KvWorkload workload) {
     return workload != KvWorkload.CONNECT;
   }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.stream.Stream;
 
 /**
- * One of the three-node key-value stores that {@code spike bench vault} compares: SPIKE, Vault or etcd. It can be
+ * One of the key-value stores that {@code spike bench vault} compares: SPIKE, Vault or etcd. It can be
  * stopped and started, and keeps its data between starts.
  */
 interface KvCluster extends AutoCloseable {
@@ -27,6 +27,13 @@ interface KvCluster extends AutoCloseable {
   /** The column heading. */
   String name();
 
+  int nodes();
+
+  /** Whether it gets faster during its first minutes of load, as a JVM does. */
+  default boolean needsWarmUp() {
+    return false;
+  }
+
   default boolean supports(KvWorkload workload) {
     return true;
   }
@@ -37,7 +44,6 @@ interface KvCluster extends AutoCloseable {
   /** The client for the current start. */
   Client client();
 
-  /** Stops the nodes, so that their background work cannot slow down another cluster. */
   void stop() throws BenchException, InterruptedException;
 
   Stream<ProcessHandle> processes();

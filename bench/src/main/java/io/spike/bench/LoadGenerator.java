@@ -80,7 +80,10 @@ final class LoadGenerator {
     // Shared: hundreds of per-client histograms would cause GC pauses that distort the timings.
     Histogram latencies = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
     List<Future<Worker>> workers = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // A single client gets a platform thread, so that it never queues behind the virtual threads of another load.
+    try (ExecutorService threads = callers == 1
+        ? Executors.newSingleThreadExecutor()
+        : Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < callers; i++) {
         workers.add(threads.submit(() -> new Worker(operation, nextStartNanos, latencies).run(measureFromNanos,
             measureFromNanos + measuredDuration.toNanos())));

@@ -22,7 +22,6 @@ final class SpikeKvCluster implements KvCluster {
 
   static final String NAME = "SPIKE";
 
-  private static final int NODES = 3;
   private static final Pattern TOKEN = Pattern.compile("export VAULT_TOKEN='(.*)'");
 
   private final HeldPorts ports;
@@ -38,14 +37,17 @@ final class SpikeKvCluster implements KvCluster {
   }
 
   /** Returns a stopped cluster. */
-  static SpikeKvCluster create(int valueBytes) throws BenchException, IOException, InterruptedException {
+  static SpikeKvCluster create(int nodeCount, boolean nativeTls, int valueBytes) throws BenchException, IOException, InterruptedException {
     HeldPorts reservedPorts = new HeldPorts();
-    List<Integer> ports = reservedPorts.next(NODES);
+    List<Integer> ports = reservedPorts.next(nodeCount);
     List<String> variables = new ArrayList<>();
-    for (int i = 0; i < NODES; i++) {
+    for (int i = 0; i < nodeCount; i++) {
       variables.add("nexus-" + (i + 1) + ":SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + ports.get(i));
     }
-    TemporaryCluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(), variables);
+    if (nativeTls) {
+      variables.add("SPIKE_NEXUS_TOKEN_LISTENER_TLS=native");
+    }
+    TemporaryCluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(), nodeCount, variables);
     try {
       DevFile dev = cluster.devFile().orElseThrow();
       KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
@@ -80,6 +82,16 @@ final class SpikeKvCluster implements KvCluster {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public int nodes() {
+    return nodes.dev().addresses().size();
+  }
+
+  @Override
+  public boolean needsWarmUp() {
+    return true;
   }
 
   @Override

@@ -40,9 +40,6 @@ record SystemUnderTest(String key, List<Case> cases, Supplier<Stream<ProcessHand
   /** Started resources. */
   @FunctionalInterface
   interface Handle extends AutoCloseable {
-    /** Called before each case's warm-up and before its measurement. */
-    default void beforeLoad() {}
-
     @Override
     void close() throws BenchException;
   }

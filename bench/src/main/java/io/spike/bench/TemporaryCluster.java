@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemporaryCluster implements Cluster {
 
+  static final int DEFAULT_NODES = 3;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -60,12 +61,17 @@ final class TemporaryCluster implements Cluster {
   /** Like {@link #start(Path, Path)}, with more values for {@code spike dev --set}. */
   static TemporaryCluster start(Path launcher, Path parent, List<String> variables)
       throws BenchException, InterruptedException {
+    return start(launcher, parent, DEFAULT_NODES, variables);
+  }
+
+  static TemporaryCluster start(Path launcher, Path parent, int nodes, List<String> variables)
+      throws BenchException, InterruptedException {
     try {
       Path directory = Files.createTempDirectory(parent, "cluster-");
       Path data = directory.resolve("data");
       File log = directory.resolve("dev.log").toFile();
       ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
-          HEAP_MIB, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
+          HEAP_MIB, "--nodes", Integer.toString(nodes), "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
       variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
       isolateEnvironment(builder.environment());
       TemporaryCluster cluster = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),

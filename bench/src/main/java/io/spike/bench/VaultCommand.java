@@ -10,18 +10,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, shortly after a restart. */
+/** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, once they are warm. */
 final class VaultCommand extends ReportingCommand {
 
   private static final int CONCURRENCY = 64;
+  private static final List<Integer> NODE_COUNTS = List.of(3, 1);
 
   private int concurrency;
+  private List<Integer> nodeCounts = List.of();
+  private boolean nativeTls;
+  private int connecting;
   private int seconds;
   private int warmUp;
   private int rounds;
@@ -35,21 +42,24 @@ final class VaultCommand extends ReportingCommand {
   @Override
   public Command command() {
     return Command.named("vault", "",
-        "Compare SPIKE with Vault shortly after a restart: three nodes each, TLS and auditing on.",
-        "Takes more than ten minutes.")
+        "Compare a warm SPIKE cluster with Vault, with TLS and auditing on: three nodes each, then one node each.",
+        "Takes about half an hour.")
         .with(Flag.value("FILE",
             "the 'vault' or 'bao' binary (default: 'vault' on PATH; without it, only SPIKE is measured)",
             "--against"))
-        .with(Flag.toggle("also measure etcd, which must be on PATH", "--etcd"))
+        .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
+        .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
+        .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
+        .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload", "--connecting").withDefault(1500))
         .with(Flag.value("N", "number of clients in the concurrent put and get workloads", "--concurrency")
             .withDefault(CONCURRENCY))
-        .with(Flag.value("N", "seconds of load between a restart and the measurement", "--warm-up").withDefault(40))
+        .with(Flag.value("N", "seconds of load on SPIKE before the first round", "--warm-up").withDefault(240))
         .with(Flag.value("N", "seconds for which each workload is measured in a round", "--seconds").withDefault(10))
         .with(
-            Flag.value("N", "number of rounds, each with a restart; the median is reported", "--rounds").withDefault(3))
+            Flag.value("N", "number of rounds; the median is reported", "--rounds").withDefault(3))
         .with(Flag.value("N", "number of secrets", "--secrets").withDefault(10_000))
         .with(Flag.value("N", "size of a value in bytes", "--value-bytes").withDefault(256))
-        .with(Flag.value("FILE", "also plot the throughput of SPIKE and Vault after another restart, as SVG", "--plot"))
+        .with(Flag.value("FILE", "also plot the throughput of SPIKE and Vault after a restart, as SVG", "--plot"))
         .with(Flag.value("N", "length of the plot in seconds", "--plot-seconds").withDefault(300))
         .with(jsonFlag());
   }
@@ -57,6 +67,12 @@ final class VaultCommand extends ReportingCommand {
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
     concurrency = requireAtLeast(1, given, "--concurrency");
+    nodeCounts = given.has("--nodes") ? List.of(given.number("--nodes")) : NODE_COUNTS;
+    if (!NODE_COUNTS.containsAll(nodeCounts)) {
+      throw CommandException.usage("--nodes must be 3 or 1, not " + nodeCounts.getFirst() + ".");
+    }
+    nativeTls = given.has("--native-tls");
+    connecting = requireAtLeast(0, given, "--connecting");
     seconds = requireAtLeast(1, given, "--seconds");
     warmUp = requireAtLeast(0, given, "--warm-up");
     rounds = requireAtLeast(1, given, "--rounds");
@@ -68,6 +84,9 @@ final class VaultCommand extends ReportingCommand {
     Path givenPath = given.file("--against");
     vault = givenPath == null ? Programs.onPath("vault").orElse(null) : resolveProgram(givenPath);
     etcd = given.has("--etcd");
+    if (etcd && nodeCounts.equals(List.of(1))) {
+      throw CommandException.usage("--etcd measures three nodes; omit it or --nodes 1.");
+    }
     if (etcd && Etcd.findProgram().isEmpty()) {
       throw CommandException.usage("--etcd requires etcd on PATH.");
     }
@@ -100,43 +119,51 @@ final class VaultCommand extends ReportingCommand {
       if (vault != null) {
         printProgress("comparing with " + VaultKvCluster.version(vault));
       }
-      printProgress("creating the clusters");
-      try (SpikeKvCluster spike = SpikeKvCluster.create(valueBytes);
-          KvCluster vaultCluster = vault == null
-              ? null
-              : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), valueBytes);
-          KvCluster etcdCluster = etcd
-              ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1)
-              : null) {
-        if (etcdCluster != null) {
-          etcdCluster.stop();
-        }
-        return compare(Stream.of(spike, vaultCluster, etcdCluster).filter(Objects::nonNull).toList());
+      List<Series> all = new ArrayList<>();
+      for (int nodes : nodeCounts) {
+        all.addAll(compare(nodes));
       }
+      Report report = report(all);
+      printErrors(report);
+      return finish(report);
     } catch (IOException e) {
       throw new BenchException("the benchmark failed: " + e, e);
     }
   }
 
-  private int compare(List<KvCluster> clusters) throws BenchException, IOException, InterruptedException {
-    RestartComparison comparison = new RestartComparison(clusters, secrets, concurrency, Bench.workDirectory(),
-        this::printProgress);
-    comparison.seed();
-    List<Series> all = comparison.measureRounds(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
-    // The first round begins with SPIKE.
-    int spikeSeriesCount = KvWorkload.values().length;
-    Report report = new Report("Vault KV v2 requests after a restart", "(temporary)", valueBytes, 0,
-        all.subList(0, spikeSeriesCount), all.subList(spikeSeriesCount, all.size()));
-    out().print(new ComparisonTable(report, clusters.stream().map(KvCluster::name).toList(), concurrency).text());
-    printErrors(report);
-    int status = finish(report);
-    if (plot != null) {
-      Files.writeString(plot, LinePlot.draw(
-          "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
-          RestartComparison.PLOT_INTERVAL,
-          comparison.measureTimelines(clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
-              Duration.ofSeconds(plotSeconds))));
+  private List<Series> compare(int nodes) throws BenchException, IOException, InterruptedException {
+    printProgress("creating the clusters");
+    try (SpikeKvCluster spike = SpikeKvCluster.create(nodes, nativeTls, valueBytes);
+        KvCluster vaultCluster = vault == null
+            ? null
+            : new VaultKvCluster(vault, spike.createScratchDirectory("vault"), nodes, valueBytes);
+        KvCluster etcdCluster = etcd && nodes > 1
+            ? EtcdKvCluster.create(spike.createScratchDirectory("etcd"), valueBytes, 1)
+            : null) {
+      if (etcdCluster != null) {
+        etcdCluster.stop();
+      }
+      List<KvCluster> clusters = Stream.of(spike, vaultCluster, etcdCluster).filter(Objects::nonNull).toList();
+      KvComparison comparison = new KvComparison(clusters, secrets, concurrency, connecting, Bench.workDirectory(),
+          this::printProgress);
+      List<Series> measured = comparison.measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+      out().println(
+          new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency).text());
+      out().flush();
+      if (plot != null && nodes == nodeCounts.getFirst()) {
+        Files.writeString(plot, LinePlot.draw(
+            "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
+            KvComparison.PLOT_INTERVAL,
+            comparison.measureTimelines(clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
+                Duration.ofSeconds(plotSeconds))));
+      }
+      return measured;
     }
-    return status;
+  }
+
+  private Report report(List<Series> all) {
+    Predicate<Series> isSpike = series -> series.key().startsWith(SpikeKvCluster.NAME.toLowerCase(Locale.ROOT));
+    return new Report("Vault KV v2 requests", "(temporary)", valueBytes, 0, all.stream().filter(isSpike).toList(),
+        all.stream().filter(isSpike.negate()).toList());
   }
 }

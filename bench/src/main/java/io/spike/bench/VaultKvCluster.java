@@ -25,19 +25,19 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
+ * Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
  * Requests go to the active node, to which the others would forward them.
  */
 final class VaultKvCluster implements KvCluster {
 
   static final String NAME = "Vault";
 
-  private static final int NODES = 3;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
   private final Path program;
   private final Path directory;
+  private final int nodes;
   private final int valueBytes;
   private final HeldPorts reservedPorts = new HeldPorts();
   /** The API ports of all nodes, then their cluster ports. */
@@ -50,11 +50,12 @@ final class VaultKvCluster implements KvCluster {
   private volatile @Nullable KvClient activeClient;
 
   /** @param directory an empty directory for data and logs; the caller removes it */
-  VaultKvCluster(Path program, Path directory, int valueBytes) throws IOException {
+  VaultKvCluster(Path program, Path directory, int nodes, int valueBytes) throws IOException {
+    this.nodes = nodes;
     this.program = program;
     this.directory = directory;
     this.valueBytes = valueBytes;
-    this.ports = reservedPorts.next(2 * NODES);
+    this.ports = reservedPorts.next(2 * nodes);
     DevAuthority authority = DevAuthority.create(DevAuthority.DEFAULT_TRUST_DOMAIN, Duration.ofDays(1));
     // Certificates for Nexus IDs are also valid for localhost.
     IssuedSvid server = authority.issue(new SpiffeId(authority.trustDomain(), "/spike/nexus"));
@@ -88,14 +89,19 @@ final class VaultKvCluster implements KvCluster {
   }
 
   @Override
+  public int nodes() {
+    return nodes;
+  }
+
+  @Override
   public void start() throws BenchException, IOException, InterruptedException {
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < nodes; node++) {
       launch(node);
     }
     if (unsealKey.isEmpty()) {
       initialize();
     } else {
-      for (int node = 0; node < NODES; node++) {
+      for (int node = 0; node < nodes; node++) {
         unseal(node);
       }
     }
@@ -122,7 +128,7 @@ final class VaultKvCluster implements KvCluster {
         # For OpenBao, which otherwise refuses to enable an audit device through the API. Vault ignores it.
         unsafe_allow_api_audit_creation = true
         """.formatted(Files.createDirectories(directory.resolve("data-" + node)), node, ports.get(node),
-        ports.get(NODES + node), directory));
+        ports.get(nodes + node), directory));
     ProcessBuilder server = new ProcessBuilder(program.toString(), "server", "-config", config.toString());
     server.environment().keySet().removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
     processes.add(server.redirectErrorStream(true).redirectOutput(directory.resolve(node + ".log").toFile()).start());
@@ -137,7 +143,7 @@ final class VaultKvCluster implements KvCluster {
     put(0, "sys/audit/file",
         "{\"type\":\"file\",\"options\":{\"file_path\":\"" + directory.resolve("audit.log") + "\"}}");
     String authority = Files.readString(directory.resolve("ca.pem")).replace("\n", "\\n");
-    for (int node = 1; node < NODES; node++) {
+    for (int node = 1; node < nodes; node++) {
       put(node, "sys/storage/raft/join", "{\"leader_api_addr\":\"https://localhost:" + ports.getFirst()
           + "\",\"leader_ca_cert\":\"" + authority + "\"}");
       unseal(node);
@@ -145,7 +151,7 @@ final class VaultKvCluster implements KvCluster {
     // New nodes become voters after about ten seconds. Until then, writes would not wait for replication.
     retry(() -> {
       String servers = call(0, "GET", "sys/storage/raft/configuration", "");
-      if (Pattern.compile("\"voter\":true").matcher(servers).results().count() < NODES) {
+      if (Pattern.compile("\"voter\":true").matcher(servers).results().count() < nodes) {
         throw new IOException("not all nodes are voters");
       }
       return servers;
@@ -158,7 +164,7 @@ final class VaultKvCluster implements KvCluster {
 
   /** The node that is active and has loaded the mount. */
   private int findActiveNode() throws IOException {
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < nodes; node++) {
       if (call(node, "GET", "sys/leader", "").contains("\"is_self\":true")) {
         call(node, "GET", "secret/config", "");
         return node;

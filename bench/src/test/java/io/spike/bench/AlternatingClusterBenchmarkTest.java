@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -19,10 +18,10 @@ class AlternatingClusterBenchmarkTest {
   private final List<String> events = new ArrayList<>();
 
   @Test
-  void eachRoundRestartsOneClusterAtATime() throws Exception {
+  void clustersKeepRunningThroughAllRounds() throws Exception {
     run(2, new FakeCluster("A", true), new FakeCluster("B", true));
-    assertThat(events).filteredOn(event -> !event.equals("disconnect")).containsExactly("start A", "stop A", "start B",
-        "stop B", "start B", "stop B", "start A", "stop A");
+    assertThat(events).filteredOn(event -> !event.equals("disconnect")).containsExactly("start A", "start B", "stop B",
+        "stop A");
   }
 
   @Test
@@ -30,19 +29,12 @@ class AlternatingClusterBenchmarkTest {
     assertThat(run(2, new FakeCluster("A", true), new FakeCluster("B", false)))
         .allSatisfy(series -> assertThat(series.rounds()).hasSize(2))
         .extracting(Series::key, Series::inFlight).containsExactly(tuple("a-put", 3), tuple("a-get", 3),
-            tuple("a-single-put", 1), tuple("a-connect", 8), tuple("b-put", 3), tuple("b-get", 3),
-            tuple("b-single-put", 1));
-  }
-
-  @Test
-  void clientsDisconnectBeforeEachWorkloadAndBeforeClusterStops() throws Exception {
-    run(1, new FakeCluster("A", true));
-    assertThat(Collections.frequency(events, "disconnect")).isEqualTo(2 * KvWorkload.values().length + 1);
-    assertThat(events).endsWith("disconnect", "stop A");
+            tuple("a-single-put", 1), tuple("a-single-get", 1), tuple("a-connect", 8), tuple("b-put", 3),
+            tuple("b-get", 3), tuple("b-single-put", 1), tuple("b-single-get", 1), tuple("a-put-beside-connects", 1));
   }
 
   private static List<Series> run(int rounds, KvCluster... clusters) throws Exception {
-    return new RestartComparison(List.of(clusters), 10, 3, Path.of(""), _ -> {}).measureRounds(rounds, SHORT, SHORT);
+    return new KvComparison(List.of(clusters), 10, 3, 5, Path.of(""), _ -> {}).measureWarm(rounds, SHORT, SHORT);
   }
 
   private final class FakeCluster implements KvCluster, KvCluster.Client {
@@ -58,6 +50,11 @@ class AlternatingClusterBenchmarkTest {
     @Override
     public String name() {
       return name;
+    }
+
+    @Override
+    public int nodes() {
+      return 3;
     }
 
     @Override

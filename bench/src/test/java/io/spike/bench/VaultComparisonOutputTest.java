@@ -24,9 +24,9 @@ class VaultComparisonOutputTest {
   void tableShowsMediansRangesAndRatioToVault() {
     Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2, 4, 5), series("spike-connect", 10)),
         List.of(series("vault-put", 10, 10, 10), series("etcd-put", 1, 1, 1)));
-    List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 64).text().lines()
+    List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 3, 64).text().lines()
         .map(line -> line.strip().replaceAll(" {2,}", "|")).toList();
-    assertThat(lines).startsWith("Requests per second|SPIKE|Vault|etcd|SPIKE / Vault",
+    assertThat(lines).startsWith("3 nodes each, warm", "", "Requests per second|SPIKE|Vault|etcd|SPIKE / Vault",
         "put, 64 clients|250 (200-500)|100 (100-100)|1000 (1000-1000)|2.50 (2.00-5.00)")
         .contains("get, new connection each|100|-|-|-");
   }
@@ -34,7 +34,7 @@ class VaultComparisonOutputTest {
   @Test
   void tableOmitsRatioWithoutVault() {
     Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2)), List.of());
-    assertThat(new ComparisonTable(report, List.of("SPIKE"), 8).text()).contains("put, 8 clients")
+    assertThat(new ComparisonTable(report, List.of("SPIKE"), 3, 8).text()).contains("put, 8 clients")
         .doesNotContain("Vault", "Target", "NaN");
   }
 

@@ -1,0 +1,190 @@
+package io.spike.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Compares the throughput and latency of key-value clusters (SPIKE, Vault, etcd). Only one is under load at a time.
+ *
+ * @param clusters all stopped, before and after each method
+ * @param keys the number of secrets
+ * @param connecting the number of clients that keep connecting during {@link KvWorkload#PUT_BESIDE_CONNECTS}; 0 to skip it
+ * @param directory on the disk that holds the clusters' data
+ */
+record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int connecting, Path directory,
+    Consumer<String> progress) {
+
+  /** The width of a point in the plot. */
+  static final Duration PLOT_INTERVAL = Duration.ofSeconds(5);
+  /** The JIT must see all workloads early, or it compiles the same methods again for each. */
+  private static final Duration WARM_UP_CYCLE = Duration.ofSeconds(20);
+  /** Opens the connections before a measurement. */
+  private static final Duration RAMP_UP = Duration.ofSeconds(3);
+  private static final Duration IDLE_CHECK = Duration.ofMillis(500);
+  private static final int MAX_IDLE_CHECKS = 20;
+  private static final double IDLE_CPU_SHARE = 0.2;
+
+  /**
+   * Starts all clusters, writes every key, and measures them in alternating rounds.
+   *
+   * @param warmUp for a cluster that {@linkplain KvCluster#needsWarmUp needs it}; the others get one cycle
+   */
+  List<Series> measureWarm(int rounds, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
+    return startAndMeasure(0, rounds, warmUp, measured);
+  }
+
+  /** Recursive, so that each started cluster is stopped whatever happens. */
+  private List<Series> startAndMeasure(int started, int rounds, Duration warmUp, Duration measured)
+      throws BenchException, InterruptedException {
+    if (started == clusters.size()) {
+      List<SystemUnderTest> subjects = new ArrayList<>(clusters.stream().map(this::subject).toList());
+      clusters.stream().filter(cluster -> connecting > 0 && cluster.supports(KvWorkload.CONNECT))
+          .forEach(cluster -> subjects.add(besideConnectingClients(cluster)));
+      return AlternatingRunner.run(subjects, concurrency, min(measured, RAMP_UP), measured, rounds, 0, progress);
+    }
+    KvCluster cluster = clusters.get(started);
+    try (SystemUnderTest.Handle _ = start(cluster)) {
+      seed(cluster);
+      warmUp(cluster, cluster.needsWarmUp() ? warmUp : min(warmUp, WARM_UP_CYCLE));
+      return startAndMeasure(started + 1, rounds, warmUp, measured);
+    }
+  }
+
+  private static Duration min(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+
+  private void seed(KvCluster cluster) throws BenchException, InterruptedException {
+    progress.accept(cluster.name() + ": writing " + keys + " secrets");
+    AtomicInteger next = new AtomicInteger();
+    requireNoErrors(cluster, LoadGenerator.runUntil(() -> next.get() >= keys, concurrency,
+        () -> cluster.client().put(next.getAndIncrement() % keys)));
+  }
+
+  private void warmUp(KvCluster cluster, Duration time) throws BenchException, InterruptedException {
+    progress.accept(cluster.name() + ": warming up for " + time.toSeconds() + " s");
+    List<KvWorkload> workloads = KvWorkload.ALONE.stream().filter(cluster::supports).toList();
+    for (Duration left = time; left.isPositive(); left = left.minus(WARM_UP_CYCLE)) {
+      for (KvWorkload workload : workloads) {
+        requireNoErrors(cluster, LoadGenerator.runClosedLoop(workload.clients(concurrency), Duration.ZERO,
+            min(left, WARM_UP_CYCLE).dividedBy(workloads.size()), workload.operationOn(cluster, keys)));
+      }
+    }
+  }
+
+  private SystemUnderTest subject(KvCluster cluster) {
+    return new SystemUnderTest(cluster.name(),
+        KvWorkload.ALONE.stream().filter(cluster::supports).map(workload -> load(cluster, workload)).toList(),
+        cluster::processes, directory, () -> {
+          prepare(cluster);
+          return () -> {};
+        }, "");
+  }
+
+  private SystemUnderTest besideConnectingClients(KvCluster cluster) {
+    // Without processes: their CPU time would be the connecting clients' and not the writer's.
+    return new SystemUnderTest(cluster.name() + " with connecting clients",
+        List.of(load(cluster, KvWorkload.PUT_BESIDE_CONNECTS)), Stream::empty, directory, () -> {
+          prepare(cluster);
+          // The writer connects to each node first.
+          AtomicInteger writes = new AtomicInteger();
+          requireNoErrors(cluster, LoadGenerator.runUntil(() -> writes.getAndIncrement() >= cluster.nodes(), 1,
+              KvWorkload.SINGLE_PUT.operationOn(cluster, keys)));
+          return connectRepeatedly(cluster);
+        }, "");
+  }
+
+  private SystemUnderTest.Handle connectRepeatedly(KvCluster cluster) {
+    AtomicBoolean finished = new AtomicBoolean();
+    FutureTask<Round> crowd = new FutureTask<>(
+        () -> LoadGenerator.runUntil(finished::get, connecting, KvWorkload.CONNECT.operationOn(cluster, keys)));
+    Thread.startVirtualThread(crowd);
+    return () -> {
+      finished.set(true);
+      try {
+        Round round = crowd.get();
+        progress.accept(String.format(Locale.ROOT, "%s: %d connecting clients got %.0f responses per second, and %d errors",
+            cluster.name(), connecting, round.rate(), round.failedCount()));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new BenchException("interrupted while waiting for the connecting clients", e);
+      } catch (ExecutionException e) {
+        throw new BenchException("the connecting clients failed: " + e.getCause(), e);
+      }
+    };
+  }
+
+  private SystemUnderTest.Case load(KvCluster cluster, KvWorkload workload) {
+    String key = workload.reportKey(cluster.name(), cluster.nodes());
+    return new SystemUnderTest.Case(key, key, workload.operationOn(cluster, keys), workload::clients);
+  }
+
+  /** Waits until no cluster is still doing deferred work, such as compaction, that would slow down this one. */
+  private void prepare(KvCluster cluster) throws InterruptedException {
+    // Servers close connections that were idle during the other clusters' turns.
+    cluster.client().disconnect();
+    for (int i = 0; i < MAX_IDLE_CHECKS && clusters.stream().flatMap(KvCluster::processes).findAny().isPresent(); i++) {
+      ResourceUsage.Meter meter = new ResourceUsage.Meter(clusters.stream().flatMap(KvCluster::processes), directory);
+      Thread.sleep(IDLE_CHECK);
+      if (meter.read().filter(used -> used.serverCpuTime().toNanos() > IDLE_CPU_SHARE * IDLE_CHECK.toNanos())
+          .isEmpty()) {
+        return;
+      }
+    }
+  }
+
+  /** Restarts each of {@code plotted} and records its rate for nine gets to one put, from the moment it serves. */
+  List<LinePlot.Line> measureTimelines(List<KvCluster> plotted, Duration length)
+      throws BenchException, InterruptedException {
+    List<LinePlot.Line> lines = new ArrayList<>();
+    for (KvCluster cluster : plotted) {
+      progress.accept(cluster.name() + ": recording the first " + length.toSeconds() + " s");
+      LoadGenerator.Operation mixed = Workload.mixed(KvWorkload.GET.operationOn(cluster, keys),
+          KvWorkload.PUT.operationOn(cluster, keys));
+      List<Double> rates = new ArrayList<>();
+      try (SystemUnderTest.Handle _ = start(cluster)) {
+        do {
+          Round round = LoadGenerator.runClosedLoop(concurrency, Duration.ZERO, PLOT_INTERVAL, mixed);
+          requireNoErrors(cluster, round);
+          rates.add(round.rate());
+        } while (PLOT_INTERVAL.multipliedBy(rates.size()).compareTo(length) < 0);
+      }
+      lines.add(new LinePlot.Line(cluster.name(), rates));
+    }
+    return lines;
+  }
+
+  /** Starts a cluster; closing the result stops it. */
+  private static SystemUnderTest.Handle start(KvCluster cluster) throws BenchException, InterruptedException {
+    try {
+      cluster.start();
+    } catch (IOException e) {
+      throw new BenchException("the benchmark failed: " + e, e);
+    }
+    return () -> {
+      cluster.client().disconnect();
+      try {
+        cluster.stop();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new BenchException("interrupted while stopping " + cluster.name(), e);
+      }
+    };
+  }
+
+  private static void requireNoErrors(KvCluster cluster, Round round) throws BenchException {
+    if (round.failedCount() > 0) {
+      throw new BenchException("requests to " + cluster.name() + " failed: " + round.errors());
+    }
+  }
+}
