@@ -10,6 +10,9 @@
   <name>spike-client</name>
   <description>The Java SDK: leader-aware routing, retries with request ids</description>
   <properties>
+    <!-- Applications use this library on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <test.forks>2</test.forks>
   </properties>
   <dependencies>

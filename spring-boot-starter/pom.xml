@@ -10,6 +10,9 @@
   <name>spike-spring-boot-starter</name>
   <description>Imports secrets as Spring Boot properties, and refreshes them when they change</description>
   <properties>
+    <!-- Applications use this library on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public interface CallObserver {
 
   /** Observes nothing. */
-  CallObserver NONE = (_, _, _, _) -> {};
+  CallObserver NONE = (endpoint, duration, attempts, failure) -> {};
 
   /**
    * Reports one call.

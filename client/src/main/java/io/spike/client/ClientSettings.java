@@ -82,7 +82,7 @@ public record ClientSettings(List<URI> addresses, Credentials credentials, Predi
    * authenticated by the host names in {@code addresses}.
    */
   public static ClientSettings of(List<String> addresses, HostTrust trust) {
-    return of(addresses, TrustBundle.of(trust), _ -> false);
+    return of(addresses, TrustBundle.of(trust), unused -> false);
   }
 
   /** Present if the nodes are authenticated by host name instead of by SPIFFE ID. */

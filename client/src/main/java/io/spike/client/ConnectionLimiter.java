@@ -6,6 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -65,7 +66,8 @@ final class ConnectionLimiter {
       permits.release(hasHttp2Connection.compareAndSet(false, true) ? 1 + MAX_STREAMS - handshakeLimit : 1);
       return;
     }
-    String connection = response.connectionLabel().orElse("");
+    // Java 21 does not identify a response's connection, but each TLS 1.3 connection has its own session.
+    String connection = response.sslSession().map(session -> HexFormat.of().formatHex(session.getId())).orElse("");
     int released = 1;
     if (connections.size() < MAX_CONNECTIONS && connections.add(connection))
       released++;

@@ -133,7 +133,7 @@ final class HttpConnectionPool {
   private static Certificate @Nullable [] peerCertificates(SSLSession session) {
     try {
       return session.getPeerCertificates();
-    } catch (SSLPeerUnverifiedException _) {
+    } catch (SSLPeerUnverifiedException ignored) {
       return null;
     }
   }

@@ -67,7 +67,7 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
       Instant now = clock.instant();
       if (now.isBefore(expiresAt)) {
         if (!now.isBefore(refreshAt)) {
-          var _ = sharedLogin();
+          var unused = sharedLogin();
         }
         return token;
       }

@@ -51,7 +51,7 @@ final class NodeSelector {
   static URI parse(String address) {
     try {
       return validate(URI.create(address.strip()));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       throw new IllegalArgumentException("address '" + address + "' is not of the form https://host:port");
     }
   }
@@ -104,7 +104,7 @@ final class NodeSelector {
     URI uri;
     try {
       uri = parse(address);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       return;
     }
     if (hasFailedRecently(uri))
@@ -125,7 +125,7 @@ final class NodeSelector {
         all.add(address);
         if (parts.length == 2 && parts[1].equals(zone))
           sameZone.add(address);
-      } catch (IllegalArgumentException _) {
+      } catch (IllegalArgumentException ignored) {
         // Skip this address and use the others.
       }
     }

@@ -380,7 +380,7 @@ final class RetryingCaller implements AutoCloseable {
       try {
         Position seen = Position.parse(text);
         latestPosition.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
-      } catch (IllegalArgumentException _) {
+      } catch (IllegalArgumentException ignored) {
         // The position is only informational; the response is still valid.
         return;
       }
@@ -457,7 +457,7 @@ final class RetryingCaller implements AutoCloseable {
     String path = response.headers().firstValue(Headers.NEIGHBOUR).orElse(null);
     try {
       return path == null ? null : URLDecoder.decode(path, UTF_8);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException ignored) {
       return null;
     }
   }
@@ -465,7 +465,7 @@ final class RetryingCaller implements AutoCloseable {
   private static long currentVersion(HttpResponse<byte[]> response) {
     try {
       return response.headers().firstValueAsLong(Headers.CURRENT_VERSION).orElse(-1);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       return -1;
     }
   }
@@ -476,22 +476,22 @@ final class RetryingCaller implements AutoCloseable {
     try {
       ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(response.body()).err();
       return bodyCode == null ? ErrorCode.GEN_GENERAL_FAILURE : bodyCode;
-    } catch (BadMessageException _) {
+    } catch (BadMessageException ignored) {
       return ErrorCode.GEN_GENERAL_FAILURE;
     }
   }
 
   private AttemptFailure noResponse(URI address, Exception e) {
     return switch (e) {
-      case HttpConnectTimeoutException _ ->
+      case HttpConnectTimeoutException ignored ->
         noResponse(address, "did not accept the connection before the timeout", RetryDecision.TRY_ANOTHER_NODE, e);
-      case HttpTimeoutException _ ->
+      case HttpTimeoutException ignored ->
         noResponse(address, "did not respond before the timeout", RetryDecision.UNKNOWN, e);
-      case ConnectException _ -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
-      case UnresolvedAddressException _ ->
+      case ConnectException ignored -> noResponse(address, "refused the connection", RetryDecision.TRY_ANOTHER_NODE, e);
+      case UnresolvedAddressException ignored ->
         noResponse(address, "cannot be resolved in DNS", RetryDecision.TRY_ANOTHER_NODE, e);
       // The node responded, so the request may have taken effect.
-      case SSLPeerUnverifiedException _ ->
+      case SSLPeerUnverifiedException ignored ->
         noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e),
             RetryDecision.UNKNOWN, e);
       case SSLException tls when tokens != null && isCertificateRejection(tls) -> noResponse(address,

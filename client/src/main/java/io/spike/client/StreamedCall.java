@@ -124,7 +124,7 @@ final class StreamedCall {
   }
 
   private BodySubscriber<byte[]> streamingSubscriber() {
-    return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(this::writeChunk), _ -> EMPTY);
+    return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(this::writeChunk), unused -> EMPTY);
   }
 
   private void writeChunk(Optional<byte[]> bytes) {

@@ -38,8 +38,7 @@ final class Transport implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final long MAX_RESPONSE_BYTES = 256L * 1024 * 1024;
-  private static final HttpResponse.BodyHandler<byte[]> BUFFERED = HttpResponse.BodyHandlers
-      .limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES);
+  private static final HttpResponse.BodyHandler<byte[]> BUFFERED = BoundedBody.handler(MAX_RESPONSE_BYTES);
 
   private interface ServerVerifier {
     SpiffeId verifyServer(SSLSession session) throws PeerRefusedException;
@@ -51,7 +50,7 @@ final class Transport implements AutoCloseable {
   /** Null if the handshake authenticates the host name. */
   private final @Nullable ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final Consumer<Identity> rotationListener = _ -> rotate();
+  private final Consumer<Identity> rotationListener = unused -> rotate();
   private final Set<HttpConnectionPool> pools = ConcurrentHashMap.newKeySet();
   /** Changed only while holding this object's lock, and never after close. */
   private volatile HttpConnectionPool current;
@@ -134,7 +133,7 @@ final class Transport implements AutoCloseable {
       for (HttpConnectionPool pool : openPools) {
         pool.awaitShutdown(CONNECT_TIMEOUT);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     executor.shutdownNow();
@@ -164,7 +163,7 @@ final class Transport implements AutoCloseable {
       return;
     try {
       current = newPool();
-    } catch (UncheckedIOException | OutOfMemoryError _) {
+    } catch (UncheckedIOException | OutOfMemoryError ignored) {
       // Out of file descriptors or threads: keep using the current pool for now.
       old.postponeReplacement();
       return;

@@ -115,7 +115,7 @@ public final class Watch implements AutoCloseable {
         if (!change.isNone())
           return change;
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       return null;
     }
@@ -177,7 +177,7 @@ public final class Watch implements AutoCloseable {
         Thread.sleep(BACKOFF.delay(retries));
       }
       enqueue(END);
-    } catch (InterruptedException | InterruptedIOException _) {
+    } catch (InterruptedException | InterruptedIOException ignored) {
       Thread.currentThread().interrupt();
     }
   }
@@ -214,7 +214,7 @@ public final class Watch implements AutoCloseable {
         if (queue.offer(next, POLL_MILLIS, TimeUnit.MILLISECONDS))
           return;
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     throw new InterruptedIOException("the watch is closed");

@@ -38,7 +38,7 @@ final class HikariPools {
       return dataSource.isWrapperFor(HikariDataSource.class)
           ? Stream.of(dataSource.unwrap(HikariDataSource.class))
           : Stream.empty();
-    } catch (SQLException | RuntimeException _) {
+    } catch (SQLException | RuntimeException ignored) {
       // A routing data source, for example, has no target outside a request. The other pools must still be updated.
       return Stream.empty();
     }

@@ -81,7 +81,7 @@ final class SecretWatcher implements SmartLifecycle {
         }
         Thread.sleep(BACKOFF.delay(retries++));
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }
@@ -89,7 +89,7 @@ final class SecretWatcher implements SmartLifecycle {
   /** Watches from a position before the read, so that no change is missed, even after a backup was restored. */
   private void watch(SecretResource resource) {
     String path = resource.secret.path();
-    var _ = client.whoAmI();
+    var unused = client.whoAmI();
     try (Watch watch = client.changes().watch(path, client.position(), EnumSet.allOf(Changes.Include.class))) {
       watches.put(resource.toString(), watch);
       refresh(resource);
@@ -141,7 +141,7 @@ final class SecretWatcher implements SmartLifecycle {
       for (Thread thread : threads) {
         thread.join(STOP_TIMEOUT);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     threads.clear();

@@ -38,7 +38,7 @@ final class SpikeConnection implements AutoCloseable {
   }
 
   private static SpikeConnection withSvid(SpikeSettings settings) throws IdentityUnavailableException {
-    SvidSource identity = SvidConfig.from(settings.svidVariables()).open(settings.timeout(), _ -> true);
+    SvidSource identity = SvidConfig.from(settings.svidVariables()).open(settings.timeout(), unused -> true);
     try {
       Roles roles = settings.roles(identity.current().id().trustDomain());
       return new SpikeConnection(

@@ -53,7 +53,7 @@ final class SpikeHealthIndicator implements HealthIndicator {
   private static String describe(Throwable failure) {
     return switch (failure) {
       case SpikeException e -> String.valueOf(e.getMessage());
-      case TimeoutException _ -> "the cluster did not respond in time";
+      case TimeoutException ignored -> "the cluster did not respond in time";
       default -> failure.getClass().getName();
     };
   }

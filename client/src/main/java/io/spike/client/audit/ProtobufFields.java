@@ -36,7 +36,7 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
           default -> throw malformed();
         }
       }
-    } catch (BufferUnderflowException _) {
+    } catch (BufferUnderflowException ignored) {
       throw malformed();
     }
     return fields;
@@ -46,7 +46,7 @@ record ProtobufFields(Map<Long, Long> numbers, Map<Long, byte[]> contents) {
   String text(long field) throws UnprovenException {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(content(field))).toString();
-    } catch (CharacterCodingException _) {
+    } catch (CharacterCodingException ignored) {
       throw malformed();
     }
   }

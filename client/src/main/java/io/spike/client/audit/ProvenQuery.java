@@ -92,7 +92,7 @@ public final class ProvenQuery {
     }
     try {
       return new ProvenQuery(flags, isLegacyFormat);
-    } catch (NumberFormatException | DateTimeException _) {
+    } catch (NumberFormatException | DateTimeException ignored) {
       throw parseError();
     }
   }

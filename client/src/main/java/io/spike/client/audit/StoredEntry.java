@@ -43,7 +43,7 @@ record StoredEntry(long sequence, long previousSequence, long tenant, int kind, 
   static StoredEntry read(byte[] bytes) throws UnprovenException {
     try {
       return read(ByteBuffer.wrap(bytes));
-    } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException _) {
+    } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException ignored) {
       throw malformed();
     }
   }

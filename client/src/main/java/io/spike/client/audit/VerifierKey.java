@@ -99,7 +99,7 @@ public final class VerifierKey {
       verifier.initVerify(key);
       verifier.update(text);
       return verifier.verify(signature);
-    } catch (GeneralSecurityException _) {
+    } catch (GeneralSecurityException ignored) {
       return false;
     }
   }

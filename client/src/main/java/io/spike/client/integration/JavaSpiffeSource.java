@@ -68,7 +68,7 @@ public final class JavaSpiffeSource implements SvidSource {
   private void addBundle(Map<String, List<X509Certificate>> bundles, TrustDomain domain) {
     try {
       bundles.put(domain.getName(), List.copyOf(source.getBundleForTrustDomain(domain).getX509Authorities()));
-    } catch (BundleNotFoundException _) {
+    } catch (BundleNotFoundException ignored) {
       // A withdrawn bundle ends the trust in that domain.
     }
   }
@@ -84,7 +84,7 @@ public final class JavaSpiffeSource implements SvidSource {
           listeners.forEach(listener -> listener.accept(next));
         }
         failing = false;
-      } catch (InterruptedException _) {
+      } catch (InterruptedException ignored) {
         return;
       } catch (RuntimeException e) {
         if (!failing) {
