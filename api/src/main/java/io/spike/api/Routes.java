@@ -122,6 +122,8 @@ public final class Routes {
   public static final String AUDIT_SPAN = "/v1/audit/span";
   /** {@code GET}, extension: streams the changes that the caller may see, in one long response. */
   public static final String WATCH = "/v1/watch";
+  /** {@code POST}, extension: streams which of the secrets in a client's cache are outdated. */
+  public static final String WATCH_CACHE = "/v1/watch/cache";
   /** {@code POST}, extension: who used which secret. */
   public static final String AUDIT_USES = "/v1/audit/uses";
   /** {@code POST}, extension: who has access to a secret. */

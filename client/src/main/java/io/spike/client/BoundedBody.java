@@ -19,7 +19,7 @@ final class BoundedBody implements BodySubscriber<byte[]> {
   private @Nullable Subscription subscription;
   private long receivedBytes;
 
-  private BoundedBody(long maxBytes) {
+  BoundedBody(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 

@@ -1,11 +1,8 @@
 package io.spike.client;
 
-import io.spike.api.ErrorCode;
 import io.spike.api.LoginAnswer;
 import io.spike.api.LoginRequest;
-import io.spike.client.AttemptFailure.RetryDecision;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +76,7 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
       throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unavailable("the thread was interrupted during login", e);
+      throw SpikeException.unavailable("the thread was interrupted during login", e);
     }
   }
 
@@ -121,14 +118,8 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw unavailable("the JWT file '" + file + "' cannot be read (" + e.getClass().getSimpleName() + ")", e);
+      throw SpikeException.unavailable("the JWT file '" + file + "' cannot be read (" + e.getClass().getSimpleName() + ")", e);
     }
-  }
-
-  private static SpikeException unavailable(String text, Exception cause) {
-    AttemptFailure failure = new AttemptFailure(URI.create(""), text, 0, ErrorCode.GEN_GENERAL_FAILURE, null,
-        RetryDecision.FINAL, cause);
-    return new SpikeException(text, SpikeException.Kind.UNAVAILABLE, failure, "", false);
   }
 
   /** Closes its connections. The current token is not revoked; {@link SpikeClient#logout} does that. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the path and query
  * @param body null for a GET
- * @param streamed sends and receives the bodies in chunks, in place of {@code body}; null if they are held in memory
+ * @param streamed sends and receives the bodies in chunks, in place of {@code body} if it has an upload; null if they are held in memory
  */
 record Operation(Endpoint<?, ?> endpoint, String target, byte @Nullable [] body, @Nullable StreamedCall streamed) {
 

@@ -13,6 +13,7 @@ import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.client.AttemptFailure.RetryDecision;
 import io.spike.client.SpikeException.Kind;
+import io.spike.identity.Identity;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -33,6 +34,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -59,7 +61,16 @@ final class RetryingCaller implements AutoCloseable {
   private final String idPrefix;
   private final AtomicLong idCounter = new AtomicLong();
   private final AtomicReference<@Nullable Position> latestPosition = new AtomicReference<>();
+  private final OpenCaches caches = new OpenCaches();
+  private final Consumer<Identity> withdrawalListener = identity -> {
+    if (identity.isWithdrawn())
+      caches.clear();
+  };
   private volatile boolean closed;
+
+  /** A 200 response, with its position if it has one. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Response(byte[] body, @Nullable Position position) {}
 
   RetryingCaller(ClientSettings settings, CallObserver observer) {
     this.observer = observer;
@@ -72,6 +83,16 @@ final class RetryingCaller implements AutoCloseable {
     byte[] random = new byte[12];
     new SecureRandom().nextBytes(random);
     this.idPrefix = HexFormat.of().formatHex(random) + "-";
+    if (settings.credentials() instanceof Credentials.Svid svid)
+      svid.source().onChange(withdrawalListener);
+  }
+
+  ClientSettings settings() {
+    return settings;
+  }
+
+  OpenCaches caches() {
+    return caches;
   }
 
   /** The latest position in any response so far; null before the first. */
@@ -82,14 +103,29 @@ final class RetryingCaller implements AutoCloseable {
 
   /** Returns the body of the 200 response, or throws {@link SpikeException}. */
   byte[] call(Operation operation, CallOptions options) {
+    Call call = newCall(operation, options);
+    return observe(call, call::run);
+  }
+
+  /** Like {@link #call}, with the position of this very response. */
+  Response callWithPosition(Operation operation, CallOptions options) {
+    Call call = newCall(operation, options);
+    return new Response(observe(call, call::run), call.position);
+  }
+
+  /** For a background stream, whose duration and cancellation would distort the application's metrics. */
+  void callUnobserved(Operation operation) {
+    newCall(operation, CallOptions.DEFAULT).run();
+  }
+
+  private Call newCall(Operation operation, CallOptions options) {
     String requestId = options.requestId();
     if (requestId == null)
       requestId = newRequestId();
     String token = currentToken();
     Duration limit = options.deadline();
     long deadlineNanos = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
-    Call call = new Call(operation, requestId, options, deadlineNanos, token);
-    return observe(call, call::run);
+    return new Call(operation, requestId, options, deadlineNanos, token);
   }
 
   /**
@@ -148,6 +184,9 @@ final class RetryingCaller implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    caches.close();
+    if (settings.credentials() instanceof Credentials.Svid svid)
+      svid.source().removeListener(withdrawalListener);
     transport.close();
   }
 
@@ -170,6 +209,8 @@ final class RetryingCaller implements AutoCloseable {
     /** Empty for none. */
     private String token;
     private boolean tokenReplaced;
+    /** The position in the last response. */
+    private @Nullable Position position;
 
     Call(Operation operation, String requestId, CallOptions options, long deadlineNanos, String token) {
       this.token = token;
@@ -196,8 +237,12 @@ final class RetryingCaller implements AutoCloseable {
         AttemptFailure failure = result.failure;
         if (failure == null)
           return result.body;
-        if (failure.isInvalidToken() && replaceToken(failure))
-          continue;
+        if (failure.isInvalidToken()) {
+          // Before the next login, whose failure could look like an outage.
+          caches.clear();
+          if (replaceToken(failure))
+            continue;
+        }
         recordFailure(address, failure);
         if (failure.retryDecision() != RetryDecision.FINAL)
           checkOpen();
@@ -337,6 +382,7 @@ final class RetryingCaller implements AutoCloseable {
       nodeSelector.recordResponse(address);
       response.headers().firstValue(Headers.LEADER).ifPresent(nodeSelector::learnLeader);
       response.headers().firstValue(Headers.MEMBERS).ifPresent(nodeSelector::learnMembers);
+      position = null;
       response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
       return response.statusCode() == OK
           ? new Result(response.body(), null)
@@ -355,12 +401,11 @@ final class RetryingCaller implements AutoCloseable {
       if (!options.consistency().equals(Consistency.LINEARIZABLE))
         builder.header(Headers.CONSISTENCY, options.consistency().toString());
       StreamedCall streamed = operation.streamed();
-      if (streamed != null && !streamed.hasBody())
-        return builder.version(HttpClient.Version.HTTP_1_1).build();
-      if (streamed != null) {
-        // A large stream would delay small requests that share its connection.
-        return builder.version(HttpClient.Version.HTTP_1_1)
-            .header("Content-Type", operation.endpoint().requestContentType())
+      // A large stream would delay small requests that share its connection.
+      if (streamed != null)
+        builder.version(HttpClient.Version.HTTP_1_1);
+      if (streamed != null && streamed.hasBody()) {
+        return builder.header("Content-Type", operation.endpoint().requestContentType())
             .expectContinue(streamed.isLarge())
             .POST(streamed.body()).build();
       }
@@ -379,6 +424,7 @@ final class RetryingCaller implements AutoCloseable {
     private void learnPosition(String text) {
       try {
         Position seen = Position.parse(text);
+        position = seen;
         latestPosition.accumulateAndGet(seen, (a, b) -> a == null || b != null && b.compareTo(a) > 0 ? b : a);
       } catch (IllegalArgumentException ignored) {
         // The position is only informational; the response is still valid.

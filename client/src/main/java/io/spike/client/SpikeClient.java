@@ -2,6 +2,7 @@ package io.spike.client;
 
 import io.spike.api.AuditBundle;
 import io.spike.api.ClusterAnswer;
+import io.spike.api.Consistency;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.ConsistencyRequest;
 import io.spike.api.DecryptRequest;
@@ -11,6 +12,7 @@ import io.spike.api.EncryptRequest;
 import io.spike.api.ErrorCode;
 import io.spike.api.ExplainAnswer;
 import io.spike.api.ExplainRequest;
+import io.spike.api.GetSecretAnswer;
 import io.spike.api.GetSecretRequest;
 import io.spike.api.HealthAnswer;
 import io.spike.api.ImportCipherKeyRequest;
@@ -127,15 +129,20 @@ public final class SpikeClient implements AutoCloseable {
    * Calls any endpoint in {@link io.spike.api.endpoint}, with the same retries and errors as the other methods. Both bodies are held
    * in memory and wiped after use; {@code request} itself is neither wiped nor closed.
    *
-   * @throws IllegalArgumentException for the watch endpoint; use {@link #changes()}
+   * @throws IllegalArgumentException for a watch endpoint; use {@link #changes()} or {@link #openCache}
    */
   public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
-    if (endpoint.hasQueryParameters())
-      throw new IllegalArgumentException(endpoint + " streams its response; use changes().watch()");
+    if (endpoint.isWatch())
+      throw new IllegalArgumentException(endpoint + " streams its response; use changes().watch() or openCache()");
     byte[] body = endpoint.hasBody() ? endpoint.requestCodec().encode(request) : null;
+    SpikeException failure = null;
     try {
       return decode(caller.call(new Operation(endpoint, body), options), endpoint.responseCodec());
+    } catch (SpikeException e) {
+      failure = e;
+      throw e;
     } finally {
+      caller.caches().onCall(endpoint, request, failure);
       if (body != null && endpoint.requestType() != byte[].class)
         Arrays.fill(body, (byte) 0);
     }
@@ -530,6 +537,26 @@ public final class SpikeClient implements AutoCloseable {
     return new Changes(caller, options);
   }
 
+  /**
+   * Opens a cache of secrets, which the caller must close. Its reads are linearizable, and take only the deadline from this
+   * client's options.
+   *
+   * @throws IllegalStateException if this client reads as of an earlier time
+   */
+  public SecretCache openCache(CacheSettings settings) {
+    if (options.asOf() != null)
+      throw new IllegalStateException("a cache holds current versions; open it on a client without asOf");
+    return new SecretCache(caller, settings, this::readForCache);
+  }
+
+  private CacheEntries.Version readForCache(String path) {
+    Endpoint<GetSecretRequest, GetSecretAnswer> endpoint = SecretEndpoints.GET_SECRET;
+    RetryingCaller.Response response = caller.callWithPosition(
+        new Operation(endpoint, endpoint.requestCodec().encode(new GetSecretRequest(path, 0))),
+        new CallOptions(null, options.deadline(), Consistency.LINEARIZABLE, null));
+    return new CacheEntries.Version(decode(response.body(), endpoint.responseCodec()).data(), response.position());
+  }
+
   /** Checks one node's health, without retries. Sealed and leaderless nodes also respond. */
   public HealthAnswer health(URI address) {
     return decode(caller.sendOnce(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
@@ -557,7 +584,7 @@ public final class SpikeClient implements AutoCloseable {
     return new Audit(this);
   }
 
-  /** Aborts calls in flight and closes all connections, including those of clients returned by {@link #with}. */
+  /** Aborts calls in flight and closes all connections and caches, including those of clients returned by {@link #with}. */
   @Override
   public void close() {
     caller.close();

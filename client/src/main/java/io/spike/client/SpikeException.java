@@ -2,6 +2,7 @@ package io.spike.client;
 
 import io.spike.api.ErrorCode;
 import io.spike.api.Reason;
+import java.net.URI;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,18 @@ public final class SpikeException extends RuntimeException {
     this.invalidToken = failure.isInvalidToken();
     this.currentVersion = failure.currentVersion();
     this.neighbour = failure.similarPath();
+  }
+
+  /** A failure on the client's side, without a response. */
+  static SpikeException unavailable(String message, Exception cause) {
+    AttemptFailure failure = new AttemptFailure(URI.create(""), message, 0, ErrorCode.GEN_GENERAL_FAILURE, null,
+        AttemptFailure.RetryDecision.FINAL, cause);
+    return new SpikeException(message, Kind.UNAVAILABLE, failure, "", false);
+  }
+
+  /** Whether the cluster made no decision on the request. */
+  boolean isOutage() {
+    return kind == Kind.NOT_READY || kind == Kind.UNAVAILABLE;
   }
 
   /** The category of a failure, for deciding how to handle it. */

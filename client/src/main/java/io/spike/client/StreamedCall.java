@@ -30,6 +30,7 @@ final class StreamedCall {
   private final Upload upload;
   private final OutputStream output;
   private final Duration readTimeout;
+  private volatile Runnable attemptListener = () -> {};
   private volatile Runnable connectListener = () -> {};
   private volatile boolean inputOpened;
   private volatile boolean outputStarted;
@@ -46,7 +47,7 @@ final class StreamedCall {
   }
 
   /**
-   * Creates a call without a request body.
+   * Creates a call that streams only its response.
    *
    * @param readTimeout the read timeout
    */
@@ -54,7 +55,7 @@ final class StreamedCall {
     return new StreamedCall(NO_BODY, output, readTimeout);
   }
 
-  /** Whether the request has a body, and so is a POST. */
+  /** Whether the request has a streamed body. */
   boolean hasBody() {
     return upload != NO_BODY;
   }
@@ -65,6 +66,11 @@ final class StreamedCall {
    */
   void onConnected(Runnable listener) {
     connectListener = listener;
+  }
+
+  /** Calls {@code listener} before each attempt sends anything. */
+  void beforeAttempt(Runnable listener) {
+    attemptListener = listener;
   }
 
   /** The body of the next attempt. */
@@ -81,8 +87,9 @@ final class StreamedCall {
     return upload.length() < 0 || upload.length() > EXPECT_CONTINUE_BYTES;
   }
 
-  /** Streams the body of a 200 response and buffers any other. The read timeout applies to both. */
+  /** The handler of the next attempt, which streams the body of a 200 response and buffers any other. The read timeout applies to both. */
   BodyHandler<byte[]> responseHandler(BodyHandler<byte[]> errorHandler) {
+    attemptListener.run();
     return ReadTimeout.of(info -> {
       connectListener.run();
       return info.statusCode() == OK ? streamingSubscriber() : errorHandler.apply(info);

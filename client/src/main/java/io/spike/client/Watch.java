@@ -158,7 +158,7 @@ public final class Watch implements AutoCloseable {
               new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
               options.withRequestId(id));
         } catch (SpikeException e) {
-          failure = !lines.received && (!connectedOnce || isPermanentFailure(e)) ? e : null;
+          failure = !lines.received && (!connectedOnce || !e.isOutage()) ? e : null;
           reconnectFailure = lines.received ? null : e;
         } catch (RuntimeException | Error e) {
           // Otherwise the consumer would wait forever.
@@ -180,10 +180,6 @@ public final class Watch implements AutoCloseable {
     } catch (InterruptedException | InterruptedIOException ignored) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static boolean isPermanentFailure(SpikeException e) {
-    return e.kind() != Kind.NOT_READY && e.kind() != Kind.UNAVAILABLE;
   }
 
   private static SpikeException unexpectedFailure(Throwable e, String requestId) {

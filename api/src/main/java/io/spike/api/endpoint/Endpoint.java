@@ -2,6 +2,7 @@ package io.spike.api.endpoint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.CacheWatchLine;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.ErrorCode;
@@ -13,7 +14,7 @@ import io.spike.api.wire.Codecs;
 
 /**
  * One operation of the HTTP API. The types determine the body formats: a record is JSON, {@code String} is plain text, {@code byte[]}
- * is binary, and {@link WatchLine} is a stream of JSON lines. Immutable.
+ * is binary, and {@link WatchLine} and {@link CacheWatchLine} are streams of JSON lines. Immutable.
  *
  * @param <Q> the request type
  * @param <R> the response type
@@ -124,6 +125,11 @@ public final class Endpoint<Q, R> {
     return !hasBody() && requestType != EmptyRequest.class;
   }
 
+  /** Whether the response is a long stream of JSON lines. */
+  public boolean isWatch() {
+    return isLine(responseType);
+  }
+
   public String requestContentType() {
     return contentType(requestType);
   }
@@ -164,7 +170,11 @@ public final class Endpoint<Q, R> {
       return "application/octet-stream";
     if (type == String.class)
       return "text/plain; charset=utf-8";
-    return type == WatchLine.class ? "application/x-ndjson" : "application/json";
+    return isLine(type) ? "application/x-ndjson" : "application/json";
+  }
+
+  private static boolean isLine(Class<?> type) {
+    return type == WatchLine.class || type == CacheWatchLine.class;
   }
 
   private static <T> Codec<T> codec(Class<T> type) {

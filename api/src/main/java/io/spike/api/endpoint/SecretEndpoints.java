@@ -1,5 +1,7 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.CacheWatchLine;
+import io.spike.api.CacheWatchRequest;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.GetSecretAnswer;
@@ -155,6 +157,15 @@ public final class SecretEndpoints {
    */
   public static final Endpoint<WatchRequest, WatchLine> WATCH = Endpoint
       .get(Routes.WATCH, WatchRequest.class, WatchLine.class, "watch");
+
+  /**
+   * Keep a cache of secrets current. The request names the cached secrets, and the response reports each one that changes or
+   * that the caller may no longer read. It has one JSON object per line: one at the start, one for each change, and one per
+   * interval while the node has a quorum. It ends after 5 minutes, or when no secret is left; repeat the request on any node.
+   * Counts against the limits on watches.
+   */
+  public static final Endpoint<CacheWatchRequest, CacheWatchLine> WATCH_CACHE = Endpoint
+      .read(Routes.WATCH_CACHE, CacheWatchRequest.class, CacheWatchLine.class, "watch").fromNearestNode();
 
   private SecretEndpoints() {}
 }

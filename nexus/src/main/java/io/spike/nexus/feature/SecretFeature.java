@@ -1,6 +1,7 @@
 package io.spike.nexus.feature;
 
 import io.spike.api.wire.ValuesJson;
+import io.spike.nexus.api.spike.CacheWatchRoutes;
 import io.spike.nexus.api.spike.CallerCapabilityRoutes;
 import io.spike.nexus.api.spike.MountAliasRoutes;
 import io.spike.nexus.api.spike.RotationRoutes;
@@ -54,6 +55,7 @@ public final class SecretFeature {
     if (!lite) {
       routes.addAll(SecretRoutes.of(secrets, imports));
       routes.addAll(SecretEditRoutes.of(secrets));
+      routes.addAll(CacheWatchRoutes.of(watches));
       routes.addAll(SecretNameRoutes.of(secrets));
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));

@@ -3,6 +3,8 @@ package io.spike.nexus.secret;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretInfo;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
@@ -183,6 +185,12 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   /** The version that a read without a number returns; 0 if there is none. Expiry does not fall back to an older version. */
   public long currentVersionNumber() {
     return currentVersion().map(Version::number).orElse(0L);
+  }
+
+  /** Whether the secret itself lets {@code caller} read a current version now; roles and policies must allow that too. */
+  public boolean isReadableBy(Principal caller) {
+    return currentVersion().isPresent() && attributes().isValid(instant())
+        && WorkloadBinding.allows(caller, attributes());
   }
 
   Optional<Version> currentVersion() {

@@ -12,13 +12,17 @@ import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
  * Serves watches of secrets and policies. Each watch reads the log at its caller's pace, so a slow one blocks no other.
@@ -45,6 +49,7 @@ public final class Watches implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition logGrew = lock.newCondition();
   private final ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", MAX_WATCHES, MAX_PER_CALLER);
+  private final Map<CacheKey, CacheWatch> cacheWatches = new ConcurrentHashMap<>();
   /** The sequence number up to which watches were woken; confined to the notifying thread. */
   private long notifiedUpTo;
   private boolean closed;
@@ -63,6 +68,8 @@ public final class Watches implements AutoCloseable {
     this.metadata = metadata;
     this.notifier = PeriodicTask.of("watches", WAKEUP_DELAY, this::notifyWatches).start();
   }
+
+  private record CacheKey(String caller, String id) {}
 
   /** Kinds of change that a caller must ask for, because released clients do not expect them. */
   public enum Include {
@@ -108,6 +115,42 @@ public final class Watches implements AutoCloseable {
     return new Result<>(watch, startPosition);
   }
 
+  /**
+   * Starts a watch of the secrets in a client's cache. It ends the caller's earlier one with the same ID, whose closed
+   * connection this node would notice only when it next writes to it.
+   *
+   * @param secrets the position at which the client read each path
+   * @param interval the time between confirmations
+   * @return the watch, which the caller must close
+   */
+  public Result<CacheWatch> watchCache(Call call, String id, Map<String, Position> secrets, Duration interval)
+      throws Exception {
+    CacheKey key = new CacheKey(call.principal().toString(), id);
+    CacheWatch watch = new CacheWatch(this, store, changes, call, id, interval);
+    reader.catchUp(call.deadline());
+    CacheWatch replaced = cacheWatches.remove(key);
+    if (replaced != null) {
+      replaced.close();
+      wake();
+    }
+    limiter.acquire(key.caller);
+    cacheWatches.put(key, watch);
+    try {
+      LogState state = store.state();
+      call.permissions().requireValidCredential();
+      watch.load(secrets, state, metadata);
+      return new Result<>(watch, state.position());
+    } catch (Exception e) {
+      watch.close();
+      throw e;
+    }
+  }
+
+  void release(String caller, String id, CacheWatch watch) {
+    cacheWatches.remove(new CacheKey(caller, id), watch);
+    releaseSlot(caller);
+  }
+
   void releaseSlot(String caller) {
     limiter.release(caller);
   }
@@ -119,10 +162,15 @@ public final class Watches implements AutoCloseable {
 
   /** Waits up to {@code nanos} for entries after {@code sequence}; returns false if the node is stopping. */
   boolean await(long sequence, long nanos) throws InterruptedException {
+    return await(sequence, nanos, () -> false);
+  }
+
+  /** Also returns early if the watch was closed. */
+  boolean await(long sequence, long nanos, BooleanSupplier isWatchClosed) throws InterruptedException {
     lock.lock();
     try {
       long left = nanos;
-      while (!closed && left > 0 && store.state().sequence() <= sequence) {
+      while (!closed && !isWatchClosed.getAsBoolean() && left > 0 && store.state().sequence() <= sequence) {
         left = logGrew.awaitNanos(left);
       }
       return !closed;
