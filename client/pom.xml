@@ -10,9 +10,8 @@
   <name>spike-client</name>
   <description>The Java SDK: leader-aware routing, retries with request ids</description>
   <properties>
-    <!-- Applications use this library on Java 21. -->
+    <!-- Applications use this library on Java 21, and scripts/java21.sh runs its tests there. -->
     <maven.compiler.release>21</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <test.forks>2</test.forks>
   </properties>
   <dependencies>

@@ -118,7 +118,8 @@ public final class JwtLogin implements TokenSource, AutoCloseable {
     try {
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw SpikeException.unavailable("the JWT file '" + file + "' cannot be read (" + e.getClass().getSimpleName() + ")", e);
+      throw SpikeException
+          .unavailable("the JWT file '" + file + "' cannot be read (" + e.getClass().getSimpleName() + ")", e);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
 
   private final BodySubscriber<T> downstream;
   private final long timeoutNanos;
+  /** Not a monitor, which pins virtual threads on Java 21 while they wait for the timer's queue. */
+  private final ReentrantLock lock = new ReentrantLock();
   private @Nullable Subscription subscription;
   private @Nullable Future<?> nextCheck;
   private long lastActivity;
@@ -55,15 +58,21 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
 
   @Override
   public void onSubscribe(Subscription upstream) {
-    synchronized (this) {
+    lock.lock();
+    try {
       subscription = upstream;
       lastActivity = System.nanoTime();
+    } finally {
+      lock.unlock();
     }
     // Subscribe before the first check: an unsubscribed consumer would ignore the timeout.
     downstream.onSubscribe(upstream);
-    synchronized (this) {
+    lock.lock();
+    try {
       if (!finished)
         scheduleCheck(remainingNanos());
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -76,7 +85,8 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
   }
 
   private void check() {
-    synchronized (this) {
+    lock.lock();
+    try {
       if (finished)
         return;
       long remaining = remainingNanos();
@@ -85,6 +95,8 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
         return;
       }
       finished = true;
+    } finally {
+      lock.unlock();
     }
     downstream.onError(new HttpTimeoutException("timed out reading the response"));
     if (subscription != null)
@@ -93,17 +105,23 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
 
   @Override
   public void onNext(List<ByteBuffer> buffers) {
-    synchronized (this) {
+    lock.lock();
+    try {
       if (finished)
         return;
       delivering = true;
+    } finally {
+      lock.unlock();
     }
     try {
       downstream.onNext(buffers);
     } finally {
-      synchronized (this) {
+      lock.lock();
+      try {
         delivering = false;
         lastActivity = System.nanoTime();
+      } finally {
+        lock.unlock();
       }
     }
   }
@@ -120,13 +138,18 @@ final class ReadTimeout<T> implements BodySubscriber<T> {
       downstream.onComplete();
   }
 
-  private synchronized boolean tryFinish() {
-    if (finished)
-      return false;
-    finished = true;
-    if (nextCheck != null)
-      nextCheck.cancel(false);
-    return true;
+  private boolean tryFinish() {
+    lock.lock();
+    try {
+      if (finished)
+        return false;
+      finished = true;
+      if (nextCheck != null)
+        nextCheck.cancel(false);
+      return true;
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override

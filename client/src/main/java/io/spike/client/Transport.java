@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,7 +53,9 @@ final class Transport implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotationListener = unused -> rotate();
   private final Set<HttpConnectionPool> pools = ConcurrentHashMap.newKeySet();
-  /** Changed only while holding this object's lock, and never after close. */
+  /** Not a monitor, which pins virtual threads on Java 21 while they create a client. */
+  private final ReentrantLock lock = new ReentrantLock();
+  /** Changed only while holding the lock, and never after close. */
   private volatile HttpConnectionPool current;
   private volatile boolean closed;
 
@@ -122,8 +125,11 @@ final class Transport implements AutoCloseable {
   /** Closes immediately, aborting requests in flight. */
   @Override
   public void close() {
-    synchronized (this) {
+    lock.lock();
+    try {
       closed = true;
+    } finally {
+      lock.unlock();
     }
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().removeListener(rotationListener);
@@ -153,22 +159,32 @@ final class Transport implements AutoCloseable {
     throw new IOException("the client is closed");
   }
 
-  private synchronized void rotate() {
-    replace(current);
+  private void rotate() {
+    lock.lock();
+    try {
+      replace(current);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Switches later requests to new connections, unless another thread already has. */
-  private synchronized void replace(HttpConnectionPool old) {
-    if (closed || current != old)
-      return;
+  private void replace(HttpConnectionPool old) {
+    lock.lock();
     try {
-      current = newPool();
-    } catch (UncheckedIOException | OutOfMemoryError ignored) {
-      // Out of file descriptors or threads: keep using the current pool for now.
-      old.postponeReplacement();
-      return;
+      if (closed || current != old)
+        return;
+      try {
+        current = newPool();
+      } catch (UncheckedIOException | OutOfMemoryError ignored) {
+        // Out of file descriptors or threads: keep using the current pool for now.
+        old.postponeReplacement();
+        return;
+      }
+      old.retire();
+    } finally {
+      lock.unlock();
     }
-    old.retire();
   }
 
   private HttpConnectionPool newPool() {

@@ -27,7 +27,8 @@ class CacheEntriesTest {
 
   private static final CacheSettings WITH_OUTAGE = CacheSettings.DEFAULT.withServeDuringOutage(Duration.ofSeconds(60));
   private static final SpikeException OUTAGE = SpikeException.unavailable("no node responded", new IOException());
-  private static final SpikeException DENIAL = RetryingCaller.streamFailure(ErrorCode.ACCESS_UNAUTHORIZED, "denied", "");
+  private static final SpikeException DENIAL = RetryingCaller.streamFailure(ErrorCode.ACCESS_UNAUTHORIZED, "denied",
+      "");
 
   private final Deque<Runnable> reads = new ArrayDeque<>();
   /** Overflows during each test, as {@link System#nanoTime} may. */

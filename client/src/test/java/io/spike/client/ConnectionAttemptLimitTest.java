@@ -15,13 +15,17 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,7 +40,7 @@ class ConnectionAttemptLimitTest {
     CountDownLatch eight = new CountDownLatch(HANDSHAKES);
     CountDownLatch open = new CountDownLatch(1);
     AtomicInteger inside = new AtomicInteger();
-    try (FakeNode node = FakeNode.start(authority, _ -> {
+    try (FakeNode node = FakeNode.start(authority, unused -> {
       inside.incrementAndGet();
       eight.countDown();
       awaitUninterruptibly(open);
@@ -57,6 +61,33 @@ class ConnectionAttemptLimitTest {
         thread.join();
       }
       assertThat(node.seen).hasSize(4 * HANDSHAKES);
+    }
+  }
+
+  @Test
+  void eachWorkingConnectionAllowsOneMoreRequest() throws Exception {
+    DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
+    AtomicReference<CountDownLatch> allInside = new AtomicReference<>(new CountDownLatch(0));
+    try (FakeNode node = FakeNode.start(authority, unused -> {
+      CountDownLatch round = Objects.requireNonNull(allInside.get());
+      round.countDown();
+      awaitUninterruptibly(round);
+      return Reply.ok("{}");
+    });
+        SvidSource source = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
+        SpikeClient client = SpikeClient.open(ClientSettings
+            .of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals)
+            .withConnectionEach().withDeadline(Duration.ofSeconds(25)).withAttemptTimeout(Duration.ofSeconds(20)));
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      // The third round needs the permits of connections that resumed a TLS session.
+      for (int callers = HANDSHAKES; callers <= 3 * HANDSHAKES; callers += HANDSHAKES) {
+        allInside.set(new CountDownLatch(callers));
+        for (Future<List<String>> call : threads
+            .invokeAll(Collections.<Callable<List<String>>>nCopies(callers, client::list))) {
+          assertThat(call.get()).isEmpty();
+        }
+      }
+      assertThat(node.seen.stream().map(FakeNode.RecordedRequest::port).distinct()).hasSize(3 * HANDSHAKES);
     }
   }
 
@@ -133,11 +164,11 @@ class ConnectionAttemptLimitTest {
   void callQueuedForSaturatedAddressFailsOverBeforeDeadline() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);
-    try (FakeNode busy = FakeNode.start(authority, _ -> {
+    try (FakeNode busy = FakeNode.start(authority, unused -> {
       full.countDown();
       return Reply.silence();
     });
-        FakeNode free = FakeNode.start(authority, _ -> Reply.ok("{}"));
+        FakeNode free = FakeNode.start(authority, unused -> Reply.ok("{}"));
         SvidSource source = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         SpikeClient client = SpikeClient.open(ClientSettings
@@ -158,7 +189,7 @@ class ConnectionAttemptLimitTest {
   void requestIsBuiltOnlyAfterPermitIsAcquired() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);
-    try (FakeNode node = FakeNode.start(authority, _ -> {
+    try (FakeNode node = FakeNode.start(authority, unused -> {
       full.countDown();
       return Reply.silence();
     });
@@ -166,7 +197,7 @@ class ConnectionAttemptLimitTest {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         Transport transport = new Transport(
             ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals).withConnectionEach(),
-            HttpClient.Builder::build, _ -> {})) {
+            HttpClient.Builder::build, unused -> {})) {
       HttpRequest request = HttpRequest.newBuilder(node.address()).build();
       long timeout = Duration.ofMinutes(1).toNanos();
       for (int i = 0; i < HANDSHAKES; i++) {
@@ -216,7 +247,7 @@ class ConnectionAttemptLimitTest {
   private static void awaitUninterruptibly(CountDownLatch latch) {
     try {
       latch.await();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

@@ -23,7 +23,7 @@ class ReadTimeoutTest {
   }
 
   private static void assertTimesOut(StrictSubscriber subscriber) {
-    BodySubscriber<byte[]> limited = ReadTimeout.of(_ -> subscriber, 0).apply(null);
+    BodySubscriber<byte[]> limited = ReadTimeout.of(unused -> subscriber, 0).apply(null);
     limited.onSubscribe(new Subscription() {
       @Override
       public void request(long pieces) {}

@@ -31,7 +31,7 @@ class RotationIT {
   @Test
   void rotationUnderLoadCausesNoFailuresOrRetries() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofSeconds(2));
-    try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
+    try (FakeNode node = FakeNode.start(authority, unused -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals))) {
@@ -81,7 +81,7 @@ class RotationIT {
   @Test
   void expiringCertificatesCauseFewReconnects() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofSeconds(12));
-    try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
+    try (FakeNode node = FakeNode.start(authority, unused -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(node.address().toString()),
             new FixedIdentity(source.current()), FakeNode.NEXUS::equals))) {
@@ -108,7 +108,7 @@ class RotationIT {
   @Test
   void maxConnectionAgeCausesNoFailedCalls() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
-    try (FakeNode node = FakeNode.shortLived(authority, Duration.ofMillis(50), _ -> Reply.ok("{}"));
+    try (FakeNode node = FakeNode.shortLived(authority, Duration.ofMillis(50), unused -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals))) {
@@ -127,14 +127,14 @@ class RotationIT {
   void oldHttpClientStaysInUseIfRebuildAfterCertificateRotationFails() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     AtomicBoolean full = new AtomicBoolean();
-    try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
+    try (FakeNode node = FakeNode.start(authority, unused -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
         Transport transport = new Transport(
             ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals), builder -> {
               if (full.get())
                 throw new UncheckedIOException(new IOException("Too many open files"));
               return builder.build();
-            }, _ -> {})) {
+            }, unused -> {})) {
       full.set(true);
       source.rotate();
       HttpRequest request = HttpRequest.newBuilder(node.address()).build();

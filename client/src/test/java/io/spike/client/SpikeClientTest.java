@@ -68,7 +68,7 @@ class SpikeClientTest {
   /** The first TLS handshake in a JVM can take longer than the attempt timeout that these tests use. */
   @BeforeAll
   static void warmUpTls() throws Exception {
-    try (FakeNode node = FakeNode.start(AUTHORITY, _ -> Reply.ok("{}"));
+    try (FakeNode node = FakeNode.start(AUTHORITY, unused -> Reply.ok("{}"));
         SvidSource source = AUTHORITY.svidSource(PILOT);
         SpikeClient client = SpikeClient
             .open(ClientSettings.of(List.of(node.address().toString()), source, FakeNode.NEXUS::equals))) {
@@ -89,7 +89,7 @@ class SpikeClientTest {
   }
 
   private FakeNode node(Reply reply) throws IOException {
-    return keep(FakeNode.start(AUTHORITY, _ -> reply));
+    return keep(FakeNode.start(AUTHORITY, unused -> reply));
   }
 
   private SpikeClient client(URI... addresses) {
@@ -158,12 +158,13 @@ class SpikeClientTest {
     SpikeClient client = client(node.address());
     assertThat(client.encrypt("text".getBytes(UTF_8))).isEqualTo("a blob".getBytes(UTF_8));
     assertThat(client.decrypt("a blob".getBytes(UTF_8))).isEqualTo("a blob".getBytes(UTF_8));
-    node.script(_ -> Reply.ok("{\"version\":1,\"nonce\":\"AAAA\",\"ciphertext\":\"AQI=\",\"plaintext\":\"AQ==\"}"));
+    node.script(
+        unused -> Reply.ok("{\"version\":1,\"nonce\":\"AAAA\",\"ciphertext\":\"AQI=\",\"plaintext\":\"AQ==\"}"));
     try (EncryptRequest request = new EncryptRequest(new byte[]{1}, "")) {
       assertThat(client.encrypt(request)).isEqualTo(new EncryptAnswer(1, new byte[3], new byte[]{1, 2}, null));
     }
     assertThat(client.decrypt(new DecryptRequest(1, new byte[3], new byte[]{1, 2}, ""))).containsExactly(1);
-    node.script(_ -> Reply.ok("{\"imported\":true}"));
+    node.script(unused -> Reply.ok("{\"imported\":true}"));
     assertThat(client.importCipherKey("pepsi", new byte[]{1})).isTrue();
     assertThat(node.seen).extracting(seen -> seen.target() + " " + seen.body()).containsExactly(
         "/v1/cipher/encrypt text", "/v1/cipher/decrypt a blob", "/v1/cipher/encrypt {\"plaintext\":\"AQ==\"}",
@@ -272,7 +273,7 @@ class SpikeClientTest {
         try (Socket socket = listener.accept()) {
           socket.setSoLinger(true, 0);
           assertThat(socket.getInputStream().read()).isNotNegative();
-        } catch (IOException _) {
+        } catch (IOException ignored) {
           // The test has ended, or the client closed first.
         }
       }
@@ -298,7 +299,7 @@ class SpikeClientTest {
         .withAttemptTimeout(Duration.ofSeconds(2))));
     client.put("a", null);
     assertThat(first.requestIds()).hasSize(1).isEqualTo(second.requestIds());
-    second.script(_ -> Reply.endless("{"));
+    second.script(unused -> Reply.endless("{"));
     SpikeClient hurried = client.with(CallOptions.DEFAULT.withDeadline(Duration.ofSeconds(1)));
     assertThat(failureOf(() -> hurried.put("a", null)).outcomeUnknown()).isTrue();
   }
@@ -363,7 +364,7 @@ class SpikeClientTest {
   @Test
   void writeOutcomeIsUnknownIfServerBecomesUntrustedBeforeResponding() throws IOException {
     DevSvidSource source = keep(AUTHORITY.svidSource(PILOT));
-    FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
+    FakeNode node = keep(FakeNode.start(AUTHORITY, unused -> {
       source.replaceBundles(Map.of());
       return Reply.ok("{}");
     }));
@@ -376,7 +377,7 @@ class SpikeClientTest {
   @Test
   void closeAbortsCallsStartedBeforeCertificateRotation() throws Exception {
     Semaphore received = new Semaphore(0);
-    FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
+    FakeNode node = keep(FakeNode.start(AUTHORITY, unused -> {
       received.release();
       return Reply.silence();
     }));
@@ -404,7 +405,7 @@ class SpikeClientTest {
     List<String> order = new java.util.concurrent.CopyOnWriteArrayList<>();
     List<FakeNode> nodes = new ArrayList<>();
     for (String name : List.of("a", "b", "c")) {
-      nodes.add(keep(FakeNode.start(AUTHORITY, _ -> {
+      nodes.add(keep(FakeNode.start(AUTHORITY, unused -> {
         order.add(name);
         return calls.incrementAndGet() < 8 ? Reply.notReady(Reason.NO_LEADER) : Reply.ok("{}");
       })));
@@ -486,7 +487,7 @@ class SpikeClientTest {
   @Test
   void writeRejectedOnEveryAttemptHasKnownOutcome() throws IOException {
     AtomicInteger attempts = new AtomicInteger();
-    FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> attempts.incrementAndGet() < 3
+    FakeNode node = keep(FakeNode.start(AUTHORITY, unused -> attempts.incrementAndGet() < 3
         ? Reply.notReady(Reason.NO_LEADER)
         : Reply.error(401, "access_unauthorized")));
     SpikeException failure = failureOf(() -> client(node.address()).put("a", null));
@@ -546,7 +547,7 @@ class SpikeClientTest {
   @Test
   void clientWithFixedCertificateRejectsServerWithWrongSpiffeId() throws IOException {
     FakeNode impostor = keep(FakeNode.start(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/spike/keeper"),
-        _ -> Reply.ok("{}")));
+        unused -> Reply.ok("{}")));
     try (SvidSource source = AUTHORITY.svidSource(PILOT);
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(impostor.address()), source.current(),
             FakeNode.NEXUS::equals))) {

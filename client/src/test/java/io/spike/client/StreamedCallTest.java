@@ -39,8 +39,8 @@ class StreamedCallTest {
 
   @BeforeEach
   void start() throws IOException {
-    first = FakeNode.start(AUTHORITY, _ -> Reply.ok("of the first"));
-    second = FakeNode.start(AUTHORITY, _ -> Reply.ok("of the second"));
+    first = FakeNode.start(AUTHORITY, unused -> Reply.ok("of the first"));
+    second = FakeNode.start(AUTHORITY, unused -> Reply.ok("of the second"));
     source = AUTHORITY.svidSource(PILOT);
     List<String> addresses = Stream.of(first, second).map(FakeNode::address).map(URI::toString).toList();
     client = SpikeClient.open(ClientSettings.of(addresses, source, FakeNode.NEXUS::equals)
@@ -74,7 +74,7 @@ class StreamedCallTest {
 
   @Test
   void repeatableUploadFailsOver() throws IOException {
-    first.script(_ -> Reply.notReady(Reason.SEALED));
+    first.script(unused -> Reply.notReady(Reason.SEALED));
     client.encrypt(upload(TEXT.length, true), response);
     assertThat(response).hasToString("of the second");
     assertThat(opened).hasValue(2);
@@ -83,7 +83,7 @@ class StreamedCallTest {
 
   @Test
   void nonRepeatableUploadIsSentOnce() {
-    first.script(_ -> Reply.notReady(Reason.SEALED));
+    first.script(unused -> Reply.notReady(Reason.SEALED));
     assertThatThrownBy(() -> client.encrypt(upload(-1, false), response)).isInstanceOf(SpikeException.class);
     assertThat(opened).hasValue(1);
     assertThat(second.seen).isEmpty();
@@ -118,15 +118,15 @@ class StreamedCallTest {
 
   @Test
   void largeUploadRetriesAreBounded() {
-    first.script(_ -> Reply.hangUp());
-    second.script(_ -> Reply.hangUp());
+    first.script(unused -> Reply.hangUp());
+    second.script(unused -> Reply.hangUp());
     assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), response)).isInstanceOf(SpikeException.class);
     assertThat(opened).hasValueLessThanOrEqualTo(4);
   }
 
   @Test
   void errorResponseIsReadDuringLargeUpload() {
-    first.script(_ -> Reply.error(400, "api_bad_request").with("X-Spike-Message", "too large"));
+    first.script(unused -> Reply.error(400, "api_bad_request").with("X-Spike-Message", "too large"));
     assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), response)).isInstanceOf(SpikeException.class)
         .hasMessageContaining("too large");
     assertThat(response.size()).isZero();

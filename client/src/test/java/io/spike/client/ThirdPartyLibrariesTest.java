@@ -38,7 +38,7 @@ class ThirdPartyLibrariesTest {
             .spiffeSocketPath(api.listen(directory.resolve("private/api.sock"), Registrations.everyone(APP)).endpoint())
             .build());
         SvidSource identity = JavaSpiffeSource.of(x509);
-        FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
+        FakeNode node = FakeNode.start(authority, unused -> Reply.ok("{}"));
         SpikeClient client = SpikeClient.open(settings(node, identity))) {
       client.put("a", null);
       assertThat(identity.current().id()).isEqualTo(APP);
@@ -61,7 +61,7 @@ class ThirdPartyLibrariesTest {
     Queue<Reply> replies = new ConcurrentLinkedQueue<>(
         List.of(Reply.notReady(Reason.LAGGING), Reply.ok("{}"), Reply.error(404, "entity_not_found")));
     try (SvidSource identity = authority.svidSource(APP);
-        FakeNode node = FakeNode.start(authority, _ -> replies.remove());
+        FakeNode node = FakeNode.start(authority, unused -> replies.remove());
         SpikeClient client = SpikeClient.open(settings(node, identity), new DropwizardMetrics(registry))) {
       client.put("private/path", null);
       assertThatThrownBy(() -> client.get("private/path")).isInstanceOf(SpikeException.class);

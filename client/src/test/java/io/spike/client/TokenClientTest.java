@@ -56,8 +56,8 @@ class TokenClientTest {
 
   @Test
   void tokenIsSentOnlyToConfiguredAddresses() throws IOException {
-    FakeNode leader = node(_ -> OK);
-    FakeNode node = node(_ -> OK.with(Headers.LEADER, leader.address().toString()));
+    FakeNode leader = node(unused -> OK);
+    FakeNode node = node(unused -> OK.with(Headers.LEADER, leader.address().toString()));
     SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
 
     client.list();
@@ -70,9 +70,9 @@ class TokenClientTest {
 
   @Test
   void serverWithWrongSpiffeIdOrCaReceivesNoRequest() throws IOException {
-    FakeNode otherId = keep(FakeNode.tokenListener(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/web"), _ -> OK));
+    FakeNode otherId = keep(FakeNode.tokenListener(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/web"), unused -> OK));
     FakeNode otherCa = keep(
-        FakeNode.tokenListener(DevAuthority.create("spike.ist", Duration.ofHours(1)), FakeNode.NEXUS, _ -> OK));
+        FakeNode.tokenListener(DevAuthority.create("spike.ist", Duration.ofHours(1)), FakeNode.NEXUS, unused -> OK));
 
     for (FakeNode node : List.of(otherId, otherCa)) {
       assertThatThrownBy(client(settings(node).withToken(TokenSource.of("t0k3n")).withOneShot())::list)
@@ -86,7 +86,7 @@ class TokenClientTest {
     Path file = Files.writeString(directory.resolve("ca.pem"),
         pem(DevAuthority.create("spike.ist", Duration.ofHours(1))));
     assertThat(TrustBundle.trustDomainOf(file)).contains("spike.ist");
-    ClientSettings settings = ClientSettings.of(List.of(node(_ -> OK).address().toString()),
+    ClientSettings settings = ClientSettings.of(List.of(node(unused -> OK).address().toString()),
         TrustBundle.load("spike.ist", file), FakeNode.NEXUS::equals).withOneShot();
     assertThatThrownBy(client(settings)::list).isInstanceOf(SpikeException.class);
 
@@ -99,7 +99,7 @@ class TokenClientTest {
   @Test
   void toStringAndErrorsHideToken() throws IOException {
     record Leaky(String token) implements TokenSource {}
-    ClientSettings settings = settings(node(_ -> OK)).withToken(new Leaky("t0k3n\n"));
+    ClientSettings settings = settings(node(unused -> OK)).withToken(new Leaky("t0k3n\n"));
 
     assertThat(settings.toString()).doesNotContain("t0k3n");
     assertThatThrownBy(client(settings)::list).isInstanceOf(IllegalArgumentException.class).message()
@@ -108,18 +108,18 @@ class TokenClientTest {
 
   @Test
   void invalidTokenAndDenialDifferAndAreNotRetried() throws IOException {
-    FakeNode node = node(_ -> INVALID_TOKEN);
+    FakeNode node = node(unused -> INVALID_TOKEN);
     SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
 
     assertThat(catchThrowableOfType(SpikeException.class, client::list).invalidToken()).isTrue();
-    node.script(_ -> DENIED);
+    node.script(unused -> DENIED);
     assertThat(catchThrowableOfType(SpikeException.class, client::list).invalidToken()).isFalse();
     assertThat(node.seen).hasSize(2);
   }
 
   @Test
   void loginRenewsWithNewJwtBeforeExpiry() throws IOException {
-    FakeNode node = node(_ -> newToken());
+    FakeNode node = node(unused -> newToken());
     JwtLogin login = login(settings(node));
     assertThat(login.token()).isEqualTo("token-1");
     now = now.plusSeconds(599);
@@ -136,17 +136,17 @@ class TokenClientTest {
 
   @Test
   void outageFailsCallsOnlyAfterTokenExpires() throws IOException {
-    FakeNode node = node(_ -> newToken());
+    FakeNode node = node(unused -> newToken());
     JwtLogin login = login(settings(node).withDeadline(Duration.ofSeconds(10)));
     assertThat(login.token()).isEqualTo("token-1");
 
-    node.script(_ -> Reply.notReady(Reason.UNINITIALIZED));
+    node.script(unused -> Reply.notReady(Reason.UNINITIALIZED));
     now = now.plusSeconds(899);
     assertThat(login.token()).isEqualTo("token-1");
     now = now.plusSeconds(1);
     assertThat(catchThrowableOfType(SpikeException.class, login::token).kind()).isEqualTo(Kind.NOT_READY);
 
-    node.script(_ -> newToken());
+    node.script(unused -> newToken());
     assertThat(login.token()).isEqualTo("token-2");
   }
 
@@ -167,7 +167,7 @@ class TokenClientTest {
 
   @Test
   void missingJwtFileErrorNamesPath() throws IOException {
-    JwtLogin login = login(settings(node(_ -> newToken())));
+    JwtLogin login = login(settings(node(unused -> newToken())));
     Files.delete(directory.resolve("jwt"));
 
     assertThatThrownBy(login::token).isInstanceOf(SpikeException.class)

@@ -38,8 +38,8 @@ class WatchTest {
 
   @BeforeEach
   void start() throws IOException {
-    first = FakeNode.start(AUTHORITY, _ -> Reply.silence());
-    second = FakeNode.start(AUTHORITY, _ -> Reply.silence());
+    first = FakeNode.start(AUTHORITY, unused -> Reply.silence());
+    second = FakeNode.start(AUTHORITY, unused -> Reply.silence());
     source = AUTHORITY.svidSource(PILOT);
     client = SpikeClient.open(settings());
   }
@@ -81,7 +81,7 @@ class WatchTest {
 
   @Test
   void failsOverWhenNodeGoesSilent() {
-    first.script(_ -> Reply.endless(written(3)));
+    first.script(unused -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());
     try (RetryingCaller attempts = new RetryingCaller(settings(), CallObserver.NONE);
         Watch watch = new Watch(attempts, CallOptions.DEFAULT, "a", null, Set.of(), Duration.ofSeconds(2))) {
@@ -108,7 +108,7 @@ class WatchTest {
 
   @Test
   void errorResponseIsThrownWithoutRetry() {
-    first.script(_ -> Reply.error(410, "position_lost"));
+    first.script(unused -> Reply.error(410, "position_lost"));
     try (Watch watch = client.changes().watch("", new Position(1, 9))) {
       assertThatThrownBy(watch::next).isInstanceOfSatisfying(SpikeException.class,
           e -> assertThat(e.kind()).isEqualTo(SpikeException.Kind.GONE));
@@ -119,7 +119,7 @@ class WatchTest {
 
   @Test
   void accessRevocationThrowsAfterEarlierChangesAreDelivered() {
-    first.script(_ -> Reply.ok(written(7) + "{\"position\":\"1.9\",\"err\":\"access_unauthorized\"}\n"));
+    first.script(unused -> Reply.ok(written(7) + "{\"position\":\"1.9\",\"err\":\"access_unauthorized\"}\n"));
     try (Watch watch = client.changes().watch("a")) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(7L);
       for (int again = 0; again < 2; again++) {
@@ -138,7 +138,7 @@ class WatchTest {
   @Test
   void exceptionFromServerIdentityCheckReachesCaller() {
     AtomicBoolean broken = new AtomicBoolean();
-    first.script(_ -> {
+    first.script(unused -> {
       broken.set(true);
       return Reply.ok(written(1));
     });
@@ -155,7 +155,7 @@ class WatchTest {
 
   @Test
   void endsWhenWatchOrClientCloses() {
-    first.script(_ -> Reply.ok(written(1)));
+    first.script(unused -> Reply.ok(written(1)));
     Watch watch = client.changes().watch("");
     try (Stream<Change> changes = watch.stream()) {
       assertThat(changes.findFirst()).isPresent();

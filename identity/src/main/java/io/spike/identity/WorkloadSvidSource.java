@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ public final class WorkloadSvidSource implements SvidSource {
   private final Predicate<SpiffeId> selector;
   private final List<Consumer<Identity>> listeners = new ArrayList<>();
   private final Thread watcher;
+  /** The first identity or permanent failure. Waiting on the monitor would pin a virtual thread on Java 21. */
+  private final CountDownLatch firstOutcome = new CountDownLatch(1);
 
   private volatile @Nullable Identity current;
   private volatile @Nullable IOException problem;
@@ -67,17 +71,12 @@ public final class WorkloadSvidSource implements SvidSource {
     }
   }
 
-  private synchronized void awaitFirstIdentity(Duration timeout) throws IdentityUnavailableException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+  private void awaitFirstIdentity(Duration timeout) throws IdentityUnavailableException {
     try {
-      while (current == null) {
-        long millis = (deadline - System.nanoTime()) / 1_000_000;
-        if (millis <= 0 || WorkloadApi.isPermanentFailure(problem)) {
-          IOException cause = problem;
-          throw WorkloadApi.unavailable(socket,
-              cause == null ? new IOException("timed out waiting for a response") : cause);
-        }
-        wait(millis);
+      if (!firstOutcome.await(timeout.toNanos(), TimeUnit.NANOSECONDS) || current == null) {
+        IOException cause = problem;
+        throw WorkloadApi.unavailable(socket,
+            cause == null ? new IOException("timed out waiting for a response") : cause);
       }
     } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
@@ -156,9 +155,9 @@ public final class WorkloadSvidSource implements SvidSource {
     if (problem == null) {
       LOG.warn("{}; retrying", WorkloadApi.describe(socket, failure));
     }
-    synchronized (this) {
-      problem = failure;
-      notifyAll();
+    problem = failure;
+    if (WorkloadApi.isPermanentFailure(failure)) {
+      firstOutcome.countDown();
     }
   }
 
@@ -194,8 +193,8 @@ public final class WorkloadSvidSource implements SvidSource {
     synchronized (this) {
       current = next;
       toNotify = List.copyOf(listeners);
-      notifyAll();
     }
+    firstOutcome.countDown();
     LOG.debug("received {}", next);
     for (Consumer<Identity> listener : toNotify) {
       notifyListener(listener, next);

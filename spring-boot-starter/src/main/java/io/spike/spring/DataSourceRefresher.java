@@ -1,5 +1,6 @@
 package io.spike.spring;
 
+import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,8 @@ final class DataSourceRefresher {
 
   private final Environment environment;
   private final ObjectProvider<DataSource> dataSources;
+  /** Not a monitor, which pins virtual threads on Java 21 while a pool is updated. */
+  private final ReentrantLock lock = new ReentrantLock();
   private Account current;
 
   DataSourceRefresher(Environment environment, ObjectProvider<DataSource> dataSources) {
@@ -43,13 +46,20 @@ final class DataSourceRefresher {
 
   @EventListener
   @Order(Ordered.HIGHEST_PRECEDENCE)
-  synchronized void refresh(SecretRefreshedEvent event) {
-    Account previous = current;
-    current = configuredAccount();
-    if (!previous.equals(current) && !(HAS_HIKARI && HikariPools.update(dataSources.stream(), previous, current))) {
-      LOG.warn("Version {} of spike:{} changes the spring.datasource credentials, but no connection pool was updated: "
-          + "no Hikari pool had the previous ones. Restart the application, or update the pool in a listener for "
-          + "SecretRefreshedEvent.", event.version(), event.path());
+  void refresh(SecretRefreshedEvent event) {
+    lock.lock();
+    try {
+      Account previous = current;
+      current = configuredAccount();
+      if (!previous.equals(current) && !(HAS_HIKARI && HikariPools.update(dataSources.stream(), previous, current))) {
+        LOG.warn(
+            "Version {} of spike:{} changes the spring.datasource credentials, but no connection pool was updated: "
+                + "no Hikari pool had the previous ones. Restart the application, or update the pool in a listener for "
+                + "SecretRefreshedEvent.",
+            event.version(), event.path());
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

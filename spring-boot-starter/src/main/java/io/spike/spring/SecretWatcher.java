@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
@@ -38,6 +39,8 @@ final class SecretWatcher implements SmartLifecycle {
   private final Map<String, String> problems = new ConcurrentHashMap<>();
   private final Map<String, String> listenerFailures = new ConcurrentHashMap<>();
   private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+  /** Not a monitor, which pins virtual threads on Java 21 while listeners run. */
+  private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean running;
 
   SecretWatcher(SpikeClient client, ConfigurableEnvironment environment, ApplicationEventPublisher events) {
@@ -102,14 +105,20 @@ final class SecretWatcher implements SmartLifecycle {
   }
 
   private void refresh(SecretResource resource) {
-    replace(SecretPropertySource.read(client, resource));
+    SecretPropertySource next = SecretPropertySource.read(client, resource);
+    // Listeners see one change at a time.
+    lock.lock();
+    try {
+      replace(next);
+    } finally {
+      lock.unlock();
+    }
     if (problems.remove(resource.toString()) != null) {
       LOG.info("{} is current again", resource);
     }
   }
 
-  /** Listeners see one change at a time. */
-  private synchronized void replace(SecretPropertySource next) {
+  private void replace(SecretPropertySource next) {
     SecretPropertySource previous = (SecretPropertySource) Objects
         .requireNonNull(environment.getPropertySources().get(next.getName()));
     environment.getPropertySources().replace(next.getName(), next);

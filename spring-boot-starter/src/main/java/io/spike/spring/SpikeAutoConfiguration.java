@@ -1,7 +1,6 @@
 package io.spike.spring;
 
 import io.spike.client.SpikeClient;
-import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -9,8 +8,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
@@ -19,19 +16,32 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** A {@link SpikeClient} bean, refreshes and a health indicator, for applications that set {@code spike.addr}. */
 @AutoConfiguration
 @Conditional(SpikeAutoConfiguration.HasAddress.class)
+@Import({HealthConfiguration.class, Boot3HealthConfiguration.class})
 public final class SpikeAutoConfiguration {
 
   static final class HasAddress implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
       return Binder.get(context.getEnvironment()).bind("spike.addr", String[].class).isBound();
+    }
+  }
+
+  /** As Spring Boot's own condition, which is in different packages in versions 3 and 4. */
+  static final class HealthEnabled implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      Environment environment = context.getEnvironment();
+      return environment.getProperty("management.health.spike.enabled", Boolean.class,
+          environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
     }
   }
 
@@ -62,20 +72,6 @@ public final class SpikeAutoConfiguration {
   SecretWatcher spikeSecretWatcher(SpikeConnection connection, ConfigurableEnvironment environment,
       ApplicationEventPublisher events) {
     return new SecretWatcher(connection.client(), environment, events);
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(HealthIndicator.class)
-  static final class HealthConfiguration {
-
-    @Bean
-    @ConditionalOnEnabledHealthIndicator("spike")
-    @ConditionalOnMissingBean(name = "spikeHealthIndicator")
-    HealthIndicator spikeHealthIndicator(SpikeConnection connection, ConfigurableEnvironment environment,
-        ObjectProvider<SecretWatcher> watcher) {
-      return new SpikeHealthIndicator(connection.client(), environment,
-          () -> watcher.stream().findAny().map(SecretWatcher::problems).orElseGet(Map::of));
-    }
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -39,12 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.Banner;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -53,13 +52,17 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Applications in this JVM, configured by the variables of {@code spike dev env}, against a real cluster. */
+/**
+ * Applications in this JVM, configured by the variables of {@code spike dev env}, against a real cluster. Tests tagged
+ * {@code smoke} also run on Spring Boot 3; scripts/java21.sh runs them all there.
+ */
 @Tag("clients")
 @ExtendWith(SharedCluster.class)
 @SuppressWarnings("NullAway.Init")
 class SpringBootStarterIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String BOOT_VERSION = SpringBootVersion.getVersion();
 
   private static Map<String, String> variables;
   private static ProcessCluster.Client admin;
@@ -111,6 +114,19 @@ class SpringBootStarterIT {
   }
 
   @Test
+  @Tag("smoke")
+  void healthIndicatorIsUpUnlessDisabled() {
+    assertThat(BOOT_VERSION).isEqualTo(System.getProperty("spike.test.spring-boot", BOOT_VERSION));
+    try (ConfigurableApplicationContext context = run("")) {
+      assertThat(health(context).isUp()).isTrue();
+    }
+    try (ConfigurableApplicationContext context = run("", "--management.health.spike.enabled=false")) {
+      assertThat(context.containsBean("spikeHealthIndicator")).isFalse();
+    }
+  }
+
+  @Test
+  @Tag("smoke")
   void importsNestedValuesAndRefreshesThem() {
     put("shop/db", "{\"password\":\"one\",\"pool\":{\"size\":10},\"hosts\":[\"a\",\"b\"],\"old\":true}");
     try (ConfigurableApplicationContext context = run("spike:shop/db?prefix=db")) {
@@ -200,16 +216,16 @@ class SpringBootStarterIT {
   void applicationKeepsLastValuesAndReportsHealthDownWhileTenantIsSealed() {
     put("tenants/spring/db", "{\"password\":\"one\"}");
     try (ConfigurableApplicationContext context = run("spike:tenants/spring/db", "--spike.timeout=3s")) {
-      assertThat(health(context).getStatus()).isEqualTo(Status.UP);
+      assertThat(health(context).isUp()).isTrue();
 
       Spike.run(variables, "tenant", "seal", "spring").orFail();
-      await().atMost(TIMEOUT).until(() -> health(context).getStatus().equals(Status.DOWN));
-      assertThat(health(context).getDetails()).containsKey("outdated");
+      await().atMost(TIMEOUT).until(() -> !health(context).isUp());
+      assertThat(health(context).details()).containsKey("outdated");
       assertThat(context.getEnvironment().getProperty("password")).isEqualTo("one");
 
       Spike.run(variables, "tenant", "unseal", "spring").orFail();
       put("tenants/spring/db", "{\"password\":\"two\"}");
-      await().atMost(TIMEOUT).until(() -> health(context).getStatus().equals(Status.UP)
+      await().atMost(TIMEOUT).until(() -> health(context).isUp()
           && "two".equals(context.getEnvironment().getProperty("password")));
     }
   }
@@ -220,8 +236,7 @@ class SpringBootStarterIT {
     ClientSettings settings = ClientSettings.of(List.of(String.valueOf(variables.get("VAULT_ADDR"))),
         TrustBundle.load("spike.ist", Path.of(String.valueOf(variables.get("VAULT_CACERT")))), _ -> true);
     try (SpikeClient client = SpikeClient.open(settings.withToken(login::join))) {
-      assertThat(new SpikeHealthIndicator(client, new StandardEnvironment(), Map::of).health().getStatus())
-          .isEqualTo(Status.DOWN);
+      assertThat(new HealthCheck(client, new StandardEnvironment(), Map::of).run().isUp()).isFalse();
     } finally {
       login.cancel(false);
     }
@@ -286,8 +301,15 @@ class SpringBootStarterIT {
         .hasMessageContaining("a later file overrides");
   }
 
-  private static Health health(ConfigurableApplicationContext context) {
-    return Objects.requireNonNull(context.getBean("spikeHealthIndicator", HealthIndicator.class).health());
+  /** Each branch loads the classes of only one version of Spring Boot. */
+  private static HealthCheck.Result health(ConfigurableApplicationContext context) {
+    Object bean = context.getBean("spikeHealthIndicator");
+    if (BOOT_VERSION.startsWith("3.")) {
+      var health = ((org.springframework.boot.actuate.health.HealthIndicator) bean).health();
+      return new HealthCheck.Result(health.getStatus().getCode().equals("UP"), health.getDetails());
+    }
+    var health = Objects.requireNonNull(((HealthIndicator) bean).health());
+    return new HealthCheck.Result(health.getStatus().getCode().equals("UP"), health.getDetails());
   }
 
   private static void put(String path, String json) {

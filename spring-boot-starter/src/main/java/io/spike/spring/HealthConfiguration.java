@@ -1,0 +1,29 @@
+package io.spike.spring;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** The health indicator for Spring Boot 4. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(HealthIndicator.class)
+@Conditional(SpikeAutoConfiguration.HealthEnabled.class)
+final class HealthConfiguration {
+
+  @Bean
+  @ConditionalOnMissingBean(name = "spikeHealthIndicator")
+  HealthIndicator spikeHealthIndicator(SpikeConnection connection, ConfigurableEnvironment environment,
+      ObjectProvider<SecretWatcher> watcher) {
+    HealthCheck check = HealthCheck.of(connection, environment, watcher);
+    return () -> {
+      HealthCheck.Result result = check.run();
+      return (result.isUp() ? Health.up() : Health.down()).withDetails(result.details()).build();
+    };
+  }
+}
