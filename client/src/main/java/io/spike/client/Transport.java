@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,8 +39,7 @@ final class Transport implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final long MAX_RESPONSE_BYTES = 256L * 1024 * 1024;
-  private static final HttpResponse.BodyHandler<byte[]> BUFFERED = HttpResponse.BodyHandlers
-      .limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES);
+  private static final HttpResponse.BodyHandler<byte[]> BUFFERED = BoundedBody.handler(MAX_RESPONSE_BYTES);
 
   private interface ServerVerifier {
     SpiffeId verifyServer(SSLSession session) throws PeerRefusedException;
@@ -51,9 +51,11 @@ final class Transport implements AutoCloseable {
   /** Null if the handshake authenticates the host name. */
   private final @Nullable ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final Consumer<Identity> rotationListener = _ -> rotate();
+  private final Consumer<Identity> rotationListener = unused -> rotate();
   private final Set<HttpConnectionPool> pools = ConcurrentHashMap.newKeySet();
-  /** Changed only while holding this object's lock, and never after close. */
+  /** Not a monitor, which pins virtual threads on Java 21 while they create a client. */
+  private final ReentrantLock lock = new ReentrantLock();
+  /** Changed only while holding the lock, and never after close. */
   private volatile HttpConnectionPool current;
   private volatile boolean closed;
 
@@ -123,8 +125,11 @@ final class Transport implements AutoCloseable {
   /** Closes immediately, aborting requests in flight. */
   @Override
   public void close() {
-    synchronized (this) {
+    lock.lock();
+    try {
       closed = true;
+    } finally {
+      lock.unlock();
     }
     if (settings.credentials() instanceof Credentials.Svid svid)
       svid.source().removeListener(rotationListener);
@@ -134,7 +139,7 @@ final class Transport implements AutoCloseable {
       for (HttpConnectionPool pool : openPools) {
         pool.awaitShutdown(CONNECT_TIMEOUT);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     executor.shutdownNow();
@@ -154,22 +159,32 @@ final class Transport implements AutoCloseable {
     throw new IOException("the client is closed");
   }
 
-  private synchronized void rotate() {
-    replace(current);
+  private void rotate() {
+    lock.lock();
+    try {
+      replace(current);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Switches later requests to new connections, unless another thread already has. */
-  private synchronized void replace(HttpConnectionPool old) {
-    if (closed || current != old)
-      return;
+  private void replace(HttpConnectionPool old) {
+    lock.lock();
     try {
-      current = newPool();
-    } catch (UncheckedIOException | OutOfMemoryError _) {
-      // Out of file descriptors or threads: keep using the current pool for now.
-      old.postponeReplacement();
-      return;
+      if (closed || current != old)
+        return;
+      try {
+        current = newPool();
+      } catch (UncheckedIOException | OutOfMemoryError ignored) {
+        // Out of file descriptors or threads: keep using the current pool for now.
+        old.postponeReplacement();
+        return;
+      }
+      old.retire();
+    } finally {
+      lock.unlock();
     }
-    old.retire();
   }
 
   private HttpConnectionPool newPool() {

@@ -115,7 +115,7 @@ public final class Watch implements AutoCloseable {
         if (!change.isNone())
           return change;
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
       return null;
     }
@@ -158,7 +158,7 @@ public final class Watch implements AutoCloseable {
               new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
               options.withRequestId(id));
         } catch (SpikeException e) {
-          failure = !lines.received && (!connectedOnce || isPermanentFailure(e)) ? e : null;
+          failure = !lines.received && (!connectedOnce || !e.isOutage()) ? e : null;
           reconnectFailure = lines.received ? null : e;
         } catch (RuntimeException | Error e) {
           // Otherwise the consumer would wait forever.
@@ -177,13 +177,9 @@ public final class Watch implements AutoCloseable {
         Thread.sleep(BACKOFF.delay(retries));
       }
       enqueue(END);
-    } catch (InterruptedException | InterruptedIOException _) {
+    } catch (InterruptedException | InterruptedIOException ignored) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static boolean isPermanentFailure(SpikeException e) {
-    return e.kind() != Kind.NOT_READY && e.kind() != Kind.UNAVAILABLE;
   }
 
   private static SpikeException unexpectedFailure(Throwable e, String requestId) {
@@ -214,7 +210,7 @@ public final class Watch implements AutoCloseable {
         if (queue.offer(next, POLL_MILLIS, TimeUnit.MILLISECONDS))
           return;
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     throw new InterruptedIOException("the watch is closed");

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
@@ -38,6 +39,8 @@ final class SecretWatcher implements SmartLifecycle {
   private final Map<String, String> problems = new ConcurrentHashMap<>();
   private final Map<String, String> listenerFailures = new ConcurrentHashMap<>();
   private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+  /** Not a monitor, which pins virtual threads on Java 21 while listeners run. */
+  private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean running;
 
   SecretWatcher(SpikeClient client, ConfigurableEnvironment environment, ApplicationEventPublisher events) {
@@ -81,7 +84,7 @@ final class SecretWatcher implements SmartLifecycle {
         }
         Thread.sleep(BACKOFF.delay(retries++));
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }
@@ -89,7 +92,7 @@ final class SecretWatcher implements SmartLifecycle {
   /** Watches from a position before the read, so that no change is missed, even after a backup was restored. */
   private void watch(SecretResource resource) {
     String path = resource.secret.path();
-    var _ = client.whoAmI();
+    var unused = client.whoAmI();
     try (Watch watch = client.changes().watch(path, client.position(), EnumSet.allOf(Changes.Include.class))) {
       watches.put(resource.toString(), watch);
       refresh(resource);
@@ -102,14 +105,20 @@ final class SecretWatcher implements SmartLifecycle {
   }
 
   private void refresh(SecretResource resource) {
-    replace(SecretPropertySource.read(client, resource));
+    SecretPropertySource next = SecretPropertySource.read(client, resource);
+    // Listeners see one change at a time.
+    lock.lock();
+    try {
+      replace(next);
+    } finally {
+      lock.unlock();
+    }
     if (problems.remove(resource.toString()) != null) {
       LOG.info("{} is current again", resource);
     }
   }
 
-  /** Listeners see one change at a time. */
-  private synchronized void replace(SecretPropertySource next) {
+  private void replace(SecretPropertySource next) {
     SecretPropertySource previous = (SecretPropertySource) Objects
         .requireNonNull(environment.getPropertySources().get(next.getName()));
     environment.getPropertySources().replace(next.getName(), next);
@@ -141,7 +150,7 @@ final class SecretWatcher implements SmartLifecycle {
       for (Thread thread : threads) {
         thread.join(STOP_TIMEOUT);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     threads.clear();
