@@ -107,13 +107,24 @@ public final class Backups {
       if (!EventLogReplay.reproducesState(scratchStore.log(), scratch.resolve("replay"))) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
-      boolean unsealable = state.requireCluster().sealed()
-          || scratchStore.sealManager().unseal(unsealed.get().keys().root().key().duplicate());
-      if (!unsealable || scratchStore.sealManager().skippedEntries() > unsealed.get().skippedEntries().count()) {
+      if (!state.requireCluster().sealed() && !canDecrypt(scratchStore)) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;
     }
+  }
+
+  /** Whether the root key decrypts all that it does in this store, which may itself skip a faulty proposer's entries. */
+  private boolean canDecrypt(EventStore restored) {
+    UnsealedState live = unsealed.get();
+    if (!restored.sealManager().unseal(live.keys().root().key().duplicate())) {
+      return false;
+    }
+    restored.sealManager().requireUnsealed().loadAll();
+    if (restored.sealManager().skippedEntries() > live.skippedEntries().count()) {
+      live.loadAll();
+    }
+    return restored.sealManager().skippedEntries() <= live.skippedEntries().count();
   }
 
   /** Restores into an empty log as an empty cluster's Raft log would, but without replication. */

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Seals and unseals this node's store. Unsealing decrypts the keys with the root key and builds the in-memory state
- * that needs them (tenant names, policies, secret paths) while the log keeps applying. The apply thread then keeps that
- * state current until sealing wipes it. Thread-safe.
+ * Seals and unseals this node's store. Unsealing decrypts the system tenant's keys with the root key and builds the
+ * in-memory state that needs them (policies, secret paths) while the log keeps applying. Other tenants are added on first
+ * use. The apply thread keeps that state current until sealing wipes it. Thread-safe.
  */
 public final class SealManager implements LogStore.ApplyListener {
 
@@ -45,7 +45,7 @@ public final class SealManager implements LogStore.ApplyListener {
     this.log = log;
   }
 
-  /** Whether keys are in memory and names are known. */
+  /** Whether the root key is in memory. */
   public boolean isUnsealed() {
     return unsealed != null;
   }
@@ -54,6 +54,12 @@ public final class SealManager implements LogStore.ApplyListener {
   public int skippedEntries() {
     UnsealedState current = unsealed;
     return current == null ? 0 : current.skippedEntries().count();
+  }
+
+  /** Number of tenants whose keys this node has not needed since it was unsealed; 0 while sealed. */
+  public int deferredTenantCount() {
+    UnsealedState current = unsealed;
+    return current == null ? 0 : current.keys().deferredTenantCount();
   }
 
   /** The in-memory state of an unsealed node; null while sealed. */
@@ -82,7 +88,7 @@ public final class SealManager implements LogStore.ApplyListener {
   }
 
   /**
-   * Decrypts all keys and loads all names while the log keeps applying. Does nothing if already unsealed.
+   * Loads the system tenant while the log keeps applying. Does nothing if already unsealed.
    *
    * @param rootKey ownership passes to the store, which closes it if it is wrong
    * @return false if {@code rootKey} matches the key-check value of no open epoch in the applied state, an operator

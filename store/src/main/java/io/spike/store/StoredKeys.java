@@ -40,7 +40,7 @@ public final class StoredKeys {
   }
 
   /**
-   * Whether this node can decrypt a tenant's data and has loaded all of it. False if the tenant is sealed or its
+   * Whether this node can decrypt a tenant's data, which it loads on first use. False if the tenant is sealed or its
    * tenant-held key is not here yet.
    */
   public boolean isTenantLoaded(int tenant) {

@@ -57,9 +57,14 @@ public final class StoredPolicies {
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, Permission permission) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
     int tenant = tenantOf(unsealedState, path);
-    return unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
+    Optional<ActivePolicy> allowing = unsealedState.readTenant(tenant, () -> isClosedToOperators(tenant)
         ? unsealedState.policies().of(tenant).findAllowingPolicy(caller, path, permission)
         : unsealedState.policies().findAllowingPolicy(caller, path, tenant, permission));
+    if (allowing.isEmpty() && !unsealedState.isUnavailable(tenant)) {
+      // If the tenant's keys are damaged, its policies are unknown and not absent.
+      SealManager.requireKeys(unsealedState, tenant);
+    }
+    return allowing;
   }
 
   /** A tenant that is closed to operators is also closed to their policies: only its own apply. */

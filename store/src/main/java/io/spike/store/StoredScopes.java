@@ -2,8 +2,8 @@ package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Usage;
 import io.spike.store.log.LogStore;
@@ -11,8 +11,8 @@ import io.spike.store.projection.TenantScopes;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.scope.ScopeEvent;
-import io.spike.store.secret.Secret;
 import io.spike.store.secret.PastSecret;
+import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSettings;
 import java.util.List;
@@ -77,6 +77,9 @@ public final class StoredScopes {
    */
   public Optional<Mutation> countExistingUsage(TenantScopes.ScopeId id) {
     UnsealedState unsealedState = unsealed.get();
+    // Loading may be slow, so do it before apply is paused.
+    unsealedState.scopes().folder(id).flatMap(_ -> unsealedState.tenants().name(id.tenant()))
+        .ifPresent(tenant -> unsealedState.secrets().load(new TenantPath(tenant, "-").fullPath()));
     // Scopes are updated before names, so do not read between the two.
     Optional<ExistingSecrets> existing = log.withApplyPaused(() -> findExistingSecrets(unsealedState, id));
     if (unsealed.get() != unsealedState) {

@@ -44,7 +44,7 @@ final class TenantMetrics implements MultiCollector {
     this.nameOf = nameOf;
   }
 
-  private record TenantFillLevel(String name, Tenant tenant, Usage usage) {
+  private record TenantFillLevel(Tenant tenant, Usage usage) {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double usedRatio() {
@@ -62,9 +62,11 @@ final class TenantMetrics implements MultiCollector {
     }
   }
 
+  private record NamedFillLevel(String name, TenantFillLevel level) {}
+
   @Override
   public MetricSnapshots collect() {
-    List<TenantFillLevel> fullest = fullestTenants();
+    List<NamedFillLevel> fullest = fullestTenants();
     return new MetricSnapshots(
         gauge("spike_tenant_limit_used_ratio",
             "Highest ratio of usage to limit among a tenant's byte, secret, version and policy limits; 1 "
@@ -84,11 +86,14 @@ final class TenantMetrics implements MultiCollector {
             level -> level.tenant.settings().get(TenantSetting.MAX_SECRETS)));
   }
 
-  private List<TenantFillLevel> fullestTenants() {
+  private List<NamedFillLevel> fullestTenants() {
     try {
       return tenants.get().stream()
           .filter(tenant -> tenant.number() != SYSTEM && tenant.state() != Tenant.State.ERASED)
-          .flatMap(this::fillLevel).sorted(Comparator.comparingDouble(TenantFillLevel::usedRatio).reversed())
+          .map(tenant -> new TenantFillLevel(tenant, usageOf.apply(tenant.number())))
+          .sorted(Comparator.comparingDouble(TenantFillLevel::usedRatio).reversed())
+          // After sorting, so that only the reported names are decrypted.
+          .flatMap(this::withName)
           .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
       // No names are available while sealed or while the store is replaced; still report the other metrics.
@@ -96,20 +101,19 @@ final class TenantMetrics implements MultiCollector {
     }
   }
 
-  private Stream<TenantFillLevel> fillLevel(Tenant tenant) {
-    return nameOf.apply(tenant.number()).map(name -> new TenantFillLevel(name, tenant, usageOf.apply(tenant.number())))
-        .stream();
+  private Stream<NamedFillLevel> withName(TenantFillLevel level) {
+    return nameOf.apply(level.tenant.number()).map(name -> new NamedFillLevel(name, level)).stream();
   }
 
-  private static List<TenantFillLevel> withLimit(List<TenantFillLevel> all, TenantSetting limit) {
-    return all.stream().filter(level -> level.tenant.settings().get(limit) != 0).toList();
+  private static List<NamedFillLevel> withLimit(List<NamedFillLevel> all, TenantSetting limit) {
+    return all.stream().filter(named -> named.level.tenant.settings().get(limit) != 0).toList();
   }
 
-  private static GaugeSnapshot gauge(String name, String help, List<TenantFillLevel> levels,
+  private static GaugeSnapshot gauge(String name, String help, List<NamedFillLevel> levels,
       ToDoubleFunction<TenantFillLevel> value) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    levels.forEach(level -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", level.name))
-        .value(value.applyAsDouble(level)).build()));
+    levels.forEach(named -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", named.name))
+        .value(value.applyAsDouble(named.level)).build()));
     return gauge.build();
   }
 }

@@ -37,9 +37,10 @@ public final class ExpirationScanner {
     List<Summary> summaries = new ArrayList<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        store.tenants().name(tenant).filter(_ -> store.keys().isTenantLoaded(tenant))
-            .flatMap(name -> scan(tenant, name))
-            .ifPresent(summaries::add);
+        // These checks need no keys, so a tenant without metadata is not loaded.
+        if (store.keys().isTenantLoaded(tenant) && store.log().hasMetadataRecords(tenant)) {
+          store.tenants().name(tenant).flatMap(name -> scan(tenant, name)).ifPresent(summaries::add);
+        }
       } catch (SealedException e) {
         LOG.debug("tenant {} was sealed while its expiration dates were read", tenant, e);
       }

@@ -40,8 +40,10 @@ record TenantRewriter(CompactionContext context) {
     return context.log().state().tenants().values().stream()
         .filter(tenant -> isErased(tenant)
             ? tenant.lifecycle().clearedUpTo() < tenant.lifecycle().erasureSequence()
-            : tenant.keyEpoch() > 1 && context.hasKeys(tenant.number()))
-        .filter(tenant -> context.catalog().hasDataUnder(tenant.number(), oldestAllowedEpoch(tenant) - 1));
+            : tenant.keyEpoch() > 1)
+        .filter(tenant -> context.catalog().hasDataUnder(tenant.number(), oldestAllowedEpoch(tenant) - 1))
+        // Last, because it unwraps the tenant's keys.
+        .filter(tenant -> isErased(tenant) || context.hasKeys(tenant.number()));
   }
 
   private static boolean isErased(Tenant tenant) {

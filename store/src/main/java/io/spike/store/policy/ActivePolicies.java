@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The active policies of all tenants, with a cache of recent decisions. One thread writes; any thread may read and sees
- * each tenant's set atomically.
+ * The active policies of all tenants, with a cache of recent decisions. Thread-safe; a reader sees each tenant's set
+ * atomically.
  */
 public final class ActivePolicies {
 
@@ -33,6 +33,10 @@ public final class ActivePolicies {
   /** Replaces the set of a tenant. */
   public void set(int tenant, PolicySet set) {
     sets.put(tenant, set);
+  }
+
+  public void remove(int tenant) {
+    sets.remove(tenant);
   }
 
   /** A tenant's policy set; empty if none was ever set. */

@@ -3,21 +3,21 @@ package io.spike.store.projection;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.CipherKeys;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.TenantHeldKey;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -26,6 +26,7 @@ import io.spike.store.tenant.TenantDecider;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,15 +38,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the root keys and the decrypted keys of all tenants, and updates them from log entries. A tenant-held key is
  * one that the tenant supplies, which wraps its keys in addition to the root key. One thread writes; any thread may
  * read. Closing wipes every key.
+ *
+ * <p>A tenant's keys are unwrapped on first use, or before an entry changes them. No row is read under this object's
+ * lock, because the store is locked while it closes this object.
  */
 public final class KeyRing extends SynchronousProjection implements KeyWrapping, AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(KeyRing.class);
+  private static final int SYSTEM = 0;
   /** Longer than any read. */
   private static final Duration RETIREMENT_DELAY = Duration.ofMinutes(1);
 
@@ -67,7 +76,13 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   private final Map<Integer, Long> heldKeySequences = new ConcurrentHashMap<>();
   private final TenantHeldKeys tenantHeldKeys;
 
+  /** The keys of tenants that have not been used yet, in row order. Removed once all of a tenant's are unwrapped. */
+  private final Map<Integer, List<DeferredKey>> deferredKeys = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
   private record TenantEpoch(int tenant, int epoch) {}
+
+  private record DeferredKey(Header header, WrappedKey key) {}
 
   /** Takes ownership of {@code roots} but not of {@code tenantHeldKeys}; holds no other keys yet. */
   public KeyRing(LogStore log, RootKeys roots, TenantHeldKeys tenantHeldKeys, SkippedEntries skipped) {
@@ -111,12 +126,19 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
 
   /** The tenant's decrypted keys; empty for a tenant that is not known yet. */
   public Optional<TenantKeys> of(int tenant) {
+    unwrapDeferred(tenant);
     return Optional.ofNullable(keys.get(tenant));
   }
 
   /** The tenant's decrypted cipher keys; empty for a tenant that is not known yet. */
   public Optional<CipherKeys> cipherKeysOf(int tenant) {
+    unwrapDeferred(tenant);
     return Optional.ofNullable(ciphers.get(tenant));
+  }
+
+  /** The number of tenants whose keys have not been needed yet. */
+  public int deferredTenantCount() {
+    return deferredKeys.size();
   }
 
   @Override
@@ -132,9 +154,55 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
       }
     }
     log.scanWrappedKeys((sequence, stored) -> {
-      add(log.requireEntry(sequence), stored);
+      forEachKey(log.requireEntry(sequence), stored, this::addOrDefer);
       return true;
     });
+  }
+
+  private void addOrDefer(Header header, WrappedKey key) {
+    boolean isTenantKey = switch (key.type()) {
+      case TENANT, NAME, CIPHER, IMPORTED_CIPHER -> key.tenant() != SYSTEM;
+      case LOG, SEAL_TIME, SHARE_SET, ROOT -> false;
+    };
+    // A tenant-held key may be gone by the time of the first use.
+    if (isTenantKey && !isUnavailable(key.tenant()) && !key.needsTenantHeldKey()) {
+      deferredKeys.computeIfAbsent(key.tenant(), _ -> new ArrayList<>(TenantDecider.FIRST_KEYS.size()))
+          .add(new DeferredKey(header, key));
+    } else {
+      add(header, key);
+    }
+  }
+
+  private void unwrapDeferred(int tenant) {
+    if (deferredKeys.containsKey(tenant)) {
+      synchronized (this) {
+        requireOpen();
+        try {
+          deferredKeys.getOrDefault(tenant, List.of()).forEach(each -> unwrapAndAdd(each.header, each.key));
+        } catch (IllegalStateException e) {
+          // There is no locked memory left for them.
+          LOG.error("cannot load the keys of tenant {}: {}", tenant, e.getMessage());
+          throw new SealedException("cannot load the keys of tenant " + tenant);
+        }
+        deferredKeys.remove(tenant);
+      }
+    }
+  }
+
+  /** Throws {@link SealedException} once the keys are wiped. */
+  void requireOpen() {
+    if (closed) {
+      throw new SealedException("the store was sealed or replaced during the request");
+    }
+  }
+
+  private void closeRootRotation() {
+    deferredKeys.forEach((tenant, deferred) -> {
+      if (deferred.stream().anyMatch(each -> each.key.rootEpoch() != root().epoch())) {
+        unwrapDeferred(tenant);
+      }
+    });
+    roots = roots.afterRotationClose();
   }
 
   @Override
@@ -149,7 +217,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
       }
       case ClusterEvent.RootRotationStarted _ ->
         roots = roots.afterRotationStart(keys(next.header(), next.storedPayload(PayloadType.KEYS).orElseThrow()));
-      case ClusterEvent.RootRotationClosed _ -> roots = roots.afterRotationClose();
+      case ClusterEvent.RootRotationClosed _ -> closeRootRotation();
       case TenantEvent.CipherKeyImported _,TenantEvent.CipherKeyRotated _,ClusterEvent.Initialized _,ClusterEvent.KeysRewrapped _,TenantEvent.TenantKeyRotated _ ->
         addKeysIfPresent(next);
       case TenantEvent.TenantErased e -> wipeTenant(e.tenant());
@@ -191,6 +259,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   private synchronized void wipeTenant(int tenant) {
     unavailableTenants.add(tenant);
     tenantHeldKeys.wipe(tenant);
+    deferredKeys.remove(tenant);
     keys.remove(tenant);
     Optional.ofNullable(nameKeys.remove(tenant)).ifPresent(SecretBytes::close);
     Optional.ofNullable(epochKeys.remove(tenant))
@@ -214,16 +283,11 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
       return;
     }
     log.scanWrappedKeys((sequence, stored) -> {
-      Entry entry = log.requireEntry(sequence);
-      try {
-        for (WrappedKey key : keys(entry.header(), stored)) {
-          if (key.tenant() == tenant && canIntroduce(entry.event(), key)) {
-            add(entry.header(), key);
-          }
+      forEachKey(log.requireEntry(sequence), stored, (header, key) -> {
+        if (key.tenant() == tenant) {
+          add(header, key);
         }
-      } catch (DecryptionException e) {
-        skip(entry.header(), e);
-      }
+      });
       return true;
     });
   }
@@ -235,10 +299,14 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
 
   /** Unwraps the tenant keys in an entry's stored keys payload, skipping those that fail. */
   public void add(Entry entry, byte[] storedKeys) {
+    forEachKey(entry, storedKeys, this::add);
+  }
+
+  private void forEachKey(Entry entry, byte[] storedKeys, BiConsumer<Header, WrappedKey> action) {
     try {
       for (WrappedKey key : keys(entry.header(), storedKeys)) {
         if (canIntroduce(entry.event(), key)) {
-          add(entry.header(), key);
+          action.accept(entry.header(), key);
         }
       }
     } catch (DecryptionException e) {
@@ -257,6 +325,11 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   }
 
   private void add(Header header, WrappedKey key) {
+    unwrapDeferred(key.tenant());
+    unwrapAndAdd(header, key);
+  }
+
+  private void unwrapAndAdd(Header header, WrappedKey key) {
     if (unavailableTenants.contains(key.tenant())
         || key.needsTenantHeldKey() && tenantHeldKey(key.tenant()).isEmpty()) {
       return;
@@ -356,6 +429,7 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
    * ciphertext.
    */
   private void retire(int tenant, int epoch) {
+    unwrapDeferred(tenant);
     NavigableMap<Integer, TenantKeys.EpochKeys> ofTenant = epochKeys.get(tenant);
     if (ofTenant != null && retired.add(new TenantEpoch(tenant, epoch))) {
       CompletableFuture.delayedExecutor(RETIREMENT_DELAY.toSeconds(), TimeUnit.SECONDS).execute(() -> {
@@ -370,7 +444,12 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
 
   /** The epoch of the oldest tenant key that is neither current nor retired; empty if there is none. */
   public OptionalInt oldestUnusedEpoch(int tenant) {
-    TenantKeys known = keys.get(tenant);
+    List<DeferredKey> deferred = deferredKeys.get(tenant);
+    if (deferred != null && deferred.stream().filter(each -> each.key.type() == WrappedKey.Type.TENANT).count() <= 1) {
+      // The leader checks every tenant, which must not unwrap all their keys.
+      return OptionalInt.empty();
+    }
+    TenantKeys known = of(tenant).orElse(null);
     return known == null
         ? OptionalInt.empty()
         : epochKeys.getOrDefault(tenant, Collections.emptyNavigableMap()).headMap(known.epoch(), false).keySet()
@@ -400,7 +479,8 @@ public final class KeyRing extends SynchronousProjection implements KeyWrapping,
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     nameKeys.values().forEach(SecretBytes::close);
     epochKeys.values().forEach(epochs -> epochs.values().forEach(TenantKeys.EpochKeys::close));
     ciphers.values().forEach(CipherKeys::close);

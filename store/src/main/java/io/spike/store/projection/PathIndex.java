@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * tracing by the garbage collector. Inserting into a map of a million paths would cost as much as the rest of applying
  * the entry.
  *
- * <p>One thread adds; any thread may read. A background thread merges arrays of similar length, to keep their number
- * small.
+ * <p>One thread adds single paths and removes; any thread may add arrays and read. A background thread merges arrays of
+ * similar length, to keep their number small.
  */
 final class PathIndex {
 
@@ -38,25 +38,13 @@ final class PathIndex {
   /** Used only by the adding thread. */
   private int recentCount;
 
-  /** Replaces the contents; {@code runs} must have no duplicates. */
-  void set(PathRun[] runs) {
-    List<SortedPaths> sorted = runs.length == 0 ? List.of() : List.of(SortedPaths.of(runs));
-    synchronized (this) {
-      view = new View(sorted, new ConcurrentSkipListMap<>());
-    }
+  synchronized void clear() {
+    view = new View(List.of(), new ConcurrentSkipListMap<>());
   }
 
-  void clear() {
-    set(new PathRun[0]);
-  }
-
-  /** Adds paths that are not present yet. Adding thread only. */
-  synchronized void add(PathRun[] runs) {
-    if (runs.length > 0) {
-      List<SortedPaths> all = new ArrayList<>(view.sorted);
-      all.add(SortedPaths.of(runs));
-      view = new View(List.copyOf(all), view.recent);
-    }
+  /** Adds paths that are not present yet. */
+  synchronized void add(SortedPaths sorted) {
+    append(sorted, view.recent);
   }
 
   /** Removes all paths that begin with {@code prefix}. Adding thread only. */
@@ -82,12 +70,15 @@ final class PathIndex {
    * meanwhile.
    */
   private synchronized void flushRecent(ConcurrentSkipListMap<String, SecretPath> recent, SortedPaths sorted) {
-    if (view.recent != recent) {
-      return;
+    if (view.recent == recent) {
+      append(sorted, new ConcurrentSkipListMap<>());
     }
+  }
+
+  private synchronized void append(SortedPaths sorted, ConcurrentSkipListMap<String, SecretPath> recent) {
     List<SortedPaths> all = new ArrayList<>(view.sorted);
     all.add(sorted);
-    view = new View(List.copyOf(all), new ConcurrentSkipListMap<>());
+    view = new View(List.copyOf(all), recent);
     if (!merging && !findMergeablePair().isEmpty()) {
       try {
         Thread.ofPlatform().daemon().name("path-index").start(this::merge);

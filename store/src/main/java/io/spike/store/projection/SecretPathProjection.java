@@ -1,9 +1,7 @@
 package io.spike.store.projection;
 
-import io.spike.store.tenant.TenantSetting;
-import io.spike.store.tenant.TenantEvent;
-import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
@@ -13,8 +11,11 @@ import io.spike.store.secret.SecretEvent;
 import io.spike.store.tenant.TenantPath;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -23,29 +24,40 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the decrypted paths of all secrets in memory for listings, since the store holds only their hashes. One thread
- * writes; any thread may read.
+ * Keeps the decrypted paths of secrets in memory for listings, since the store holds only their hashes. New paths are
+ * added as they are applied, and a tenant's older ones by the first query that could return them. One thread writes; any
+ * thread may read.
  */
 public final class SecretPathProjection extends SynchronousProjection {
 
   /** In characters; far above what callers can write. */
   private static final int MAX_PATH = 4096;
+  private static final int SYSTEM = 0;
+  private static final String TENANTS_FOLDER = "tenants/";
 
   private final LogStore log;
   private final KeyRing keys;
   private final EntryDecryptor decryptor;
   private final TenantNames tenants;
   private final PathIndex paths = new PathIndex();
+  private final TenantAvailability availability;
+  private final TenantLoader loader;
+  /** A load reads the paths up to this entry, and the apply thread adds the later ones. */
+  private volatile long rebuildSequence;
+  /** Replaces {@link #rebuildSequence} for tenants that were reset since. */
+  private final Map<Integer, Long> resetSequences = new ConcurrentHashMap<>();
   /** For the entries being processed; used only by that thread. */
   private PayloadCipher cipher = new PayloadCipher();
 
   SecretPathProjection(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames tenants,
-      SkippedEntries skipped) {
+      TenantAvailability availability, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
     this.decryptor = decryptor;
     this.tenants = tenants;
+    this.availability = availability;
+    this.loader = new TenantLoader(name(), availability, this::readTenant);
   }
 
   @Override
@@ -59,6 +71,7 @@ public final class SecretPathProjection extends SynchronousProjection {
    * @param upTo only secrets whose first entry has at most this sequence
    */
   public List<String> find(String prefix, long upTo) {
+    load(prefix);
     return paths.find(prefix, upTo);
   }
 
@@ -67,6 +80,7 @@ public final class SecretPathProjection extends SynchronousProjection {
    * at the first match.
    */
   public boolean anyMatch(String prefix, Predicate<String> condition) {
+    load(prefix);
     return paths.anyMatch(prefix, condition);
   }
 
@@ -75,7 +89,34 @@ public final class SecretPathProjection extends SynchronousProjection {
    * {@link #find}.
    */
   public Optional<String> first(String prefix, String from, long upTo) {
+    load(prefix);
     return paths.first(prefix, from, upTo);
+  }
+
+  /** Loads the available tenants that can have a path with this prefix, as each query does. */
+  public void load(String prefix) {
+    String tenant = TenantPath.tenantOfPrefix(prefix);
+    if (!tenant.isEmpty()) {
+      tenants.number(tenant).ifPresent(loader::load);
+    } else if (TENANTS_FOLDER.startsWith(prefix)) {
+      load(loader.deferredTenants());
+    } else if (prefix.startsWith(TENANTS_FOLDER)) {
+      load(loader.deferredTenants().stream()
+          .filter(number -> folder(number).filter(folder -> folder.startsWith(prefix)).isPresent()).toList());
+    }
+  }
+
+  private void load(List<Integer> tenantNumbers) {
+    if (!tenantNumbers.isEmpty()) {
+      onAllCores(() -> {
+        runInParallel(tenantNumbers.size(), () -> index -> loader.load(tenantNumbers.get(index)));
+        return true;
+      });
+    }
+  }
+
+  private Optional<String> folder(int tenant) {
+    return tenants.name(tenant).map(name -> new TenantPath(name, "").fullPath());
   }
 
   void clear() {
@@ -94,14 +135,6 @@ public final class SecretPathProjection extends SynchronousProjection {
 
   @Override
   void updateFrom(StoredEntry next) throws DecryptionException {
-    switch (next.entry().event()) {
-      case TenantEvent.TenantErased e -> removeTenant(e.tenant());
-      case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
-        reloadTenant(e.tenant(), next.header().sequence());
-      }
-      default -> {
-      }
-    }
     if (keys.isUnavailable(next.header().tenant())) {
       return;
     }
@@ -110,16 +143,11 @@ public final class SecretPathProjection extends SynchronousProjection {
     }
   }
 
-  /** Reloads a tenant's paths up to that entry, after it may have been sealed or unsealed. */
-  void reloadTenant(int tenant, long upTo) {
-    removeTenant(tenant);
-    if (keys.of(tenant).isPresent()) {
-      onAllCores(() -> paths.add(read(List.of(tenant), upTo)));
-    }
-  }
-
-  private void removeTenant(int tenant) {
-    paths.remove(new TenantPath(tenants.name(tenant).orElseThrow(), "").fullPath());
+  /** Forgets a tenant's paths, after its keys came or went. */
+  void resetTenant(int tenant) {
+    Optional<String> folder = folder(tenant);
+    resetSequences.put(tenant, position());
+    loader.reset(tenant, !keys.isUnavailable(tenant), () -> folder.ifPresent(paths::remove));
   }
 
   /** The path of a secret, from the descriptor of its first entry. */
@@ -133,31 +161,57 @@ public final class SecretPathProjection extends SynchronousProjection {
     return new SecretPath(new TenantPath(tenant, path).fullPath(), header.sequence());
   }
 
-  /** Uses all cores and reads the names in disk order. */
   @Override
   void updateFrom(LogState now) {
-    onAllCores(() -> paths.set(read(decryptableTenants(now), now.sequence())));
+    rebuildSequence = now.sequence();
+    now.tenants().keySet().stream().filter(tenant -> !keys.isUnavailable(tenant)).forEach(loader::defer);
+    // Its paths have no common prefix.
+    loader.load(SYSTEM);
   }
 
-  private static void onAllCores(Runnable work) {
+  /** Reads the names in disk order, and uses all cores for a large tenant. */
+  private Runnable readTenant(int tenant) {
+    if (keys.of(tenant).isEmpty() || tenants.name(tenant).isEmpty()) {
+      // The entry that cannot be decrypted has been reported.
+      return () -> {};
+    }
+    long upTo = resetSequences.getOrDefault(tenant, rebuildSequence);
+    long[][] partitions = new long[LogStore.PARTITIONS][];
+    IntConsumer scan = partition -> partitions[partition] = firstEntries(tenant, partition, upTo);
+    scan.accept(0);
+    boolean isLarge = partitions[0].length > PathRun.MAX_PATHS / LogStore.PARTITIONS;
+    if (isLarge) {
+      onAllCores(() -> {
+        runInParallel(partitions.length - 1, () -> index -> scan.accept(index + 1));
+        return true;
+      });
+    } else {
+      IntStream.range(1, partitions.length).forEach(scan);
+    }
+    long[] firstEntries = concatenate(partitions);
+    if (firstEntries.length == 0) {
+      return () -> {};
+    }
+    SortedPaths sorted;
+    if (firstEntries.length > PathRun.MAX_PATHS) {
+      sorted = onAllCores(() -> readInParallel(firstEntries));
+    } else {
+      Arrays.sort(firstEntries);
+      sorted = SortedPaths.of(new PathRun[]{read(firstEntries, new PayloadCipher())});
+    }
+    return () -> paths.add(sorted);
+  }
+
+  private static <T> T onAllCores(Callable<T> work) {
     // Ratis appends a follower's entries on the common pool, so its threads must stay free.
     try (ForkJoinPool cores = new ForkJoinPool()) {
-      cores.submit(work).join();
+      return cores.submit(work).join();
     }
   }
 
-  /** The tenants whose secrets can be decrypted; the others have already been reported. */
-  private List<Integer> decryptableTenants(LogState start) {
-    return start.tenants().keySet().stream()
-        .filter(tenant -> keys.of(tenant).isPresent() && tenants.name(tenant).isPresent()).toList();
-  }
-
-  /**
-   * The paths of all secrets of {@code tenantNumbers} whose first entry is at or before {@code upTo}; the log may grow
-   * meanwhile.
-   */
-  private PathRun[] read(List<Integer> tenantNumbers, long upTo) {
-    long[] firstEntries = firstEntries(tenantNumbers, upTo);
+  private SortedPaths readInParallel(long[] firstEntries) {
+    // Fast, since it detects sorted runs.
+    Arrays.parallelSort(firstEntries);
     PathRun[] runs = new PathRun[(firstEntries.length + PathRun.MAX_PATHS - 1) / PathRun.MAX_PATHS];
     runInParallel(runs.length, () -> {
       PayloadCipher workerCipher = new PayloadCipher();
@@ -166,29 +220,22 @@ public final class SecretPathProjection extends SynchronousProjection {
               Math.min(firstEntries.length, (run + 1) * PathRun.MAX_PATHS)),
           workerCipher);
     });
-    return runs;
+    return SortedPaths.of(runs);
   }
 
-  /** Sequences of the first entries, ascending. */
-  private long[] firstEntries(List<Integer> tenantNumbers, long upTo) {
-    long[][] found = new long[tenantNumbers.size() * LogStore.PARTITIONS][];
-    runInParallel(found.length,
-        () -> partition -> found[partition] = firstEntries(tenantNumbers.get(partition / LogStore.PARTITIONS),
-            partition % LogStore.PARTITIONS,
-            upTo));
-    long[] all = new long[Arrays.stream(found).mapToInt(partition -> partition.length).sum()];
+  private static long[] concatenate(long[][] partitions) {
+    long[] all = new long[Arrays.stream(partitions).mapToInt(partition -> partition.length).sum()];
     int length = 0;
-    for (long[] partition : found) {
+    for (long[] partition : partitions) {
       System.arraycopy(partition, 0, all, length, partition.length);
       length += partition.length;
     }
-    // Fast, since it detects sorted runs.
-    Arrays.parallelSort(all);
     return all;
   }
 
+  /** Sequences of the first entries up to {@code upTo}, ascending. */
   private long[] firstEntries(int tenant, int partition, long upTo) {
-    long[][] found = {new long[1024]};
+    long[][] found = {new long[16]};
     int[] count = {0};
     log.forEachFirstEntry(tenant, partition, sequence -> {
       if (sequence <= upTo) {
@@ -211,7 +258,9 @@ public final class SecretPathProjection extends SynchronousProjection {
         found[count[0]] = path(header, Objects.requireNonNull(descriptor, "a descriptor is missing"), workerCipher);
         count[0]++;
       } catch (DecryptionException e) {
-        skip(header, e);
+        if (!availability.isUnavailable(header.tenant())) {
+          skip(header, e);
+        }
       }
     });
     return PathRun.of(found, count[0]);

@@ -1,38 +1,48 @@
 package io.spike.store.projection;
 
-import io.spike.store.tenant.TenantSetting;
-import io.spike.store.tenant.TenantEvent;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
+import io.spike.store.policy.ActivePolicies;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
-import io.spike.store.policy.ActivePolicies;
+import io.spike.store.policy.Policy;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.policy.PolicyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/** Holds and evaluates the active policies of all tenants. One thread writes; any thread may read. */
+/**
+ * Holds and evaluates the active policies of all tenants, which are loaded on first use. One thread writes; any thread
+ * may read, through {@link UnsealedState#readTenant}.
+ */
 public final class TenantPolicies extends SynchronousProjection {
+
+  private static final int SYSTEM = 0;
 
   private final LogStore log;
   private final KeyRing keys;
   private final EntryDecryptor decryptor;
   private final TenantNames names;
   private final ActivePolicies sets = new ActivePolicies();
+  private final TenantAvailability availability;
+  private final TenantLoader loader;
 
-  TenantPolicies(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames names, SkippedEntries skipped) {
+  TenantPolicies(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames names,
+      TenantAvailability availability, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
     this.decryptor = decryptor;
     this.names = names;
+    this.availability = availability;
+    this.loader = new TenantLoader(name(), availability, this::readTenant);
   }
 
   @Override
@@ -41,30 +51,28 @@ public final class TenantPolicies extends SynchronousProjection {
   }
 
   public PolicySet of(int tenant) {
+    loader.load(tenant);
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
   public Optional<ActivePolicy> findAllowingPolicy(String caller, String path, int tenant, Permission permission) {
+    loader.load(tenant);
     return sets.findAllowingPolicy(caller, path, tenant, permission);
   }
 
   @Override
   void updateFrom(LogState now) {
-    now.tenants().keySet().forEach(this::loadTenant);
+    now.tenants().keySet().stream().filter(tenant -> !keys.isUnavailable(tenant)).forEach(loader::defer);
+    // Every decision consults them.
+    loader.load(SYSTEM);
   }
 
-  private void loadTenant(int tenant) {
-    if (!keys.isUnavailable(tenant)) {
-      List<ActivePolicy> policies = new ArrayList<>();
-      log.forEachPolicy(tenant, policy -> {
-        if (policy.isActive()) {
-          read(policy.textSequence(), policy.created()).ifPresent(policies::add);
-        }
-      });
-      if (!policies.isEmpty()) {
-        sets.set(tenant, PolicySet.of(names.name(tenant).orElse(""), policies));
-      }
-    }
+  private Runnable readTenant(int tenant) {
+    List<Policy> heads = new ArrayList<>();
+    log.forEachPolicy(tenant, heads::add);
+    PolicySet set = PolicySet.of(names.name(tenant).orElse(""), heads.stream().filter(Policy::isActive)
+        .flatMap(head -> read(head.textSequence(), head.created()).stream()).toList());
+    return () -> sets.set(tenant, set);
   }
 
   /**
@@ -78,7 +86,7 @@ public final class TenantPolicies extends SynchronousProjection {
       return Optional.of(decryptPolicy(header, log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow(),
           log.payload(sequence, PayloadType.VALUE).orElseThrow(), created));
     } catch (DecryptionException e) {
-      if (!keys.isUnavailable(header.tenant())) {
+      if (!availability.isUnavailable(header.tenant())) {
         skip(header, e);
       }
       return Optional.empty();
@@ -104,10 +112,6 @@ public final class TenantPolicies extends SynchronousProjection {
     switch (next.entry().event()) {
       case PolicyEvent.PolicyWritten _ -> add(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow(),
           next.storedPayload(PayloadType.VALUE).orElseThrow());
-      case TenantEvent.TenantErased e -> removeTenant(e.tenant());
-      case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
-        reloadTenant(e.tenant());
-      }
       case PolicyEvent.PolicyDeleted _ ->
         remove(next.header(), next.storedPayload(PayloadType.DESCRIPTOR).orElseThrow());
       default -> {
@@ -115,14 +119,14 @@ public final class TenantPolicies extends SynchronousProjection {
     }
   }
 
-  /** Reloads a tenant's active policies, after it may have been sealed or unsealed. */
-  void reloadTenant(int tenant) {
-    removeTenant(tenant);
-    loadTenant(tenant);
+  /** Forgets a tenant's policies, after its keys came or went. */
+  void resetTenant(int tenant) {
+    loader.reset(tenant, !keys.isUnavailable(tenant), () -> sets.remove(tenant));
   }
 
-  private void removeTenant(int tenant) {
-    sets.set(tenant, PolicySet.of(names.name(tenant).orElse(""), List.of()));
+  private void update(int tenant, UnaryOperator<PolicySet> change) {
+    String name = names.name(tenant).orElse("");
+    loader.update(tenant, () -> sets.set(tenant, change.apply(sets.of(tenant, name))));
   }
 
   /**
@@ -130,11 +134,9 @@ public final class TenantPolicies extends SynchronousProjection {
    * stays active.
    */
   private void add(Header header, byte[] descriptor, byte[] value) throws DecryptionException {
-    PolicySet before = of(header.tenant());
     try {
       ActivePolicy written = decryptPolicy(header, descriptor, value, header.logTime());
-      sets.set(header.tenant(),
-          before.with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
+      update(header.tenant(), before -> before.with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
     } catch (DecryptionException e) {
       remove(header, descriptor);
       throw e;
@@ -143,16 +145,15 @@ public final class TenantPolicies extends SynchronousProjection {
 
   /** Deactivates this entry's policy regardless of its descriptor: permissions must not outlive a deletion. */
   private void remove(Header header, byte[] descriptor) {
-    PolicySet before = of(header.tenant());
-    String name;
     try {
-      name = decryptor.name(header, descriptor);
+      String name = decryptor.name(header, descriptor);
+      update(header.tenant(), before -> before.without(name));
     } catch (DecryptionException e) {
       skip(header, e);
-      name = before.all().stream().map(ActivePolicy::name).filter(known -> keys.of(header.tenant())
-          .filter(keys -> keys.blindPath(header.kind().subject(), known).equals(header.stream())).isPresent())
-          .findFirst().orElse("");
+      keys.of(header.tenant()).ifPresent(tenantKeys -> update(header.tenant(),
+          before -> before.all().stream().map(ActivePolicy::name)
+              .filter(known -> tenantKeys.blindPath(header.kind().subject(), known).equals(header.stream()))
+              .findFirst().map(before::without).orElse(before)));
     }
-    sets.set(header.tenant(), before.without(name));
   }
 }

@@ -5,15 +5,17 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
-import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
  * The decrypted in-memory state of an unsealed node: keys, tenant names, policies and secret paths. It is updated from
- * the log before readers see an entry, and closing wipes all of it.
+ * the log before readers see an entry, and closing wipes all of it. Each projection loads a tenant other than the system
+ * tenant on first use (ADR-0065), and throws {@link SealedException} if it cannot.
  *
  * <p>One thread writes; any thread may read.
  */
@@ -30,18 +32,18 @@ public final class UnsealedState implements AutoCloseable {
   private final MetadataUsage metadata;
   /** In dependency order. */
   private final List<Projection> projections;
-  /** Tenants whose keys may be available before their data is fully loaded. */
-  private final Set<Integer> loadingTenants = ConcurrentHashMap.newKeySet();
+  private final TenantAvailability availability;
 
   /** Takes ownership of {@code roots} but not of {@code tenantHeldKeys}; starts empty. */
   public UnsealedState(LogStore log, RootKeys roots, TenantHeldKeys tenantHeldKeys) {
     this.log = log;
     keys = new KeyRing(log, roots, tenantHeldKeys, skippedEntries);
     decryptor = new EntryDecryptor(keys);
-    tenants = new TenantNames(log, decryptor, skippedEntries);
-    policies = new TenantPolicies(log, keys, decryptor, tenants, skippedEntries);
-    scopes = new TenantScopes(log, keys, decryptor, skippedEntries);
-    secrets = new SecretPathProjection(log, keys, decryptor, tenants, skippedEntries);
+    availability = new TenantAvailability(log, keys);
+    tenants = new TenantNames(log, keys, decryptor, availability, skippedEntries);
+    policies = new TenantPolicies(log, keys, decryptor, tenants, availability, skippedEntries);
+    scopes = new TenantScopes(log, keys, decryptor, availability, skippedEntries);
+    secrets = new SecretPathProjection(log, keys, decryptor, tenants, availability, skippedEntries);
     metadata = new MetadataUsage(log, keys, decryptor, skippedEntries);
     projections = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
@@ -90,50 +92,69 @@ public final class UnsealedState implements AutoCloseable {
 
   /** Passes the entries after {@link #position()} to all projections. */
   public void apply(List<? extends StoredEntry> entries) {
+    Set<Integer> changing = tenantsWithChangingKeys(entries);
+    changing.forEach(availability::beginTransition);
     projections.forEach(each -> each.apply(entries));
+    changing.forEach(this::endTransition);
   }
 
-  /** Loads a tenant that is unsealed in the log, now that its keys can be unwrapped. Call with apply paused. */
-  public void reloadTenant(int tenant) {
-    if (isUnavailable(tenant)) {
-      loadingTenants.add(tenant);
-      keys.reloadTenant(tenant);
-      scopes.reloadTenant(tenant);
-      policies.reloadTenant(tenant);
-      secrets.reloadTenant(tenant, position());
-      loadingTenants.remove(tenant);
+  /** The tenants that these entries seal, unseal or erase. */
+  private Set<Integer> tenantsWithChangingKeys(List<? extends StoredEntry> entries) {
+    Set<Integer> changing = new HashSet<>();
+    for (StoredEntry each : entries) {
+      switch (each.entry().event()) {
+        case TenantEvent.TenantErased e -> changing.add(e.tenant());
+        case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED)
+            && (e.changes().isEnabled(TenantSetting.SEALED) || keys.isUnavailable(e.tenant())) ->
+          changing.add(e.tenant());
+        default -> {
+        }
+      }
     }
+    return changing;
+  }
+
+  private void endTransition(int tenant) {
+    scopes.resetTenant(tenant);
+    policies.resetTenant(tenant);
+    secrets.resetTenant(tenant);
+    availability.endTransition(tenant);
   }
 
   /**
-   * Whether this node cannot decrypt a tenant's data or has not fully loaded it, regardless of the tenant's state in
-   * the log.
+   * Makes a tenant that is unsealed in the log available, now that its keys can be unwrapped. Call with apply paused.
    */
+  public void reloadTenant(int tenant) {
+    if (isUnavailable(tenant)) {
+      availability.beginTransition(tenant);
+      keys.reloadTenant(tenant);
+      endTransition(tenant);
+    }
+  }
+
+  /** Loads every available tenant now, so that {@link #skippedEntries()} counts all that does not decrypt. */
+  public void loadAll() {
+    for (int tenant : log.state().tenants().keySet()) {
+      keys.of(tenant);
+      policies.of(tenant);
+      scopes.load(tenant);
+    }
+    secrets.load("");
+  }
+
+  /** Whether this node cannot decrypt a tenant's data, regardless of the tenant's state in the log. */
   public boolean isUnavailable(int tenant) {
-    // Read in the order in which unsealing a tenant changes them.
-    return keys.isUnavailable(tenant) || loadingTenants.contains(tenant);
+    return availability.isUnavailable(tenant);
   }
 
   /**
    * Runs {@code read} for a tenant. A tenant that is sealed in the log appears empty.
    *
    * @throws SealedException if the tenant is unsealed in the log but unavailable on this node, so that its contents are
-   *     unknown
+   *     unknown, or if it was sealed or unsealed during the read
    */
   public <T> T readTenant(int tenant, Supplier<T> read) {
-    requireAvailable(tenant);
-    T found = read.get();
-    requireAvailable(tenant);
-    return found;
-  }
-
-  private void requireAvailable(int tenant) {
-    if (isUnavailable(tenant)) {
-      Tenant record = log.state().tenants().get(tenant);
-      if (record != null && !record.isSealedOrErased()) {
-        throw new SealedException("this node does not have the keys of tenant " + tenant + " yet");
-      }
-    }
+    return availability.read(tenant, read);
   }
 
   @Override

@@ -21,8 +21,8 @@ class PathIndexTest {
 
   @Test
   void loadedAndAddedPathsAreSortedTogether() {
-    index.set(runs(List.of(new SecretPath("c/1", 3), new SecretPath("a/1", 4)),
-        List.of(new SecretPath("a/3", 2), new SecretPath("b", 1))));
+    index.add(SortedPaths.of(runs(List.of(new SecretPath("c/1", 3), new SecretPath("a/1", 4)),
+        List.of(new SecretPath("a/3", 2), new SecretPath("b", 1)))));
     for (String path : new String[]{"a/2", "a/4", "a", "c/0", "d"}) {
       index.add(new SecretPath(path, 5));
     }
@@ -36,7 +36,7 @@ class PathIndexTest {
 
   @Test
   void findExcludesPathsCreatedAfterGivenLogPosition() {
-    index.set(runs(List.of(new SecretPath("a", 2), new SecretPath("b", 1), new SecretPath("c", 3))));
+    index.add(SortedPaths.of(runs(List.of(new SecretPath("a", 2), new SecretPath("b", 1), new SecretPath("c", 3)))));
     index.add(new SecretPath("bb", 4));
     assertThat(index.find("", 2)).containsExactly("a", "b");
     assertThat(index.find("", 3)).containsExactly("a", "b", "c");
@@ -45,7 +45,7 @@ class PathIndexTest {
 
   @Test
   void clearRemovesAllPaths() {
-    index.set(runs(List.of(new SecretPath("a", 1))));
+    index.add(SortedPaths.of(runs(List.of(new SecretPath("a", 1)))));
     index.add(new SecretPath("b", 2));
     index.clear();
     assertThat(index.find("", 2)).isEmpty();
@@ -63,8 +63,8 @@ class PathIndexTest {
     List<SecretPath> shuffled = new ArrayList<>(
         paths.stream().map(path -> new SecretPath(path, path.length())).toList());
     Collections.shuffle(shuffled, random);
-    index.set(IntStream.range(0, 40).mapToObj(i -> run(shuffled.subList(i * 1000, (i + 1) * 1000)))
-        .toArray(PathRun[]::new));
+    index.add(SortedPaths.of(IntStream.range(0, 40).mapToObj(i -> run(shuffled.subList(i * 1000, (i + 1) * 1000)))
+        .toArray(PathRun[]::new)));
     assertThat(index.find("", 16)).isEqualTo(List.copyOf(paths));
     assertThat(index.find("a\ue000", 4))
         .isEqualTo(paths.stream().filter(path -> path.startsWith("a\ue000") && path.length() <= 4).toList());
@@ -75,7 +75,7 @@ class PathIndexTest {
   void pathsStaySortedDuringMerges() throws Exception {
     List<String> paths = new ArrayList<>(IntStream.range(0, 70_000).mapToObj(i -> "p/" + i).toList());
     Collections.shuffle(paths, new Random(2));
-    index.set(runs(IntStream.range(0, 4000).mapToObj(i -> new SecretPath(paths.get(i), i)).toList()));
+    index.add(SortedPaths.of(runs(IntStream.range(0, 4000).mapToObj(i -> new SecretPath(paths.get(i), i)).toList())));
     CompletableFuture<Void> reads = CompletableFuture.runAsync(() -> {
       for (int seen = 4000; seen < paths.size();) {
         List<String> found = index.find("p/1", Long.MAX_VALUE);
@@ -106,7 +106,7 @@ class PathIndexTest {
   void replacingContentsDiscardsInFlightMerge() throws InterruptedException {
     for (int later = 0; later < PathRun.MAX_PATHS; later += 64) {
       add(8 * PathRun.MAX_PATHS + later);
-      index.set(runs(List.of(new SecretPath("new", 1))));
+      index.add(SortedPaths.of(runs(List.of(new SecretPath("new", 1)))));
       awaitMerges();
       assertThat(index.find("", Long.MAX_VALUE)).containsExactly("new");
     }
