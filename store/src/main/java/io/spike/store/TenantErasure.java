@@ -9,6 +9,7 @@ import io.spike.store.proposal.ControlProposalBuilder;
 import io.spike.store.tenant.ErasureDecider;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSubset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public final class TenantErasure {
 
   private final LogStore log;
   private final Supplier<UnsealedState> unsealed;
+  private final TenantSubset uncertified = new TenantSubset(
+      tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certificateSequence() == 0);
 
   TenantErasure(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
@@ -32,9 +35,7 @@ public final class TenantErasure {
 
   /** The tenants that were erased and have no certificate yet. */
   public List<Tenant> uncertifiedTenants() {
-    return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certificateSequence() == 0)
-        .toList();
+    return uncertified.of(log.state().tenants());
   }
 
   /**

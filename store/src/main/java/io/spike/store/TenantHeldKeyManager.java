@@ -1,14 +1,13 @@
 package io.spike.store;
 
 import io.spike.store.cluster.Cluster;
-import io.spike.store.crypto.TenantHeldKey;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
-import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.TenantHeldKey;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
@@ -16,6 +15,7 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantMutation;
+import io.spike.store.tenant.TenantSubset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +30,8 @@ public final class TenantHeldKeyManager {
 
   private final LogStore log;
   private final SealManager sealManager;
+  private final TenantSubset switchedTenants = new TenantSubset(
+      tenant -> tenant.lifecycle().heldKeyShares().switchSequence() != 0 && !tenant.isSealedOrErased());
 
   TenantHeldKeyManager(LogStore log, SealManager sealManager) {
     this.log = log;
@@ -187,19 +189,16 @@ public final class TenantHeldKeyManager {
     if (unsealedState == null) {
       return List.of();
     }
-    LogState now = log.state();
     List<Tenant> lacking = new ArrayList<>();
-    for (Tenant tenant : now.tenants().values()) {
-      if (!tenant.isSealedOrErased() && tenant.lifecycle().heldKeyShares().switchSequence() != 0) {
-        if (tenant.hasTenantHeldKey() && unsealedState.keys().tenantHeldKey(tenant.number()).isEmpty()) {
-          lacking.add(tenant);
-        } else if (unsealedState.isUnavailable(tenant.number())) {
-          // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
-          log.withApplyPaused(() -> {
-            loadUnlessSealed(sealManager.requireUnsealed(), tenant(tenant.number()));
-            return tenant;
-          });
-        }
+    for (Tenant tenant : switchedTenants.of(log.state().tenants())) {
+      if (tenant.hasTenantHeldKey() && unsealedState.keys().tenantHeldKey(tenant.number()).isEmpty()) {
+        lacking.add(tenant);
+      } else if (unsealedState.isUnavailable(tenant.number())) {
+        // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
+        log.withApplyPaused(() -> {
+          loadUnlessSealed(sealManager.requireUnsealed(), tenant(tenant.number()));
+          return tenant;
+        });
       }
     }
     return lacking;

@@ -18,6 +18,7 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantKeyDecider;
+import io.spike.store.tenant.TenantSubset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -32,6 +33,10 @@ public final class TenantRotation {
 
   private final LogStore log;
   private final Supplier<UnsealedState> unsealed;
+  private final TenantSubset reencrypting = new TenantSubset(
+      tenant -> tenant.isReencrypting() && !tenant.isSealedOrErased());
+  private final TenantSubset reencrypted = new TenantSubset(
+      tenant -> tenant.rotationSequence() != 0 && !tenant.isReencrypting());
 
   TenantRotation(LogStore log, Supplier<UnsealedState> unsealed) {
     this.log = log;
@@ -40,9 +45,7 @@ public final class TenantRotation {
 
   /** Tenants that may still have payloads encrypted with an older key. */
   public List<Tenant> reencryptingTenants() {
-    return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.isReencrypting() && !tenant.isSealedOrErased())
-        .toList();
+    return reencrypting.of(log.state().tenants());
   }
 
   /**
@@ -82,6 +85,10 @@ public final class TenantRotation {
   /** The tenant with the next number, wrapping around after the last. */
   public Tenant nextTenant(int tenantNumber) {
     Map<Integer, Tenant> tenants = log.state().tenants();
+    Tenant adjacent = tenants.get(tenantNumber + 1);
+    if (adjacent != null) {
+      return adjacent;
+    }
     Comparator<Tenant> byNumber = Comparator.comparing(Tenant::number, Integer::compareUnsigned);
     return tenants.values().stream().filter(tenant -> Integer.compareUnsigned(tenant.number(), tenantNumber) > 0)
         .min(byNumber).or(() -> tenants.values().stream().min(byNumber)).orElseThrow();
@@ -98,10 +105,9 @@ public final class TenantRotation {
     LogState state = log.state();
     return state.requireCluster().rotation() != null
         ? List.of()
-        : state.tenants().values().stream()
-            .filter(tenant -> !tenant.isReencrypting()
-                && unsealedState.keys().oldestUnusedEpoch(tenant.number()).stream()
-                    .anyMatch(epoch -> !log.segments().hasDataUnder(tenant.number(), epoch)))
+        : reencrypted.of(state.tenants()).stream()
+            .filter(tenant -> unsealedState.keys().oldestUnusedEpoch(tenant.number()).stream()
+                .anyMatch(epoch -> !log.segments().hasDataUnder(tenant.number(), epoch)))
             .toList();
   }
 

@@ -7,17 +7,21 @@ import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.TenantHeldKey;
-import io.spike.store.crypto.SecretBytes;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogCopy;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyCommand;
+import io.spike.store.policy.PolicyText;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.testing.StoreFixture;
@@ -30,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -187,6 +192,28 @@ class BackupsTest {
       assertThatThrownBy(
           () -> other.store.backups().testRestore(new ByteArrayInputStream(file), directory.resolve("wrong")))
           .isInstanceOf(DamagedException.class).hasMessageContaining("root key");
+    }
+  }
+
+  /** The live store has not loaded the tenant in either case, so its own count of skipped entries starts at zero. */
+  @Test
+  void testRestoreDecryptsEveryTenant() throws Exception {
+    try (StoreFixture live = ready(directory.resolve("live"))) {
+      int tenant = live.createTenant("acme");
+      live.accept(live.encrypt(tenant, Mutation.of("invalid", new PolicyCommand.WritePolicy(OptionalLong.empty()),
+          new PolicyText("(", "(", List.of(Permission.READ), PatternForm.INNER).encode())));
+      byte[] file = backup(live);
+      live.store.sealManager().seal();
+      live.unseal(live.store);
+      assertThat(live.store.backups().testRestore(new ByteArrayInputStream(file), directory.resolve("same")).signed())
+          .isTrue();
+
+      live.accept(live.encrypt(tenant, Mutation.of("invalid", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
+      live.store.sealManager().seal();
+      live.unseal(live.store);
+      assertThatThrownBy(
+          () -> live.store.backups().testRestore(new ByteArrayInputStream(file), directory.resolve("worse")))
+          .isInstanceOf(DamagedException.class);
     }
   }
 

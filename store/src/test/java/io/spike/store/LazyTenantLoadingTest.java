@@ -359,7 +359,8 @@ class LazyTenantLoadingTest {
 
   private byte[] setSealed(int tenant, long value) {
     return running.encrypt(SYSTEM,
-        Mutation.of("t" + tenant, new TenantEvent.TenantChanged(tenant, TenantSettings.of(TenantSetting.SEALED, value))));
+        Mutation.of("t" + tenant,
+            new TenantEvent.TenantChanged(tenant, TenantSettings.of(TenantSetting.SEALED, value))));
   }
 
   /** The log may reject it, as it does for a sealed tenant. */

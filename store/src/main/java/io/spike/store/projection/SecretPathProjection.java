@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
@@ -108,10 +109,7 @@ public final class SecretPathProjection extends SynchronousProjection {
 
   private void load(List<Integer> tenantNumbers) {
     if (!tenantNumbers.isEmpty()) {
-      onAllCores(() -> {
-        runInParallel(tenantNumbers.size(), () -> index -> loader.load(tenantNumbers.get(index)));
-        return true;
-      });
+      runOnAllCores(tenantNumbers.size(), index -> loader.load(tenantNumbers.get(index)));
     }
   }
 
@@ -178,15 +176,10 @@ public final class SecretPathProjection extends SynchronousProjection {
     long upTo = resetSequences.getOrDefault(tenant, rebuildSequence);
     long[][] partitions = new long[LogStore.PARTITIONS][];
     IntConsumer scan = partition -> partitions[partition] = firstEntries(tenant, partition, upTo);
-    scan.accept(0);
-    boolean isLarge = partitions[0].length > PathRun.MAX_PATHS / LogStore.PARTITIONS;
-    if (isLarge) {
-      onAllCores(() -> {
-        runInParallel(partitions.length - 1, () -> index -> scan.accept(index + 1));
-        return true;
-      });
+    if (log.usage(tenant).secrets() > PathRun.MAX_PATHS) {
+      runOnAllCores(partitions.length, scan);
     } else {
-      IntStream.range(1, partitions.length).forEach(scan);
+      IntStream.range(0, partitions.length).forEach(scan);
     }
     long[] firstEntries = concatenate(partitions);
     if (firstEntries.length == 0) {
@@ -200,6 +193,10 @@ public final class SecretPathProjection extends SynchronousProjection {
       sorted = SortedPaths.of(new PathRun[]{read(firstEntries, new PayloadCipher())});
     }
     return () -> paths.add(sorted);
+  }
+
+  private static void runOnAllCores(int count, IntConsumer work) {
+    onAllCores(Executors.callable(() -> runInParallel(count, () -> work)));
   }
 
   private static <T> T onAllCores(Callable<T> work) {

@@ -70,8 +70,17 @@ public final class TenantPolicies extends SynchronousProjection {
   private Runnable readTenant(int tenant) {
     List<Policy> heads = new ArrayList<>();
     log.forEachPolicy(tenant, heads::add);
-    PolicySet set = PolicySet.of(names.name(tenant).orElse(""), heads.stream().filter(Policy::isActive)
-        .flatMap(head -> read(head.textSequence(), head.created()).stream()).toList());
+    List<ActivePolicy> policies = new ArrayList<>();
+    for (Policy head : heads) {
+      if (head.isActive()) {
+        read(head.textSequence(), head.created()).ifPresent(policies::add);
+      }
+      if (Thread.currentThread().isVirtual()) {
+        // Virtual threads are not preempted, and other tenants' requests share this one's carrier.
+        Thread.yield();
+      }
+    }
+    PolicySet set = PolicySet.of(names.name(tenant).orElse(""), policies);
     return () -> sets.set(tenant, set);
   }
 
@@ -136,7 +145,8 @@ public final class TenantPolicies extends SynchronousProjection {
   private void add(Header header, byte[] descriptor, byte[] value) throws DecryptionException {
     try {
       ActivePolicy written = decryptPolicy(header, descriptor, value, header.logTime());
-      update(header.tenant(), before -> before.with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
+      update(header.tenant(), before -> before
+          .with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
     } catch (DecryptionException e) {
       remove(header, descriptor);
       throw e;

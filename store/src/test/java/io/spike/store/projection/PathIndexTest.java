@@ -107,7 +107,7 @@ class PathIndexTest {
     for (int later = 0; later < PathRun.MAX_PATHS; later += 64) {
       add(8 * PathRun.MAX_PATHS + later);
       index.clear();
-    index.add(SortedPaths.of(runs(List.of(new SecretPath("new", 1)))));
+      index.add(SortedPaths.of(runs(List.of(new SecretPath("new", 1)))));
       awaitMerges();
       assertThat(index.find("", Long.MAX_VALUE)).containsExactly("new");
     }
