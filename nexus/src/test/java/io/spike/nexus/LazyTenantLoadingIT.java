@@ -1,10 +1,13 @@
 package io.spike.nexus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.nexus.secret.ExpirationScanner;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +37,10 @@ class LazyTenantLoadingIT {
 
       EventStore store = cluster.node(0).store();
       assertThat(new ExpirationScanner(store, new MetadataReader(store, Instant::now)).scan()).isEmpty();
-      assertThat(pilot.get("/metrics").body()).contains("spike_tenant_secrets{tenant=\"t4\"}");
+      URI metrics = URI.create("http://127.0.0.1:" + cluster.node(0).healthPort().orElseThrow() + "/metrics");
+      try (InputStream in = metrics.toURL().openStream()) {
+        assertThat(new String(in.readAllBytes(), UTF_8)).contains("spike_tenant_secrets{tenant=\"t4\"}");
+      }
       assertThat(store.sealManager().deferredTenantCount()).isEqualTo(TENANTS);
 
       assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/t2/db\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
