@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: SPIKE for Java
-  version: 0.1.0
+  version: set from BuildVersion
   summary: The SPIKE-compatible and native API of a Nexus node.
   description: The caller is the SPIFFE ID in its X.509-SVID or, on the token listener, in its token.
   license: { name: Apache-2.0, identifier: Apache-2.0 }

@@ -2,6 +2,7 @@ package io.spike.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.BuildVersion;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.ExitCode;
@@ -41,7 +42,7 @@ class CommandLineTest {
   @ParameterizedTest
   @ValueSource(strings = {"version", "--version"})
   void versionIsPrinted(String command) {
-    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.OK, "SPIKE v0.1.0\n", ""));
+    assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.OK, "SPIKE v" + BuildVersion.CURRENT + "\n", ""));
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
+import io.spike.api.BuildVersion;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.Endpoint;
@@ -48,6 +49,7 @@ final class OpenApiDocument {
     try (InputStream in = OpenApiDocument.class.getResourceAsStream("/openapi-base.yaml")) {
       document = Declarations.parse(new String(Objects.requireNonNull(in).readAllBytes(), UTF_8));
     }
+    child(document, "info").put("version", BuildVersion.CURRENT);
     Map<String, Object> paths = new TreeMap<>();
     by(declarations.endpoints(), Endpoint::path).forEach((path, atPath) -> {
       Map<String, Object> methods = object();
