@@ -2,6 +2,6 @@ apiVersion: v2
 name: spike
 description: SPIKE, a replicated secret store for SPIFFE workloads
 type: application
-version: 0.1.0
-appVersion: "0.1.0-SNAPSHOT"
+version: 0.2.0
+appVersion: "0.2.0"
 keywords: [secrets, spiffe, spire]
