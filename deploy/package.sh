@@ -4,11 +4,13 @@
 #   spike_VERSION_ARCH.deb           the same with systemd units, users, settings in /etc/spike and shell completion; requires dpkg-deb
 #   spike-client-VERSION.tar.gz      the command without the servers, for any architecture; uses an installed JDK 25
 #   repository/                      the Java client and the Spring Boot starter as a Maven repository
-# ARCH is this machine's architecture.
+#   spike-VERSION.cdx.json, THIRD-PARTY-NOTICES.txt      the bill of materials and license notices of the first two, which also contain them
+# ARCH is this machine's architecture. All but the repository require Python 3.9.
 # Usage: deploy/package.sh [--client | --repository] [DIRECTORY]      default: target/package; output of an earlier run is replaced
 # --client: build only the client archive
 # --repository: build only the Maven repository
 # SPIKE_PACKAGE_CACHES=no: omit the AOT caches, for tests; packaging is faster and startup is slower
+# SPIKE_PACKAGE_JAVADOC=yes: add Javadoc to the repository, as a release does
 set -euo pipefail
 umask 022
 
@@ -28,6 +30,8 @@ IFS= read -r java < "$dist/java"
 jdk=${java%/bin/java}
 maven_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")
 version=${maven_version%-SNAPSHOT}
+timestamp=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
+libraries=(api identity client spring-boot-starter)
 image=$to/spike-$version
 architecture=$(uname -m)
 [ "$architecture" != x86_64 ] || architecture=x64
@@ -39,7 +43,28 @@ modules=java.logging,java.management,java.naming,java.net.http,java.sql,java.xml
 caches=
 [ "${SPIKE_PACKAGE_CACHES-}" != no ] || caches=--no-caches
 
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+
 note() { echo "package: $*" >&2; }
+
+quietly() { "$@" > "$work/log" 2>&1 || { tail -n 30 "$work/log" >&2; exit 1; }; }
+
+# Runs a Maven goal on modules $1. Nothing is compiled: without the phase, Maven would look for this project's jars on Maven Central.
+maven() {
+  JAVA_HOME=$jdk quietly mvn -B -q -T1 -f "$root/pom.xml" -pl "$1" -am -Dmaven.main.skip -Dmaven.resources.skip -Dprotobuf.skip \
+    -Denforcer.skip compile "${@:2}"
+}
+
+# The coordinates and licenses of all that the packages may contain.
+list_dependencies() {
+  command -v python3 > /dev/null || { note "the license notices require Python 3.9 or newer; install python3"; exit 1; }
+  note "listing the dependencies"
+  maven dev,sync,rotator cyclonedx:makeAggregateBom -DoutputFormat=json -DincludeLicenseText \
+    -DoutputReactorProjects=false -DoutputDirectory="$work" -DoutputName=dependencies
+}
+
+add_notices() { "$root/deploy/third-party.py" "$work/dependencies.json" "$1"; }
 
 # Services run as dedicated users, and the checkout may have been created and built with a umask that denies them access.
 open_to_all() { chmod -R u=rwX,go=rX "$1"; }
@@ -54,6 +79,9 @@ make_image() {
   cp -r "$root/sync/target/dist" "$image/sync"
   cp -r "$root/rotator/target/dist" "$image/rotator"
   cp "$root/spike" "$image/bin"
+  add_notices "$image"
+  cp "$image/bom.cdx.json" "$to/spike-$version.cdx.json"
+  cp "$image/THIRD-PARTY-NOTICES.txt" "$to"
   "$image/runtime/bin/java" "@$image/server.flags" -cp "$image/lib/*" io.spike.dev.FinishDistribution "$image" \
     ${caches:+"$caches"}
   echo runtime/bin/java > "$image/java"
@@ -71,32 +99,54 @@ make_client() {
   paste -sd : <<< "$jars" > "$stage/lean.classpath"
   cp "$dist/lean.flags" "$root/scripts/find-java.sh" "$root/LICENSE" "$stage"
   cp "$root/spike" "$stage/bin"
+  add_notices "$stage"
   open_to_all "$stage"
   tar -C "$to" --owner=0 --group=0 -czf "$stage.tar.gz" "$name"
   rm -r "$stage"
+}
+
+# The files of directories $2... as a jar whose bytes depend only on their names and content.
+reproducible_jar() {
+  local directory contents
+  contents=$(mktemp -d -p "$work")
+  for directory in "${@:2}"; do cp -r "$directory/." "$contents"; done
+  "$jdk/bin/jar" --create --file "$1" --date "$timestamp" -C "$contents" .
+}
+
+list_class_paths() {
+  maven "$(IFS=,; echo "${libraries[*]}")" dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=target/javadoc.classpath
+}
+
+add_javadoc() { # jar, module, source directories...
+  local sources
+  mapfile -t sources < <(find "${@:3}" -name '*.java' | LC_ALL=C sort)
+  quietly "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -locale en_US -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \
+    -windowtitle "spike-$2 $maven_version" -cp "$(cat "$root/$2/target/javadoc.classpath")" -d "$work/javadoc-$2" "${sources[@]}"
+  reproducible_jar "$1" "$work/javadoc-$2"
 }
 
 # One artifact of the client's repository: its POM and, unless it is the parent, its classes, sources and documentation.
 add_artifact() { # artifact, module
   local place=$to/repository/io/spike/$1/$maven_version
   local file=$place/$1-$maven_version
+  local sources=("$root/$2"/{src/main/java,target/generated-sources/annotations})
   mkdir -p "$place"
   cp "$root/$2/pom.xml" "$file.pom"
   if [ "$2" != . ]; then
     cp "$root/$2/target/$1-$maven_version.jar" "$file.jar"
-    "$jdk/bin/jar" --create --file "$file-sources.jar" -C "$root/$2/src/main/java" .
+    reproducible_jar "$file-sources.jar" "${sources[@]}"
+    [ "${SPIKE_PACKAGE_JAVADOC-}" != yes ] || add_javadoc "$file-javadoc.jar" "$2" "${sources[@]}"
   fi
   (cd "$place" && for each in *; do sha1sum "$each" | cut -d ' ' -f 1 > "$each.sha1"; done)
 }
 
 make_repository() {
+  local module
   note "building the Maven repository"
+  [ "${SPIKE_PACKAGE_JAVADOC-}" != yes ] || list_class_paths
   rm -rf "$to/repository"
   add_artifact spike .
-  add_artifact spike-api api
-  add_artifact spike-identity identity
-  add_artifact spike-client client
-  add_artifact spike-spring-boot-starter spring-boot-starter
+  for module in "${libraries[@]}"; do add_artifact "spike-$module" "$module"; done
   open_to_all "$to/repository"
 }
 
@@ -107,6 +157,7 @@ make_deb() {
   cp -r "$root/deploy/debian/." "$stage"
   cp -rl "$image" "$stage/usr/lib/spike"
   ln -s ../lib/spike/bin/spike "$stage/usr/bin/spike"
+  ln -s ../../../lib/spike/THIRD-PARTY-NOTICES.txt "$stage/usr/share/doc/spike"
   gzip -9n < "$root/CHANGELOG.md" > "$stage/usr/share/doc/spike/changelog.gz"
   local -A completion=([bash]=bash-completion/completions/spike [zsh]=zsh/vendor-completions/_spike
     [fish]=fish/vendor_completions.d/spike.fish)
@@ -124,8 +175,9 @@ if [ "$only" = --repository ]; then
   make_repository
   exit 0
 fi
-[ -n "$only" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,deb}
+[ -n "$only" ] || rm -rf "$image" "$to"/{spike-*.tar.gz,spike_*.deb,spike-*.cdx.json,deb}
 mkdir -p "$to"
+list_dependencies
 note "building the client archive"
 make_client
 if [ -n "$only" ]; then
