@@ -3,10 +3,16 @@
 # because the Workload API is missing.
 # A running Docker engine pulls the base image from a registry. Without one, root on Debian 12 gets a temporary engine, and a base image
 # from debootstrap. Otherwise the script does nothing.
-# Usage: scripts/image.sh [ARCHIVE]      ARCHIVE: also save the image there, for scripts/kubernetes.sh
+# Usage: scripts/image.sh [--packages DIRECTORY] [ARCHIVE]      ARCHIVE: also save the image there, for scripts/kubernetes.sh
+# --packages: use the archive in DIRECTORY instead of running `./spike package`
 set -euo pipefail
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+packages=
+if [ "${1-}" = --packages ]; then
+  packages=$(realpath -e "${2:?--packages needs a directory}")
+  shift 2
+fi
 archive=${1-}
 image=localhost/spike:test
 base=debian:12-slim
@@ -54,7 +60,12 @@ fi
 work=$(mktemp -d)
 trap clean_up EXIT
 [ -z "$own_engine" ] || start_engine >&2
-"$root/spike" package "$work/package" >&2
+if [ -n "$packages" ]; then
+  mkdir "$work/package"
+  cp "$packages"/spike-*-linux-*.tar.gz "$work/package"
+else
+  "$root/spike" package "$work/package" >&2
+fi
 docker build -f "$root/deploy/Dockerfile" --build-arg BASE=$base -t $image "$work/package" >&2
 start() {
   docker run --rm --network none --read-only --tmpfs /tmp:exec --ulimit "memlock=$memlock" --cap-drop ALL --security-opt no-new-privileges \

@@ -2,7 +2,7 @@
 # Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/kube-node.sh, which lists the requirements, loads an
 # image of this checkout, runs the tests and stops the cluster. The node's logs stay in target/kube/state/log.
 # Usage: scripts/kubernetes.sh [--image ARCHIVE] [MAVEN-OPTION...]
-# --image: test the image that `scripts/image.sh ARCHIVE` saved, instead of assembling one with scripts/test-image.sh
+# --image: test the image of a release, or that `scripts/image.sh ARCHIVE` saved, instead of assembling one with scripts/test-image.sh
 set -euo pipefail
 
 archive=
@@ -13,6 +13,7 @@ fi
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
 dir=$PWD/target/kube
 image=localhost/spike:test
+[ -z "$archive" ] || image=$(tar -xOf "$archive" manifest.json | sed -n 's/.*"RepoTags": *\["\([^"]*\)".*/\1/p')
 
 node() { scripts/kube-node.sh "$1" "$dir" "${@:2}"; }
 
@@ -28,7 +29,7 @@ load_image() {
     node load-image "$archive"
   else
     config=$(scripts/test-image.sh "$dir/image")
-    node load-image "$dir/image" $image "$config"
+    node load-image "$dir/image" "$image" "$config"
   fi
 }
 

@@ -1,0 +1,74 @@
+#!/usr/bin/env bash
+# Builds all files of a release from the current commit, in a temporary directory. Publishes nothing. See docs/compatibility.md.
+# Requires JDK 25, Maven, Python 3.9, Helm, dpkg-deb, and Docker as scripts/image.sh describes.
+# Usage: scripts/release.sh [--trial] [DIRECTORY]      default: target/release, which is replaced; another directory must be empty
+# --trial: also accept a commit that is not ready for release: a snapshot version, or one without its section in the changelog
+set -euo pipefail
+umask 022
+
+root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+fail() { echo "release: $*" >&2; exit 1; }
+note() { echo "release: $*" >&2; }
+
+trial=
+if [ "${1-}" = --trial ]; then
+  trial=yes
+  shift
+fi
+if [ $# -gt 1 ] || [[ ${1-} == -* ]]; then
+  echo "Usage: scripts/release.sh [--trial] [DIRECTORY]" >&2
+  exit 1
+fi
+to=$(realpath -m "${1:-$root/target/release}")
+[ $# = 0 ] || [ ! -e "$to" ] || { [ -d "$to" ] && [ -z "$(ls -A "$to")" ]; } || fail "$to is not an empty directory; remove it or name another"
+cd "$root"
+
+for program in git mvn python3 helm dpkg-deb; do
+  command -v $program > /dev/null || fail "$program is not on PATH; install it"
+done
+. scripts/find-java.sh
+find_java
+changes=$(git status --porcelain --untracked-files=normal)
+[ -z "$changes" ] || fail "the working tree has changes that the release would not include; commit or remove them:"$'\n'"$changes"
+commit=$(git rev-parse HEAD)
+version=$(scripts/version.py)
+if [ -z "$trial" ]; then
+  [[ $version != *-SNAPSHOT ]] || fail "$version is a snapshot; set the release's version with scripts/version.py"
+  heading=$(grep -m 1 '^## ' CHANGELOG.md || true)
+  [[ $heading =~ ^"## $version - "[0-9]{4}-[0-9]{2}-[0-9]{2}$ ]] ||
+    fail "the first section of CHANGELOG.md is '$heading', but the version is $version; name it '## $version - YYYY-MM-DD'"
+  released=$(awk -v name="$version" '$1 == name { print $2 }' config/releases.txt)
+  [ "${released:-$commit}" = "$commit" ] || fail "$version was released from commit $released; check that out, or set a new version"
+fi
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+source=$work/source
+files=$work/files
+mkdir "$source" "$files"
+note "building $version from commit $commit"
+# Without the checkout's build output and ignored files, and with the same file modes for every user.
+git -c tar.umask=022 archive "$commit" | tar -C "$source" -x
+# The build's own AOT caches are skipped, because the packages get others from their bundled JVM.
+(cd "$source" && JAVA_HOME=${java%/bin/java} mvn -B -pl dev,sync,rotator,spring-boot-starter -am -Dmaven.test.skip=true -Dexec.skip package) \
+  > "$work/maven.log" 2>&1 || fail "the build failed:"$'\n'"$(tail -n 30 "$work/maven.log")"
+"$java" -cp "$source/cli/target/dist/lib/*" io.spike.dev.FinishDistribution "$source/cli/target/dist" --no-caches
+SPIKE_PACKAGE_CACHES='' SPIKE_PACKAGE_JAVADOC=yes "$source/deploy/package.sh" "$files" > /dev/null
+
+tar -C "$files" --sort=name --owner=0 --group=0 -czf "$files/spike-maven-repository-$version.tar.gz" repository
+rm -r "$files/repository"
+
+note "building the chart"
+helm package "$source/deploy/helm/spike" --destination "$files" > "$work/helm.log" 2>&1 || fail "$(cat "$work/helm.log")"
+
+note "building the image"
+"$source/scripts/image.sh" --packages "$files" "$work/image.tar" >&2
+[ -s "$work/image.tar" ] || fail "a release needs the image; start a Docker engine"
+"$source/scripts/oci-archive.py" "localhost/spike:$version" "$work/image.tar" "$files/spike-image-$version.oci.tar"
+
+(cd "$files" && sha256sum -- * > "$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
+[ $# = 1 ] || rm -rf "$to"
+mkdir -p "$to"
+mv "$files"/* "$to"
+note "the files are in $to"
+(cd "$to" && du -h --apparent-size -- *)
