@@ -1,16 +1,20 @@
 #!/usr/bin/env bash
-# Tests the output of deploy/package.sh by storing a secret three ways: with the archive, unpacked into a read-only directory and run by
-# an unprivileged user without Java installed; with the Maven project in deploy/example; and with the Debian package, unpacked the same
-# way. Also checks the package's systemd units and settings. Installs nothing on the machine.
+# Tests the output of deploy/package.sh or scripts/release.sh, outside the checkout and without root: the quick start with the archive,
+# unpacked into a read-only directory and run without Java installed; the client archive; the Maven project in deploy/example; and the
+# Debian package, with its systemd units and settings. For a release, it also checks the checksums and the chart.
+# Needs no build of the checkout, and installs nothing on the machine.
 # Usage: deploy/check.sh [DIRECTORY]      default: target/package
+# CLIENT_JAVA_HOME: the JDK that builds and runs the Maven project; default: JDK 25
 # MAVEN_REPOSITORY: local repository to try before downloading dependencies; default: ~/.m2/repository
 # SPIKE_PACKAGE_CACHES=no: the packages were built without AOT caches
 set -euo pipefail
+umask 022
 
 root=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 packages=$(realpath "${1:-$root/target/package}")
-IFS= read -r jdk_java < "$root/cli/target/dist/java"
-jdk=${jdk_java%/bin/java}
+. "$root/scripts/find-java.sh"
+find_java
+jdk=${java%/bin/java}
 # Outside the checkout, which an unprivileged user may be unable to access.
 work=$(mktemp -d /var/tmp/spike-check-XXXXXX)
 dev=
@@ -24,12 +28,19 @@ stop() {
 trap 'stop; chmod -R u+w "$work"; rm -rf "$work"' EXIT
 fail() { echo "check: $*" >&2; exit 1; }
 
+has_notices() {
+  grep -q '^preact ' "$1/THIRD-PARTY-NOTICES.txt" && [ -s "$1/bom.cdx.json" ] || fail "$1 lacks the license notices or the bill of materials"
+}
+
+[ ! -f "$packages/SHA256SUMS" ] || (cd "$packages" && sha256sum --check --quiet SHA256SUMS) || fail "the checksums do not match"
+
 # ---- The archive
 place="$work/a place"
 mkdir -p "$place" "$work/bin" "$work/home"
 tar -C "$place" -xzf "$packages"/spike-*-linux-*.tar.gz
 spike=$(echo "$place"/spike-*/bin/spike)
 chmod -R a-w "$place"
+has_notices "${spike%/bin/spike}"
 [ ! -e "${spike%/bin/spike}/runtime/lib/security/cacerts" ] || fail "the runtime contains the build machine's CA certificates"
 for program in bash readlink; do
   ln -s "$(type -P "$program")" "$work/bin"
@@ -59,32 +70,70 @@ store_secret() {
   (there "$spike" secret put tenants/shop/db/creds user=shop password=s3cret)
   [ "$( (there "$spike" secret get tenants/shop/db/creds password) 2> "$work/err")" = s3cret ] || fail "cannot read the secret back: $(cat "$work/err")"
 }
-store_secret "$spike" --nodes 1 --keepers 1
+store_secret "$spike"
 [ "${SPIKE_PACKAGE_CACHES-}" = no ] || grep -q /server.aot "/proc/$dev/maps" || fail "'spike dev' runs without its AOT cache"
 echo "the archive stored a secret"
+(there "$spike" secret patch tenants/shop/db/creds password=n3w)
+# shellcheck disable=SC2016 # expanded by the inner shell
+[ "$( (there "$spike" run tenants/shop/db/creds -- bash -c 'echo "$user, $password"'))" = 'shop, n3w' ] || fail "'spike run' did not pass the secret"
+[ "$( (there "$spike" status -f json) | grep -c '"seal": "unsealed"')" = 3 ] || fail "'spike status' does not show three unsealed nodes"
+echo "the archive ran the quick start"
+
+# ---- The client archive
+variables=$( (there "$spike" dev env))
+tar -C "$work" -xzf "$packages"/spike-client-*.tar.gz
+has_notices "$work"/spike-client-*
+[ "$( (there JAVA_HOME="$jdk" "$work"/spike-client-*/bin/spike secret get tenants/shop/db/creds password))" = n3w ] ||
+  fail "the client archive cannot read the secret"
+echo "the client archive read a secret"
 
 # ---- The Java client
-variables=$( (there "$spike" dev env))
-cp -r "$root/deploy/example" "$work/shop"
+if [ -d "$packages/repository" ]; then
+  cp -r "$packages/repository" "$work"
+else
+  tar -C "$work" -xzf "$packages"/spike-maven-repository-*.tar.gz
+fi
+cp -r "$root/deploy/example" "$work/home/shop"
+[ "$(id -u)" != 0 ] || chown -R 65534:65534 "$work/home/shop"
+# The packaged repository comes first, because the local one may have another build of this version.
 cat > "$work/settings.xml" << EOF
 <settings><activeProfiles><activeProfile>near</activeProfile></activeProfiles><profiles><profile><id>near</id>
-  <repositories><repository><id>near</id><url>file://${MAVEN_REPOSITORY:-$HOME/.m2/repository}</url></repository></repositories>
+  <repositories>
+    <repository><id>spike</id><url>file://$work/repository</url></repository>
+    <repository><id>near</id><url>file://${MAVEN_REPOSITORY:-$HOME/.m2/repository}</url></repository>
+  </repositories>
   <pluginRepositories><pluginRepository><id>near</id><url>file://${MAVEN_REPOSITORY:-$HOME/.m2/repository}</url></pluginRepository></pluginRepositories>
 </profile></profiles></settings>
 EOF
-cd "$work/shop"
-JAVA_HOME=$jdk mvn -B -s "$work/settings.xml" -Dmaven.repo.local="$work/m2" -Dspike.repository="$packages/repository" compile \
+cd "$work/home/shop"
+client_jdk=${CLIENT_JAVA_HOME:-$jdk}
+"${user[@]}" env HOME="$work/home" JAVA_HOME="$client_jdk" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -Duser.home=$work/home" \
+  mvn -B -s "$work/settings.xml" -Dspike.repository="$work/repository" compile \
   dependency:tree dependency:build-classpath -DoutputFile=tree -Dmdep.outputFile=classpath > "$work/maven" 2>&1 ||
   { tail -n 20 "$work/maven" >&2; fail "the Maven project does not build"; }
 sed 's/^/  /' tree
 if grep -Eiq 'ratis|rocksdb|jetty|netty|grpc' tree; then
   fail "the client depends on server libraries"
 fi
-(eval "$variables" && "${user[@]}" "$jdk/bin/java" -cp "target/classes:$(cat classpath)" example.FirstSecret tenants/shop/db/java) 2> "$work/err" ||
-  { cat "$work/err" >&2; fail "the Java program failed"; }
-[ "$( (cd "$work/home" && there "$spike" secret get tenants/shop/db/java user) 2> /dev/null)" = shop ] || fail "the secret that the Java program stored was not found"
+(eval "$variables" && "${user[@]}" "$client_jdk/bin/java" -cp "target/classes:$(cat classpath)" example.FirstSecret tenants/shop/db/java) \
+  > "$work/read" 2> "$work/err" || { cat "$work/err" >&2; fail "the Java program failed"; }
+grep -q 'has .*password' "$work/read" || fail "the Java program did not read the secret: $(cat "$work/read")"
+cd "$work/home"
+[ "$( (there "$spike" secret get tenants/shop/db/java user) 2> /dev/null)" = shop ] || fail "the secret that the Java program stored was not found"
 echo "the Java program stored a secret"
+echo "the Java program read it on $("$client_jdk/bin/java" --version | sed -n 1p)"
 stop
+
+# ---- The chart and the image of a release
+if [ -f "$packages/SHA256SUMS" ]; then
+  version=${spike%/bin/spike}
+  version=${version##*/spike-}
+  helm template spike "$packages"/spike-*.tgz --set image.repository=localhost/spike > "$work/chart.yaml"
+  image=$(sed -n 's/^ *image: "\{0,1\}\([^"]*\).*/\1/p' "$work/chart.yaml" | sort -u)
+  [ "${image%-SNAPSHOT}" = "localhost/spike:$version" ] || fail "the chart's default image is '$image', but the version is $version"
+  tar -xOf "$packages"/spike-image-*.oci.tar index.json | grep -qF "\"$image\"" || fail "the image archive does not contain $image"
+  echo "the chart renders with the release's image"
+fi
 
 # ---- The Debian package
 deb=$(echo "$packages"/spike_*.deb)
@@ -96,6 +145,7 @@ if dpkg-deb -c "$deb" | grep -Ev '^(l[^ ]*|drwxr-xr-x|[-h]rwxr-xr-x|[-h]rw-r--r-
   fail "these files in the package must be world-readable and writable only by root"
 fi
 dpkg-deb -x "$deb" "$work/deb"
+has_notices "$work/deb/usr/lib/spike"
 cd "$work/home"
 store_secret "$work/deb/usr/bin/spike" --fresh --nodes 1 --keepers 1
 stop

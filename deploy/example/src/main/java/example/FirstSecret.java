@@ -20,7 +20,7 @@ public final class FirstSecret {
     String path = arguments[0];
     SpiffeId nexus = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
     List<String> addresses = List.of(System.getenv("SPIKE_ADDR").split(","));
-    try (SvidSource identity = SvidConfig.from(System.getenv()).open(Duration.ofSeconds(10), _ -> true);
+    try (SvidSource identity = SvidConfig.from(System.getenv()).open(Duration.ofSeconds(10), id -> true);
         SpikeClient spike = SpikeClient.open(ClientSettings.of(addresses, identity, id -> id.isAtOrBelow(nexus)));
         SecretValues values = SecretValues.of(Map.of("user", "shop", "password", "s3cret"))) {
       spike.put(path, values);
