@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the long forms of the fault tests, the benchmarks and the checks against third-party clients, and writes
+# Runs the long forms of the fault tests, the benchmarks, the checks against third-party clients and earlier releases, and writes
 # target/nightly/report.md. With SPIRE_BIN set, it also runs scripts/spire.sh. Takes more than three hours on two cores.
 #
 # Usage: scripts/nightly.sh [STEP...]      Runs only the named steps, or else all; --help lists them.
@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper api upgrade upgrade-faults release image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -101,6 +101,10 @@ kubernetes() {
   fi
 }
 
+release() {
+  scripts/release.sh --trial "$work/release" && deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
+}
+
 spire() {
   if [ -n "${SPIRE_BIN-}" ]; then scripts/spire.sh; else echo 'SPIRE was not run: SPIRE_BIN is not set'; fi
 }
@@ -129,6 +133,11 @@ step vault-clients scripts/vault-clients.sh
 step vault-import scripts/vault-import.sh
 step alert-rules scripts/alert-rules.sh
 step gatekeeper scripts/admission-policies.sh gator
+step api scripts/compare-api.sh
+step upgrade scripts/test-upgrade.sh
+# The soak upgrades only from the newest release.
+step upgrade-faults scripts/chaos.sh --scenario upgrade --upgrade-from 4454067 --output "$work/soak"
+step release release
 step image scripts/image.sh "$work/image.tar"
 step kubernetes kubernetes
 step what-happens examples/what-happens-when.sh all
@@ -161,6 +170,10 @@ grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipp
   section '`./spike bench growth`' "$work/growth.txt"
   section '`./spike bench vault --rounds 1`' "$work/vault-comparison.txt"
   section '`scripts/cold-start.sh --own 41`' "$work/cold-start.txt"
+  section '`scripts/compare-api.sh`' "$work/api.txt"
+  section '`scripts/test-upgrade.sh`' "$work/upgrade.txt"
+  section '`scripts/chaos.sh --scenario upgrade --upgrade-from 4454067`' "$work/upgrade-faults.txt"
+  section 'A trial release' "$work/release.txt"
   section '`scripts/image.sh`' "$work/image.txt"
   section '`scripts/vault-clients.sh`' "$work/vault-clients.txt"
   section '`scripts/vault-import.sh`' "$work/vault-import.txt"
