@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper api upgrade upgrade-faults release image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks audit-storage small-disks histories raft-files reads tenant-matrix bench-commands write read growth vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper java21 api upgrade upgrade-faults release image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -101,8 +101,11 @@ kubernetes() {
   fi
 }
 
+# Uses the JDK 21 of the step java21, if that has ever run.
 release() {
-  scripts/release.sh --trial "$work/release" && deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
+  local jdk=${SPIKE_TEST_JDK21:-$root/target/tools/jdk21/lib/jvm}
+  [ -d "$jdk" ] || jdk=
+  scripts/release.sh --trial "$work/release" && CLIENT_JAVA_HOME=$jdk deploy/check.sh "$work/release" && scripts/reproduce.sh "$work/release"
 }
 
 spire() {
@@ -133,6 +136,7 @@ step vault-clients scripts/vault-clients.sh
 step vault-import scripts/vault-import.sh
 step alert-rules scripts/alert-rules.sh
 step gatekeeper scripts/admission-policies.sh gator
+step java21 scripts/java21.sh
 step api scripts/compare-api.sh
 step upgrade scripts/test-upgrade.sh
 # The soak upgrades only from the newest release.
