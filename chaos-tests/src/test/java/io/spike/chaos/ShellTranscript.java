@@ -47,7 +47,8 @@ record ShellTranscript(List<Step> steps) {
   }
 
   private String run(Path home) throws IOException, InterruptedException {
-    StringBuilder script = new StringBuilder("PATH=$PWD:$PATH\ntrap 'kill $(jobs -p) 2> /dev/null; wait' EXIT\nstatus=0\n");
+    StringBuilder script = new StringBuilder(
+        "PATH=$PWD:$PATH\ntrap 'kill $(jobs -p) 2> /dev/null; wait' EXIT\nstatus=0\n");
     for (Step step : steps) {
       script.append("printf '\\001'\n(exit $status)\n").append(step.command).append("\nstatus=$?\n");
     }
