@@ -23,7 +23,9 @@ final class ComparisonTable {
   }
 
   String text() {
-    return String.join(System.lineSeparator(), (nodes == 1 ? "One node" : nodes + " nodes") + " each, warm" + System.lineSeparator(), section("Requests per second", "%.0f", Round::rate, true),
+    return String.join(System.lineSeparator(),
+        (nodes == 1 ? "One node" : nodes + " nodes") + " each, warm" + System.lineSeparator(),
+        section("Requests per second", "%.0f", Round::rate, true),
         section("p99 latency, ms", "%.1f", round -> round.latencyMillis(99), false),
         section("Server CPU per request, ms", "%.2f",
             round -> perRequest(round, used -> used.serverCpuTime().toMillis()),

@@ -113,8 +113,9 @@ record KvComparison(List<KvCluster> clusters, int keys, int concurrency, int con
       finished.set(true);
       try {
         Round round = crowd.get();
-        progress.accept(String.format(Locale.ROOT, "%s: %d connecting clients got %.0f responses per second, and %d errors",
-            cluster.name(), connecting, round.rate(), round.failedCount()));
+        progress
+            .accept(String.format(Locale.ROOT, "%s: %d connecting clients got %.0f responses per second, and %d errors",
+                cluster.name(), connecting, round.rate(), round.failedCount()));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new BenchException("interrupted while waiting for the connecting clients", e);

@@ -42,7 +42,8 @@ enum KvWorkload {
   /** Requests for uniformly random keys below {@code keys}. */
   LoadGenerator.Operation operationOn(KvCluster cluster, int keys) {
     return switch (this) {
-      case PUT, SINGLE_PUT, PUT_BESIDE_CONNECTS -> () -> cluster.client().put(ThreadLocalRandom.current().nextInt(keys));
+      case PUT, SINGLE_PUT, PUT_BESIDE_CONNECTS ->
+        () -> cluster.client().put(ThreadLocalRandom.current().nextInt(keys));
       case GET, SINGLE_GET -> () -> cluster.client().get(ThreadLocalRandom.current().nextInt(keys));
       case CONNECT -> () -> cluster.client().getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
     };

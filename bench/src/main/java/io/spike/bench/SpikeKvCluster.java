@@ -37,7 +37,8 @@ final class SpikeKvCluster implements KvCluster {
   }
 
   /** Returns a stopped cluster. */
-  static SpikeKvCluster create(int nodeCount, boolean nativeTls, int valueBytes) throws BenchException, IOException, InterruptedException {
+  static SpikeKvCluster create(int nodeCount, boolean nativeTls, int valueBytes)
+      throws BenchException, IOException, InterruptedException {
     HeldPorts reservedPorts = new HeldPorts();
     List<Integer> ports = reservedPorts.next(nodeCount);
     List<String> variables = new ArrayList<>();

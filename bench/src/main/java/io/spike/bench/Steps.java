@@ -35,7 +35,8 @@ record Steps(int seconds, int rounds, int warmUp, int largeStoreSecrets, int lea
   List<Step> all() {
     String secretCount = Integer.toString(largeStoreSecrets);
     return List.of(
-        ownClusterStep("vault", 400 + 2 * rounds * (20 + 6 * seconds), "vault", "--nodes", "3", "--seconds", Integer.toString(seconds),
+        ownClusterStep("vault", 400 + 2 * rounds * (20 + 6 * seconds), "vault", "--nodes", "3", "--seconds",
+            Integer.toString(seconds),
             "--rounds",
             Integer.toString(rounds)),
         new Step("rest", "idle for " + IDLE_TIME.toSeconds() + " s", IDLE_TIME.plusSeconds(20), true,

@@ -71,7 +71,8 @@ final class TemporaryCluster implements Cluster {
       Path data = directory.resolve("data");
       File log = directory.resolve("dev.log").toFile();
       ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
-          HEAP_MIB, "--nodes", Integer.toString(nodes), "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
+          HEAP_MIB, "--nodes", Integer.toString(nodes), "--set",
+          "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
       variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
       isolateEnvironment(builder.environment());
       TemporaryCluster cluster = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),

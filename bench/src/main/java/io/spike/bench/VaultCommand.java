@@ -50,7 +50,8 @@ final class VaultCommand extends ReportingCommand {
         .with(Flag.toggle("also measure three etcd nodes; etcd must be on PATH", "--etcd"))
         .with(Flag.value("N", "measure only this number of nodes, 3 or 1", "--nodes"))
         .with(Flag.toggle("let SPIKE's token listener use BoringSSL", "--native-tls"))
-        .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload", "--connecting").withDefault(1500))
+        .with(Flag.value("N", "number of clients that keep connecting while one client writes; 0 skips that workload",
+            "--connecting").withDefault(1500))
         .with(Flag.value("N", "number of clients in the concurrent put and get workloads", "--concurrency")
             .withDefault(CONCURRENCY))
         .with(Flag.value("N", "seconds of load on SPIKE before the first round", "--warm-up").withDefault(240))
@@ -148,13 +149,15 @@ final class VaultCommand extends ReportingCommand {
           this::printProgress);
       List<Series> measured = comparison.measureWarm(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
       out().println(
-          new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency).text());
+          new ComparisonTable(report(measured), clusters.stream().map(KvCluster::name).toList(), nodes, concurrency)
+              .text());
       out().flush();
       if (plot != null && nodes == nodeCounts.getFirst()) {
         Files.writeString(plot, LinePlot.draw(
             "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
             KvComparison.PLOT_INTERVAL,
-            comparison.measureTimelines(clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
+            comparison.measureTimelines(
+                clusters.stream().filter(cluster -> !(cluster instanceof EtcdKvCluster)).toList(),
                 Duration.ofSeconds(plotSeconds))));
       }
       return measured;

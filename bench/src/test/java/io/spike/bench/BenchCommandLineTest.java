@@ -38,7 +38,8 @@ class BenchCommandLineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--nodes=2", "--connecting=-1", "--against=/no/such/vault",
+  @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--nodes=2",
+      "--connecting=-1", "--against=/no/such/vault",
       "--plot=/no/such/plot.svg", "--plot=."})
   void vaultBenchmarkRejectsInvalidFlagsBeforeStarting(String argument) {
     StringWriter err = new StringWriter();

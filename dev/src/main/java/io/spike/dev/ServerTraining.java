@@ -69,7 +69,8 @@ final class ServerTraining {
           "dev", "--data",
           workDirectory.resolve("data").toString(), "--keepers", "1", "--port", PORT), workDirectory);
       createCache(
-          withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
+          withArguments(withArguments(server, NO_PROFILES.toArray(String[]::new)), "-XX:AOTMode=create",
+              "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
           workDirectory);
     } finally {
       Trees.delete(workDirectory);

@@ -194,7 +194,8 @@ final class NodeComponents {
           .setGroup(RaftGroup.valueOf(groupId, initialVoters()))
           .setStateMachine(stateMachine).setProperties(RatisSettings.of(settings))
           .setParameters(
-              commitDemand.addTo(Transport.parameters(settings, self, identity, isPeer, addresses, emptyStartCheck::isStillAlone, history,
+              commitDemand.addTo(Transport.parameters(settings, self, identity, isPeer, addresses,
+                  emptyStartCheck::isStillAlone, history,
                   () -> group().term(),
                   List.of(peerService.definition(),
                       ServerInterceptors.intercept(snapshotService.definition(), Grpc.requireSameHistory(history))))))
@@ -232,7 +233,8 @@ final class NodeComponents {
         () -> collectReports(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.transferTo(candidate, TRANSFER_TIMEOUT),
         snapshots,
         snapshotInstaller, joinAnnouncer, () -> closing);
-    rpcHandler = new PeerRpcHandler(settings, this::selfReport, () -> selfReport(new byte[0]), directory.log(), batcher, reads, applicationRpc, group,
+    rpcHandler = new PeerRpcHandler(settings, this::selfReport, () -> selfReport(new byte[0]), directory.log(), batcher,
+        reads, applicationRpc, group,
         members,
         announcements,
         membershipRequests, joinAnnouncer, emptyStartCheck, historyExchange, replacements, deadLeaderDetector,

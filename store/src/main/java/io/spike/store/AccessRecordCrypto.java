@@ -78,7 +78,8 @@ public final class AccessRecordCrypto {
           .filter(known -> !isWithoutKeys(known) && !unsealedState.isUnavailable(known))
           .orElse(SYSTEM);
       return new EncryptedRecord(tenantNumber,
-          withKeyType(BY_NAME_KEY, SealManager.requireKeys(unsealedState, tenantNumber).journalCipher().encrypt(content)));
+          withKeyType(BY_NAME_KEY,
+              SealManager.requireKeys(unsealedState, tenantNumber).journalCipher().encrypt(content)));
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;

@@ -110,7 +110,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * @param nativeTls whether the token listener uses BoringSSL instead of the JDK's TLS
    */
   public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience,
-      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate, boolean nativeTls) {
+      String jwtTenant, @Nullable ConsoleSite console, ServerCertificate.@Nullable Files certificate,
+      boolean nativeTls) {
 
     /** With the JDK's TLS, and without a server certificate. */
     public Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience, String jwtTenant,

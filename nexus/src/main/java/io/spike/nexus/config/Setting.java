@@ -49,7 +49,8 @@ final class Setting {
   /** The token listener, for clients without a certificate; off when unset. */
   static final ServerSetting VAULT_PORT = new ServerSetting("SPIKE_NEXUS_VAULT_PORT", "--vault-port", null);
   /** The TLS implementation of the token listener. */
-  static final ServerSetting TOKEN_TLS = new ServerSetting("SPIKE_NEXUS_TOKEN_LISTENER_TLS", "--token-listener-tls", "jdk");
+  static final ServerSetting TOKEN_TLS = new ServerSetting("SPIKE_NEXUS_TOKEN_LISTENER_TLS", "--token-listener-tls",
+      "jdk");
   /** The PEM chain of an ordinary certificate for the token listener. */
   static final ServerSetting SERVER_CERT = new ServerSetting("SPIKE_NEXUS_SERVER_CERT_FILE", "--server-cert-file",
       null);

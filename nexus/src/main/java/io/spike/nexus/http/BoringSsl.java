@@ -59,8 +59,9 @@ public final class BoringSsl implements TlsProvider.Engines {
   /** Empty, with a warning in the log, if the library does not load on this machine. */
   public static Optional<TlsProvider> load() {
     if (!OpenSsl.isAvailable()) {
-      LOG.warn("the token listener uses the JDK's TLS, because BoringSSL cannot be loaded; it needs Linux with glibc on "
-          + "x86-64 or ARM64, and a temporary directory that is writable and not mounted noexec: {}",
+      LOG.warn(
+          "the token listener uses the JDK's TLS, because BoringSSL cannot be loaded; it needs Linux with glibc on "
+              + "x86-64 or ARM64, and a temporary directory that is writable and not mounted noexec: {}",
           String.valueOf(OpenSsl.unavailabilityCause()));
       return Optional.empty();
     }

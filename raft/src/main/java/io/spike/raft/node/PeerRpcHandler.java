@@ -37,7 +37,8 @@ import java.util.function.Supplier;
  * @param closing whether this node is shutting down and no longer serves requests
  * @param executor runs blocking work
  */
-public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfReport, Supplier<SelfReport> briefReport, Path logDirectory, Batcher batcher,
+public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> selfReport, Supplier<SelfReport> briefReport,
+    Path logDirectory, Batcher batcher,
     Reads reads,
     ApplicationRpc applicationRpc, RatisGroup group, Members members, NodeAnnouncements announcements,
     MembershipRequests membershipRequests,

@@ -51,7 +51,8 @@ public final class PeerService {
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.PEERS_SERVICE).addMethod(Grpc.STREAM_METHOD,
         (call, headers) -> ServerCalls
-            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.readCaller(headers), Grpc.readHistory(headers)))
+            .<byte[], byte[]>asyncBidiStreamingCall(
+                out -> new Session(out, Grpc.readCaller(headers), Grpc.readHistory(headers)))
             .startCall(call, headers))
         .build();
   }

@@ -80,7 +80,8 @@ public final class Transport {
           ServerInterceptors.intercept(service, Grpc.requireTarget(settings.groupId(), settings.self()))));
       InboundConnections connections = new InboundConnections(server);
       // The last interceptor runs first.
-      return builder.callExecutor(new StreamOnEventLoop()).intercept(new HistoryGuard(history, term)).intercept(new AddresseeGuard(self, startedAlone))
+      return builder.callExecutor(new StreamOnEventLoop()).intercept(new HistoryGuard(history, term))
+          .intercept(new AddresseeGuard(self, startedAlone))
           .intercept(new PeerGuard(new PeerVerifier(identity), isPeer, connections))
           .protocolNegotiator(connections)
           .maxConnectionAge(maxAgeNanos, TimeUnit.NANOSECONDS)

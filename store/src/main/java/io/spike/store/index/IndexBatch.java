@@ -74,7 +74,8 @@ final class IndexBatch {
     secondaryIndexRows
         .forEach((key, records) -> rows.add(new IndexDatabase.Row(key.array(), SecondaryIndex.row(records))));
     sharedRequestRows
-        .forEach((key, items) -> rows.add(new IndexDatabase.Row(key.array(), SharedRequestRows.row(first.tenant(), items))));
+        .forEach(
+            (key, items) -> rows.add(new IndexDatabase.Row(key.array(), SharedRequestRows.row(first.tenant(), items))));
   }
 
   private static <T> List<T> recordsAt(byte[] row, Map<ByteBuffer, List<T>> rows) {
@@ -142,7 +143,8 @@ final class IndexBatch {
       BlindedName request = requests.apply(record);
       if (SharedRequestRows.holds(record)) {
         deleted.add(
-            ByteBuffer.wrap(SharedRequestRows.key(record.tenant(), new SharedRequestRows.Item(request, record.position()))));
+            ByteBuffer
+                .wrap(SharedRequestRows.key(record.tenant(), new SharedRequestRows.Item(request, record.position()))));
       }
       secondaryIndexes(record, request)
           .forEach(secondaryIndex -> deleted.add(ByteBuffer.wrap(secondaryIndex.key(record.position()))));
