@@ -21,6 +21,7 @@ dev=
 stop() {
   [ -z "$dev" ] || { kill "$dev" && wait "$dev"; } 2> /dev/null || true
   dev=
+  unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
 }
 trap 'stop; rm -rf "$work"' EXIT
 fail() { echo "upgrade from $release: $*" >&2; exit 1; }
@@ -110,7 +111,6 @@ for release in $releases; do
     echo "$release: its backup restores"
   fi
 
-  unset SPIFFE_ENDPOINT_SOCKET SPIKE_ADDR SPIKE_NEXUS_API_URL
   result=$(RELEASED=$checkout HOLD=10 examples/what-happens-when.sh upgrade-half-way) || fail "$result"
   echo "$release: $result"
 done
