@@ -239,7 +239,7 @@ final class Pipeline {
     return throttle.run(call, () -> route.handler().handle(call, request));
   }
 
-  /** Catches up before denying, because the permission may have been granted through another node. */
+  /** Catches up before refusing, because another node may have granted the permission, or resumed or unsealed the tenant. */
   private Caller authorize(Permissions permissions, Instant deadline) throws Exception {
     try {
       return permissions.authorize(logState.get());
@@ -247,9 +247,13 @@ final class Pipeline {
       if (e.isPermanent()) {
         throw e;
       }
-      readBarrier.await(deadline);
-      return permissions.authorize(logState.get());
+    } catch (TenantClosedException e) {
+      if (e.state() == Tenant.State.ERASED) {
+        throw e;
+      }
     }
+    readBarrier.await(deadline);
+    return permissions.authorize(logState.get());
   }
 
   private HttpResponse recordDenial(Api api, Route<?> route, DeniedException denial, Exception response, RequestId id,
