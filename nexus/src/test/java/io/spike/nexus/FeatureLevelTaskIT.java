@@ -34,6 +34,9 @@ class FeatureLevelTaskIT {
       RawHttps.Response typed = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/typed/write",
           "{\"path\":\"a\",\"attributes\":{\"type\":\"workload\",\"spiffeId\":\"spiffe://a/b\"}}");
       assertThat(typed.header("X-Spike-Message")).contains("requires level " + FeatureLevel.SECRET_ATTRIBUTES);
+      RawHttps.Response rule = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/rotation",
+          "{\"path\":\"a\",\"rule\":{\"keys\":[\"k\"],\"userKey\":\"user\",\"length\":32,\"everySeconds\":86400,\"maxWaitSeconds\":60}}");
+      assertThat(rule.header("X-Spike-Message")).contains("requires level " + FeatureLevel.ROTATION_RULES);
 
       cluster.start(stopped);
       TestCluster.await("all nodes are at the newest level", () -> level(cluster, 0) == FeatureLevel.NEWEST

@@ -41,7 +41,7 @@ public final class SecretFeature {
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
         ValuesJson::names, maxVersions, audit.trail::lastReadTime);
-    rotations = new RotationService(node.store(), secrets);
+    rotations = new RotationService(node.store(), secrets, node.writer());
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());

@@ -11,7 +11,9 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.StoredRotation;
 import io.spike.store.tenant.TenantPath;
@@ -24,17 +26,20 @@ public final class RotationService {
 
   private final EventStore store;
   private final SecretService secrets;
+  private final LogWriter writer;
 
   private interface Transition {
     StoredRotation apply(StoredRotation old) throws Failure;
   }
 
-  public RotationService(EventStore store, SecretService secrets) {
+  public RotationService(EventStore store, SecretService secrets, LogWriter writer) {
+    this.writer = writer;
     this.store = store;
     this.secrets = secrets;
   }
 
   public Result<RotationResponse> set(Call call, SetRotationRequest request) throws Exception {
+    writer.awaitFeatureLevel(FeatureLevel.ROTATION_RULES, call.deadline());
     SecretState secret = find(call, request.path());
     RotationRule rule = request.rule();
     if (request.force() && !call.principal().isAdministrator()) {

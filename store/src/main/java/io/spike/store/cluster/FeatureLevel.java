@@ -39,6 +39,8 @@ public final class FeatureLevel {
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
 
+  /** From this level on, all nodes know the rotation rule in a secret's metadata. */
+  public static final int ROTATION_RULES = 5;
   /** From this level on, an issuer can be of the type AppRole. */
   public static final int APP_ROLE = 5;
   /** From this level on, the state tracks tenant usage. */
