@@ -129,7 +129,9 @@ class SecretCacheIT {
       awaitResult(cache, "cache/changed", "2");
       assertThat(get(cache, "cache/kept")).isEqualTo("1");
 
-      await("the reads are in the audit log", () -> admin.audit().usesBy(id, null, null).size() == 4);
+      // Other tests' secrets have the same values, and are listed as copies.
+      await("the reads are in the audit log",
+          () -> admin.audit().usesBy(id, null, null).stream().filter(use -> use.source() == null).count() == 4);
       List<AuditRecord> records = AuditQueryCodecs.PAGE
           .decode(post(cluster, TestCluster.SUPERUSER, "/v1/audit/query", "{\"actor\":\"" + id + "\"}").bytes())
           .records();

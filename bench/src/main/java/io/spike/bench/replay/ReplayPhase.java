@@ -112,8 +112,10 @@ public final class ReplayPhase {
       if (!store.sealManager().unseal(InProcessStore.rootKey())) {
         throw new IllegalStateException("cannot unseal the store with its own root key");
       }
+      // Tenants are loaded on first use. This loads them all.
+      boolean isEmpty = store.secrets().firstPath("", "", store.state()).isEmpty();
       print("unseal-nanos", System.nanoTime() - startNanos);
-      if (store.secrets().paths("", store.state()).size() != secrets) {
+      if (isEmpty || store.secrets().paths("", store.state()).size() != secrets) {
         throw new IllegalStateException("the unsealed store is missing some paths");
       }
       print("index-bytes", usedHeapBytes() - heap);

@@ -60,7 +60,8 @@ final class Failures {
       case EntriesRemovedException e -> Failure.of(ErrorCode.ENTRY_REMOVED,
           e.getMessage() + "; use a later range, or the size of a checkpoint from 'spike audit checkpoint'");
       case ArchiveUnavailableException e -> archiveFailure(e);
-      case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
+      case SealedException _ -> Failure.notReady(Reason.SEALED,
+          "this node is sealed, or cannot load the tenant; retry on another node, and see this one's log");
       // A write may have committed before the store was closed.
       case StoreClosedException _ ->
         Failure.notReady(Reason.TIMEOUT, "this node is shutting down; retry on another node");

@@ -25,6 +25,7 @@ import io.spike.store.secret.Secret;
 import io.spike.store.segment.SegmentCatalog;
 import io.spike.store.segment.StorageState;
 import io.spike.store.segment.TiledNodes;
+import io.spike.store.tenant.Tenant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -251,6 +252,22 @@ public abstract class LogReads {
       each.accept(new BlindedName(name.getLong(), name.getLong()));
       return true;
     });
+  }
+
+  /** The head of a tenant by its blinded name, which may be newer than {@link LogStore#state()}. */
+  public Optional<Tenant> tenant(BlindedName stream) {
+    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(0, Subject.TENANT, stream))).map(Tenant::decode);
+  }
+
+  /** Whether a tenant has or once had a metadata record. */
+  public boolean hasMetadataRecords(int tenant) {
+    byte[] prefix = RowKeys.headPrefix(tenant, Subject.NOTE);
+    boolean[] found = {false};
+    rows.scan(Family.HEADS, prefix, prefix, (_, _) -> {
+      found[0] = true;
+      return false;
+    });
+    return found[0];
   }
 
   /** The head of an issuer by its blinded name. */

@@ -7,7 +7,6 @@ import io.spike.store.cluster.NewerLogException;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.ScrubRange;
-import io.spike.store.entry.Subject;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.merkle.TreeHash;
@@ -22,7 +21,6 @@ import io.spike.store.rocks.DiskStep;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.RowKeys;
 import io.spike.store.segment.SegmentKeys;
-import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -203,22 +201,6 @@ public final class LogStore extends LogReads implements Replica {
   /** Completes, on another thread, once the view holds {@code sequence}. */
   public CompletableFuture<@Nullable Void> await(long sequence) {
     return sequenceWaiters.await(sequence);
-  }
-
-  /** The head of a tenant by its blinded name, which may be newer than {@link #state()}. */
-  public Optional<Tenant> tenant(BlindedName stream) {
-    return Optional.ofNullable(rows.get(Family.HEADS, RowKeys.head(0, Subject.TENANT, stream))).map(Tenant::decode);
-  }
-
-  /** Whether a tenant has or once had a metadata record. */
-  public boolean hasMetadataRecords(int tenant) {
-    byte[] prefix = RowKeys.headPrefix(tenant, Subject.NOTE);
-    boolean[] found = {false};
-    rows.scan(Family.HEADS, prefix, prefix, (_, _) -> {
-      found[0] = true;
-      return false;
-    });
-    return found[0];
   }
 
   // ---- Replica
