@@ -73,7 +73,6 @@ check_data() {
   expect restored "$new" secret get tenants/acme/deleted password
   ! as $workload "$new" secret get tenants/acme/deleted 2> /dev/null || fail "the workload can read outside its policy"
   expect plaintext "$new" cipher decrypt < "$files/ciphertext"
-  "$new" audit consistency "$files/checkpoint" --log-key "@$files/log.key" > /dev/null
 }
 
 restore_backup() {
@@ -100,6 +99,8 @@ for release in $releases; do
 
   start "$new" "$files/data"
   check_data
+  # Not after a restore, which starts a new epoch with checkpoints of its own.
+  "$new" audit consistency "$files/checkpoint" --log-key "@$files/log.key" > /dev/null
   expect second "$old" secret get $secret password
   stop
   echo "$release: its data can be read after the upgrade"
