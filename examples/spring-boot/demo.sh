@@ -50,7 +50,10 @@ free_port() {
 echo "building the application in $work"
 "$root/deploy/package.sh" --repository packages > package.log 2>&1
 cp -r "$root/examples/spring-boot" shop
-(cd shop && JAVA_HOME=${java%/bin/java} mvn -B -q -U -DskipTests -Dspike.repository="$work/packages/repository" package) > maven.log 2>&1 ||
+# Maven never refreshes a release version, so this checkout's libraries must stay out of the user's local repository.
+cache=$root/target/example-repository
+rm -rf "$cache/io/spike"
+(cd shop && JAVA_HOME=${java%/bin/java} mvn -B -q -DskipTests -Dmaven.repo.local="$cache" -Dspike.repository="$work/packages/repository" package) > maven.log 2>&1 ||
   { cat maven.log >&2; exit 1; }
 
 echo "starting PostgreSQL"

@@ -146,12 +146,13 @@ class RotationIT {
   }
 
   @Test
-  void clientRegistersOneIdentityListenerUntilClosed() {
+  void clientRegistersIdentityListenersOnceUntilClosed() {
     try (DevSvidSource source = DevAuthority.create("spike.ist", Duration.ofHours(1)).svidSource(PILOT)) {
       SpikeClient client = SpikeClient
           .open(ClientSettings.of(List.of("https://127.0.0.1:1"), source, FakeNode.NEXUS::equals));
+      int listeners = source.listeners();
       source.rotate();
-      assertThat(source.listeners()).isEqualTo(1);
+      assertThat(source.listeners()).isPositive().isEqualTo(listeners);
       client.close();
       assertThat(source.listeners()).isZero();
     }

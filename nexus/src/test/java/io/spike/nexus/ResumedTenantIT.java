@@ -23,7 +23,7 @@ class ResumedTenantIT {
     assertThat(leader.post(Routes.SECRETS, "{" + path + ",\"values\":{\"k\":\"v\"}}").status()).isEqualTo(200);
     for (int i = 0; i < 5; i++) {
       assertThat(leader.post(Routes.TENANTS + "?action=" + close, tenant).status()).isEqualTo(200);
-      assertThat(follower.post(Routes.SECRETS + "?action=get", "{" + path + "}").status()).isEqualTo(503);
+      assertThat(follower.post(Routes.SECRETS + "?action=get", "{" + path + "}").status()).isEqualTo(423);
       assertThat(leader.post(Routes.TENANTS + "?action=" + reopen, tenant).status()).isEqualTo(200);
       assertThat(follower.post(Routes.SECRETS + "?action=get", "{" + path + "}").status()).isEqualTo(200);
     }
