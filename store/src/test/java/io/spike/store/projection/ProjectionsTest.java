@@ -3,6 +3,7 @@ package io.spike.store.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.ProjectionProgress.State;
@@ -175,7 +176,7 @@ class ProjectionsTest {
 
   @Test
   void projectionNeedingKeysWaitsForUnseal() throws InterruptedException {
-    CountDownLatch started = new CountDownLatch(1);
+    CountDownLatch refused = new CountDownLatch(1);
     List<String> paths = new ArrayList<>();
     List<State> seen = new ArrayList<>();
     f.put(0, "a", "{}");
@@ -183,15 +184,19 @@ class ProjectionsTest {
     RecordingProjection reader = new RecordingProjection("reader") {
       @Override
       void before(StoredEntry next) {
-        if (started.getCount() == 0) {
+        if (refused.getCount() == 0) {
           seen.add(progress("reader").state());
         }
-        started.countDown();
-        f.store.history().descriptor(next.header().sequence()).ifPresent(opened -> paths.add(opened.path()));
+        try {
+          f.store.history().descriptor(next.header().sequence()).ifPresent(opened -> paths.add(opened.path()));
+        } catch (SealedException e) {
+          refused.countDown();
+          throw e;
+        }
       }
     };
     f.store.projections().add(reader);
-    started.await();
+    refused.await();
     f.unseal(f.store);
     assertComplete(reader);
     assertThat(paths).contains("a");
