@@ -293,7 +293,7 @@ class TenantMoveIT {
       last = exportChunk(to, "retained", back, last.next());
     }
     assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "mount alias kv/",
-        "cipher keys", "tokens",
+        "cipher keys", "rotation debt", "tokens",
         "system policies");
     assertThat(losses(importChunks(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
   }

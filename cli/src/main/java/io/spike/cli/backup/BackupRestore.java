@@ -62,7 +62,7 @@ public final class BackupRestore extends ClusterVerb {
               + ". Recovery shards needed to unseal it: " + BackupInspector.describeRequiredShards(backup.cluster())
               + ".\nRun 'spike operator restore' once for each shard.\n");
       console.notice("everything after " + BackupInspector.time(restored) + " is undone, including revocations. After "
-          + "unsealing, repeat later deletions of policies and issuers, token and secret ID revocations, tenant suspensions and "
+          + "unsealing, repeat later deletions of policies and issuers, login blocks, token and secret ID revocations, tenant suspensions and "
           + "erasures, and secret rotations; an audit export of the old cluster lists them. Keep the old cluster stopped");
       return ExitCode.OK;
     };

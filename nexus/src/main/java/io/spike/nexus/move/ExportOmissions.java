@@ -50,6 +50,8 @@ final class ExportOmissions {
       losses.add(new Loss("issuers",
           "copy them with 'spike auth issuer get' and 'spike auth issuer apply', and create new AppRole secret IDs"));
     }
+    losses.add(new Loss("rotation debt", "the new cluster does not know who read a secret here; run "
+        + "'spike audit rotation-debt' before you erase the tenant from this cluster, and rotate what it lists"));
     losses.add(new Loss("tokens", "clients must log in to the new cluster"));
     losses
         .add(new Loss("system policies", "apply the system policies that cover the tenant's paths in the new cluster"));
