@@ -1,13 +1,19 @@
 #!/usr/bin/env bash
 # Runs the `kubernetes` test profile on real pods: starts a cluster with scripts/kube-node.sh, which lists the requirements, loads an
 # image of this checkout, runs the tests and stops the cluster. The node's logs stay in target/kube/state/log.
-# Usage: scripts/kubernetes.sh [--image ARCHIVE] [MAVEN-OPTION...]
-# --image: test the image of a release, or that `scripts/image.sh ARCHIVE` saved, instead of assembling one with scripts/test-image.sh
+# Usage: scripts/kubernetes.sh [--image ARCHIVE | --release DIRECTORY] [MAVEN-OPTION...]
+# --image: test the image that `scripts/image.sh ARCHIVE` saved, instead of assembling one with scripts/test-image.sh
+# --release: test the image, the packaged chart and its kubectl plugin that `scripts/release.sh DIRECTORY` built
 set -euo pipefail
 
 archive=
 if [ "${1-}" = --image ]; then
   archive=$(realpath -e "${2:?--image needs an archive}")
+  shift 2
+elif [ "${1-}" = --release ]; then
+  archive=$(realpath -e "${2:?--release needs a directory}"/spike-image-*.oci.tar)
+  SPIKE_TEST_CHART=$(realpath -e "$2"/spike-*.tgz)
+  export SPIKE_TEST_CHART
   shift 2
 fi
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -40,7 +46,11 @@ fi
 phase "building" ./spike version
 phase "installing the tools" node install
 # kubectl runs on the node, and looks for plugins on the node's PATH.
-ln -sf "$PWD/deploy/helm/spike/bin/kubectl-spike" "$dir/tools/bin"
+if [ -n "${SPIKE_TEST_CHART-}" ]; then
+  tar -xOf "$SPIKE_TEST_CHART" spike/bin/kubectl-spike | install /dev/stdin "$dir/tools/bin/kubectl-spike"
+else
+  install deploy/helm/spike/bin/kubectl-spike "$dir/tools/bin"
+fi
 phase "starting the node" node up
 trap 'node down' EXIT
 phase "loading the image" load_image

@@ -90,10 +90,12 @@ with_mysql() {
   SPIKE_TEST_MYSQLD=$directory/bin/mysqld "$@"
 }
 
-# Uses the image of the previous step, if that ran.
+# Uses the files of the step release, or else the image of the step image, if those ran.
 kubernetes() {
   if ! scripts/kube-node.sh check target/kube; then
     echo 'the Kubernetes tests were not run: this machine cannot run scripts/kube-node.sh'
+  elif [ -s "$work/release/SHA256SUMS" ]; then
+    scripts/kubernetes.sh --release "$work/release" -Dspike.chaos.nightly=true
   elif [ -s "$work/image.tar" ]; then
     scripts/kubernetes.sh --image "$work/image.tar" -Dspike.chaos.nightly=true
   else

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Runs the manual's commands in the cluster of {@code KUBECONFIG} with the image {@code SPIKE_TEST_IMAGE}. Closing deletes the tests'
- * namespaces.
+ * Runs the manual's commands in the cluster of {@code KUBECONFIG} with the image {@code SPIKE_TEST_IMAGE}, and with the packaged chart
+ * {@code SPIKE_TEST_CHART} if that is set. Closing deletes the tests' namespaces.
  */
 final class Pods implements AutoCloseable {
 
@@ -28,6 +28,17 @@ final class Pods implements AutoCloseable {
 
   private static final String NAMESPACES = "spike spike2 web later spike-dedicated";
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```");
+  private static final String FUNCTIONS = """
+      spike() { kubectl spike -n spike "$@"; }
+      helm() {
+        local word words=()
+        for word in "$@"; do
+          [ "$word" != deploy/helm/spike ] || word=${SPIKE_TEST_CHART:-$word}
+          words+=("$word")
+        done
+        command helm "${words[@]}"
+      }
+      """;
 
   final Path directory;
   final Shell shell;
@@ -44,7 +55,7 @@ final class Pods implements AutoCloseable {
     Files.createSymbolicLink(directory.resolve("deploy"), Spike.root().resolve("deploy"));
     int colon = image.lastIndexOf(':');
     shell = new Shell(directory, Map.of("REPOSITORY", image.substring(0, colon), "TAG", image.substring(colon + 1)),
-        commands("runbooks.md", "Kubernetes runbooks") + "spike() { kubectl spike -n spike \"$@\"; }");
+        commands("runbooks.md", "Kubernetes runbooks") + FUNCTIONS);
     // A previous test's namespaces may still be terminating.
     assertThat(run("kubectl get namespace --ignore-not-found -o jsonpath='{..phase}' " + NAMESPACES))
         .as("the namespaces that the tests create and delete must not exist yet: " + NAMESPACES)
