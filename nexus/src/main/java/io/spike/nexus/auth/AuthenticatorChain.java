@@ -52,8 +52,7 @@ public final class AuthenticatorChain implements Authenticator {
       return Authenticator.certificate(request).orElseThrow(() -> Failure.NO_CREDENTIALS);
     }
     Optional<Credential> credential = Tokens.isToken(bearer.get())
-        ? authenticateToken(bearer.get(), READ_METHODS.contains(request.method()) || operation.maySkipResponse()
-            || operation == Operation.SECRET_PUT)
+        ? authenticateToken(bearer.get(), checksTokenAgain(request, operation))
         : authenticateJwtSvid(bearer.get());
     if (credential.isPresent()) {
       // A put's precondition covers the token's revocation, but not its groups.
@@ -67,12 +66,13 @@ public final class AuthenticatorChain implements Authenticator {
         Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), "the token is not valid");
   }
 
-  /**
-   * Empty if this cluster did not issue the token.
-   *
-   * @param isCheckedAgain whether the operation notices a revocation by itself: a read after it has caught up, a put through its
-   *     precondition
-   */
+  /** Whether the operation notices a revocation by itself: a read after it has caught up, a put through its precondition. */
+  private static boolean checksTokenAgain(HttpRequest request, Operation operation) {
+    return operation != Operation.CAPABILITIES_READ
+        && (READ_METHODS.contains(request.method()) || operation.maySkipResponse() || operation == Operation.SECRET_PUT);
+  }
+
+  /** Empty if this cluster did not issue the token. */
   private Optional<Credential> authenticateToken(String text, boolean isCheckedAgain) throws Exception {
     Optional<Credential> token = tokens.credential(text);
     if (token.isEmpty()) {

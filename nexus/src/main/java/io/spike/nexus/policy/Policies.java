@@ -66,6 +66,10 @@ public final class Policies {
     PolicyText text = draft.toPolicyText(tenant);
     ScopedPolicyFilter.requireInsideScope(call, text);
     awaitRequiredFeatureLevel(call, text);
+    if (call.principal().scope().isPresent()) {
+      // The policy that has this name outside the scope may have been deleted through another node.
+      reader.catchUp(call.deadline());
+    }
     return write(call, tenants.getOrCreate(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "

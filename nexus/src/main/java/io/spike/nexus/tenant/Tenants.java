@@ -51,12 +51,8 @@ public final class Tenants {
     return NOT_FOUND;
   }
 
-  /** The number; 404 only after this node has caught up. For writes to a tenant that must exist. */
+  /** The number, once this node has caught up. For administrative writes, which also check the tenant's state before they propose. */
   public int requireNumberAfterCatchUp(Call call, String name) throws Exception {
-    Optional<Integer> number = store.tenants().number(name);
-    if (number.isPresent()) {
-      return number.get();
-    }
     reader.catchUp(call.deadline());
     return requireNumber(name);
   }

@@ -87,10 +87,10 @@ public final class Watches implements AutoCloseable {
    */
   public Result<Watch> watch(Call call, String path, Optional<Position> from, Set<Include> include,
       Optional<Instant> since) throws Exception {
+    // Also when resuming: under outdated permissions, the watch would skip events permanently.
+    reader.catchUp(call.deadline());
     if (from.isPresent()) {
       reader.await(from.get(), call.deadline());
-    } else {
-      reader.catchUp(call.deadline());
     }
     LogPosition currentPosition = store.state().position();
     LogPosition startPosition = from.map(position -> new LogPosition(position.epoch(), position.sequence()))
