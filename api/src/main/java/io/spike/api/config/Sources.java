@@ -199,7 +199,8 @@ public final class Sources {
     }
     Map<String, String> values = new HashMap<>();
     for (int number = 1; number <= lines.size(); number++) {
-      String line = lines.get(number - 1).strip();
+      // Some editors start a file with a byte order mark.
+      String line = lines.get(number - 1).replaceFirst("^\ufeff", "").strip();
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }

@@ -153,6 +153,14 @@ class NexusConfigTest {
   }
 
   @Test
+  void fileWithByteOrderMarkAndCrlfIsAccepted(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("nexus.conf"),
+        "\ufeff# a comment\r\nSPIKE_NEXUS_MAX_SECRET_VERSIONS=5\r\n");
+
+    assertThat(read(Map.of(), "--config", file.toString()).maxSecretVersions()).isEqualTo(5);
+  }
+
+  @Test
   void badFlagsAndFileEntriesAreRejectedByName(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("nexus.conf"), "SPIKE_NEXUS_NOD=x\n");
 
