@@ -74,6 +74,14 @@ class AuditExportTest {
   }
 
   @Test
+  void singleExportFailsDuringOutageAndKeepsProgress() throws IOException {
+    nexus.respond(LOG + " {'from':3,'to':0,'kind':''}", 503, "{'err':'state_not_ready'}");
+    Result result = export(directory.resolve("audit.jsonl").toString(), "--timeout", "1s");
+    assertThat(result.exitCode()).isNotIn(ExitCode.OK, ExitCode.USAGE);
+    assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.2\n");
+  }
+
+  @Test
   void exportStartsNewLineAfterTruncatedLine() throws IOException {
     Path file = Files.writeString(directory.resolve("audit.jsonl"), "{\"position\":\"1.");
     assertThat(export(file.toString()).exitCode()).isZero();

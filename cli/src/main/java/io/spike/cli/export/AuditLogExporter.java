@@ -78,7 +78,7 @@ final class AuditLogExporter {
     String interruption = "";
     try {
       while (true) {
-        if (sendNextPages()) {
+        if (sendNextPages(once)) {
           if (once)
             break;
           Thread.sleep(POLL_INTERVAL);
@@ -95,8 +95,8 @@ final class AuditLogExporter {
       throw new CommandException(ExitCode.INCOMPLETE, "The export is incomplete: " + missing + ".");
   }
 
-  /** Whether there is nothing more to send for now. After the first success, waits out cluster outages. */
-  private boolean sendNextPages() throws IOException, CommandException, InterruptedException {
+  /** Whether there is nothing more to send for now. After the first success, a continuous export waits out cluster outages. */
+  private boolean sendNextPages(boolean once) throws IOException, CommandException, InterruptedException {
     try {
       boolean atEnd = sendNewEntries();
       sendBacklog();
@@ -104,7 +104,8 @@ final class AuditLogExporter {
     } catch (SpikeException e) {
       // The cluster may be restored from a backup during an outage.
       positionVerified = false;
-      if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !hasConnected)
+      if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !hasConnected
+          || once)
         throw e;
       notices.accept("the log is unavailable, retrying: " + e.getMessage());
       Thread.sleep(POLL_INTERVAL);
