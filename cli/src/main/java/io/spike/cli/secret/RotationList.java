@@ -49,14 +49,13 @@ public final class RotationList extends ClusterVerb {
           interval(each.rule().everySeconds()), time(each.rotatedAt()), time(each.nextAttempt()), each.error()));
       new Renderer(console.out(), format).print(found.rotations().stream().map(RotationList::document).toList(),
           () -> table.print(console.out()));
-      if (!found.skippedTenants().isEmpty()) {
+      boolean isIncomplete = !found.skippedTenants().isEmpty();
+      if (isIncomplete)
         console.notice("the rules of these tenants are missing: " + String.join(", ", found.skippedTenants()));
-        return ExitCode.INCOMPLETE;
-      }
-      return parsed.has(CHECK) && found.rotations().stream()
-          .anyMatch(each -> each.state() == Rotation.State.FAILED || each.state() == Rotation.State.OVERDUE)
-              ? ExitCode.CHANGES
-              : ExitCode.OK;
+      if (parsed.has(CHECK) && found.rotations().stream()
+          .anyMatch(each -> each.state() == Rotation.State.FAILED || each.state() == Rotation.State.OVERDUE))
+        return ExitCode.CHANGES;
+      return isIncomplete ? ExitCode.INCOMPLETE : ExitCode.OK;
     };
   }
 
