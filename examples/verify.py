@@ -384,7 +384,8 @@ def operation_of(kind, facts, path):
     if kind == 39 and path.startswith("spike/system/transit/"):
         return "transit list change" if path == "spike/system/transit/list" else "transit key change"
     if kind == 39:
-        return {"secrets": "tenant terms", "mounts": "mount change"}.get(path, "secret terms" if path.startswith("secret/") else "token change")
+        named = {"secrets": "tenant terms", "mounts": "mount change", "pruning": "pruning progress"}
+        return named.get(path, "secret terms" if path.startswith("secret/") else "token change")
     return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
 
 def records_of(one):

@@ -2,6 +2,10 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditFindings;
+import io.spike.api.AuditSpan;
+import io.spike.api.Routes;
+import io.spike.api.wire.AuditCodecs;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -9,6 +13,7 @@ import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.PruningProgress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -66,6 +71,7 @@ class PruningIT {
       put(cluster, client, "other");
       TestCluster.await("the progress is stored", () -> progress(cluster).scannedUpTo() > old);
       assertThat(progress(cluster).deferred()).hasSize(1);
+      assertProgressIsProvable(cluster, client);
       assertThat(client.post("/v1/tenants?action=resume", "{\"name\":\"acme\"}").status()).isEqualTo(200);
 
       cluster.stop(0);
@@ -74,6 +80,18 @@ class PruningIT {
       TestCluster.await("the tenant was revisited", () -> progress(cluster).deferred().isEmpty());
       assertThat(cluster.node(0).store().log().hasPayload(old, PayloadType.VALUE)).isFalse();
     }
+  }
+
+  private void assertProgressIsProvable(TestCluster cluster, RawHttps client) throws Exception {
+    long entry = cluster.node(0).store().metadata().sequence(0, PruningProgress.RECORD_NAME);
+    // The log is ahead of the node's clock, so only a later entry makes a checkpoint due.
+    cluster.advanceClock(Duration.ofMinutes(1));
+    put(cluster, client, "other");
+    AuditSpan span = new AuditCaller(cluster, client).call(Routes.AUDIT_SPAN,
+        "{'first':" + entry + ",'last':" + entry + ",'support':true}", AuditCodecs.SPAN);
+    new BothVerifiers(client.get(Routes.AUDIT_KEY).body(), directory).accept(new AuditFindings(AuditFindings.FORMAT_2,
+        "--operation '" + PruningProgress.OPERATION + "' --from " + entry + " --to " + entry,
+        List.of(new AuditFindings.Found(entry, 0)), span));
   }
 
   private static PruningProgress progress(TestCluster cluster) {

@@ -38,6 +38,7 @@ final class EntryOperations {
       case METADATA_WRITTEN -> switch (path) {
         case "secrets" -> "tenant terms";
         case "mounts" -> "mount change";
+        case "pruning" -> "pruning progress";
         case TRANSIT_PREFIX + "list" -> "transit list change";
         default -> path.startsWith("secret/")
             ? "secret terms"
