@@ -243,13 +243,17 @@ public final class TenantImport {
         losses.add(new Loss("a secret", "its path is invalid"));
         return;
       }
-      SecretAttributes attributes;
+      MetadataFields fields;
       try {
-        attributes = MetadataFields.decode(secret.metadata()).attributes();
+        fields = MetadataFields.decode(secret.metadata());
       } catch (DecryptionException _) {
         losses.add(new Loss("secret " + fullPath, "this version cannot read its metadata"));
         return;
       }
+      if (fields.rotation().isPresent() && !dryRun) {
+        writer.awaitFeatureLevel(FeatureLevel.ROTATION_RULES, call.deadline());
+      }
+      SecretAttributes attributes = fields.attributes();
       if (!attributes.equals(SecretAttributes.NONE) && !dryRun) {
         writer.awaitFeatureLevel(FeatureLevel.SECRET_ATTRIBUTES, call.deadline());
       }
