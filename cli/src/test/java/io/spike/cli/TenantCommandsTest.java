@@ -212,6 +212,16 @@ class TenantCommandsTest {
   }
 
   @Test
+  void tenancyCheckReportsUncheckedPoliciesOfSealedTenant() {
+    nexus.respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .respond("/v1/acl/lint {'tenant':'acme','policies':[]}", 423, "{'err':'tenant_sealed'}")
+        .respond("/v1/acl/explain", 200, DENIED)
+        .respond("/v1/tenants?action=list", 200, ACME.replace("'active'", "'sealed'"))
+        .respond(Routes.ISSUERS + "?action=list", 200, "{'issuers':[],'warnings':[]}");
+    assertThat(shell.run("tenancy check").out()).containsPattern("policies-not-checked +isolation +1 +warn +acme");
+  }
+
+  @Test
   void zeroDurationEndsBreakGlassGrant() {
     nexus.respond("/v1/tenants/grants", 200, "{'grants':[{'position':'1.9'}]}");
 

@@ -57,6 +57,18 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
+  void lintOfSealedTenantIsRefused() throws Exception {
+    assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"tenants/lint-sealed/db\",\"values\":{}}").status())
+        .isEqualTo(200);
+    assertThat(pilot.post("/v1/tenants?action=seal", "{\"name\":\"lint-sealed\"}").status()).isEqualTo(200);
+    try {
+      assertThat(pilot.post(LINT, "{\"tenant\":\"lint-sealed\"}").body()).contains("tenant_sealed");
+    } finally {
+      pilot.post("/v1/tenants?action=unseal", "{\"name\":\"lint-sealed\"}");
+    }
+  }
+
+  @Test
   void accessExplanationAtPastLogPositionUsesPoliciesOfThatTime() throws Exception {
     String before = put("then", "^spiffe://spike\\\\.ist/explained/then$", "^then$", "read");
     put("then", "^spiffe://spike\\\\.ist/explained/other$", "^then$", "read");

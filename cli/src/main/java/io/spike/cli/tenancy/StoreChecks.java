@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 final class StoreChecks {
 
   private static final String ERASED = "erased";
+  private static final String SEALED = "sealed";
 
   private StoreChecks() {}
 
@@ -24,13 +25,23 @@ final class StoreChecks {
     Stream<CheckResult> results = Arrays.stream(StoreIsolationCheck.values()).filter(check -> check.level() <= level)
         .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.findViolations(storeState),
             check.advice()));
-    return Stream.concat(results, IssuerChecks.run(client, tenants).stream()).toList();
+    CheckResult unchecked = new CheckResult("policies-not-checked", "isolation", 1,
+        tenants.stream().filter(StoreChecks::isSealed).map(TenantDetails::name).toList(),
+        "a sealed tenant's policies cannot be read; check again when it is unsealed", /* advisory= */ true);
+    return Stream.concat(Stream.concat(results, IssuerChecks.run(client, tenants).stream()), Stream.of(unchecked))
+        .toList();
   }
 
-  /** Lint findings for the system's policies and, labelled by tenant, for each tenant's. */
+  private static boolean isSealed(TenantDetails tenant) {
+    return tenant.state().equals(SEALED);
+  }
+
+  /** Lint findings for the system's policies and, labelled by tenant, for each unsealed tenant's. */
   private static List<Finding> findings(SpikeClient client, List<TenantDetails> tenants) {
     List<Finding> findings = new ArrayList<>(client.lint("", List.of()).findings());
     for (TenantDetails tenant : tenants) {
+      if (isSealed(tenant))
+        continue;
       client.lint(tenant.name(), List.of()).findings().forEach(finding -> findings
           .add(new Finding(finding.policy() + " of " + tenant.name(), finding.rule(), finding.text())));
     }

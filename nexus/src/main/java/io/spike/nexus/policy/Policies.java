@@ -156,17 +156,21 @@ public final class Policies {
         throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may list a tenant's policies");
       }
       int number = view.tenantNumber(tenant).orElseThrow(Tenants::notFound);
-      // The policies of a sealed tenant would look like none.
-      Tenant stored = store.state().tenants().get(number);
-      if (stored != null) {
-        TenantClosedException.requireKeys(stored.state());
-      }
-      if (!store.keys().isTenantLoaded(number)) {
-        throw Failure.notReady(Reason.SEALED,
-            "this node does not have the tenant's keys yet; retry, or use another node");
-      }
+      requirePoliciesReadable(store, number);
       return ScopedPolicyFilter.filterOwned(call, view.policies(number));
     });
+  }
+
+  /** Without its keys, a tenant would seem to have no policies. */
+  static void requirePoliciesReadable(EventStore store, int tenant) throws Failure, TenantClosedException {
+    Tenant stored = store.state().tenants().get(tenant);
+    if (stored != null) {
+      TenantClosedException.requireKeys(stored.state());
+    }
+    if (!store.keys().isTenantLoaded(tenant)) {
+      throw Failure.notReady(Reason.SEALED,
+          "this node does not have the tenant's keys yet; retry, or use another node");
+    }
   }
 
   private static int tenant(Call call, ReadView view) throws Failure {

@@ -1,6 +1,7 @@
 package io.spike.nexus.policy;
 
 import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -62,9 +63,12 @@ public final class PolicyChecks {
     return reader.read(call, view -> lint(call, tenant, drafts, view.state()));
   }
 
-  private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view) throws Failure {
+  private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view)
+      throws Failure, TenantClosedException {
+    int number = tenants.requireNumber(tenant);
+    Policies.requirePoliciesReadable(store, number);
     PolicySet active = PolicySet.of(tenant,
-        ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(tenants.requireNumber(tenant)).all()));
+        ScopedPolicyFilter.filterOwned(call, store.policies().activePolicies(number).all()));
     TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
       proposed.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
@@ -83,7 +87,7 @@ public final class PolicyChecks {
               "no issuer '" + group.qualifiedIssuer() + "' provides groups here; give one of its roles a groups claim,"
                   + " and write a tenant's issuer as tenants/TENANT/ISSUER")));
     }
-    if (proposed.isEmpty() && OperatorLockout.isClosedToOperators(view, tenants.requireNumber(tenant))) {
+    if (proposed.isEmpty() && OperatorLockout.isClosedToOperators(view, number)) {
       linted.stream().filter(policy -> OperatorLockout.isWrittenByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,
               "an operator wrote this policy, and it grants access although the tenant is closed to "
