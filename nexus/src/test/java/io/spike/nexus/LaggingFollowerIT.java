@@ -33,7 +33,8 @@ class LaggingFollowerIT {
   }
 
   private static String policy(String name, String id, String path) {
-    return "{'name':'%s','spiffeidPattern':'^%s$','pathPattern':'^%s$','permissions':['read']}".formatted(name, id, path);
+    return "{'name':'%s','spiffeidPattern':'^%s$','pathPattern':'^%s$','permissions':['read']}".formatted(name, id,
+        path);
   }
 
   private void createTenant(String name) throws IOException {
@@ -48,7 +49,7 @@ class LaggingFollowerIT {
     createTenant(name);
     for (int i = 0; i < ROUNDS; i++) {
       post(leader, 200, "tenants?action=" + close, "{'name':'" + name + "'}");
-      post(follower, 503, "store/secrets?action=get", secret);
+      post(follower, 423, "store/secrets?action=get", secret);
       post(leader, 200, "tenants?action=" + reopen, "{'name':'" + name + "'}");
       post(follower, 200, "store/secrets?action=get", secret);
     }
@@ -59,9 +60,10 @@ class LaggingFollowerIT {
     createTenant("lag-limits");
     for (int i = 1; i <= ROUNDS; i++) {
       post(leader, 200, "tenants?action=seal", "{'name':'lag-limits'}");
-      post(follower, 503, "store/secrets?action=get", "{'path':'tenants/lag-limits/db'}");
+      post(follower, 423, "store/secrets?action=get", "{'path':'tenants/lag-limits/db'}");
       post(leader, 200, "tenants?action=unseal", "{'name':'lag-limits'}");
-      post(follower, 200, "tenants/parts?action=update", "{'name':'lag-limits','part':'team','limits':{'secrets':" + i + "}}");
+      post(follower, 200, "tenants/parts?action=update",
+          "{'name':'lag-limits','part':'team','limits':{'secrets':" + i + "}}");
     }
   }
 
@@ -70,7 +72,8 @@ class LaggingFollowerIT {
     for (int i = 0; i < ROUNDS; i++) {
       String id = TestCluster.OUTSIDER + "/lag-watch/" + i;
       String folder = "lag-watch/" + i;
-      String from = call(leader, 200, "POST", "store/secrets", "{\"path\":\"lag-watch/start\",\"values\":{}}").header("X-Spike-Position");
+      String from = call(leader, 200, "POST", "store/secrets", "{\"path\":\"lag-watch/start\",\"values\":{}}")
+          .header("X-Spike-Position");
       post(leader, 200, "secret/data/" + folder + "/first", "{'data':{}}");
       post(leader, 200, "acl/policy", policy("lag-watch-" + i, id, folder + "/.*"));
       try (Lines lines = cluster.client(cluster.follower(), id).lines("/v1/watch?path=" + folder + "&from=" + from)) {

@@ -69,7 +69,8 @@ public final class AuthenticatorChain implements Authenticator {
   /** Whether the operation notices a revocation by itself: a read after it has caught up, a put through its precondition. */
   private static boolean checksTokenAgain(HttpRequest request, Operation operation) {
     return operation != Operation.CAPABILITIES_READ
-        && (READ_METHODS.contains(request.method()) || operation.maySkipResponse() || operation == Operation.SECRET_PUT);
+        && (READ_METHODS.contains(request.method()) || operation.maySkipResponse()
+            || operation == Operation.SECRET_PUT);
   }
 
   /** Empty if this cluster did not issue the token. */

@@ -63,7 +63,8 @@ public final class VaultKvApi implements Api {
   /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
-  public VaultKvApi(NodeState node, LogReader reader, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
+  public VaultKvApi(NodeState node, LogReader reader, SecretService secrets, Tokens tokens, JwtSvids svids,
+      Logins logins,
       Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, TransitApi transit,
       Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
