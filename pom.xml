@@ -57,7 +57,8 @@
     <!-- The number of JVMs that run a module's tests. -->
     <test.forks>1</test.forks>
     <!-- Tags of the integration tests to run. A profile replaces the default tier with its own; profiles can be combined. -->
-    <tier.default>!faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly</tier.default>
+    <tier.default>!slow &amp; !faults &amp; !packaging &amp; !clients &amp; !chaos &amp; !kubernetes &amp; !nightly</tier.default>
+    <tier.slow>off</tier.slow>
     <tier.faults>off</tier.faults>
     <tier.packaging>off</tier.packaging>
     <tier.clients>off</tier.clients>
@@ -291,7 +292,7 @@
         <configuration>
           <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
           <forkCount>${test.forks}</forkCount>
-          <groups>(${tier.default}) | (!nightly &amp; (${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
+          <groups>(${tier.default}) | (!nightly &amp; (${tier.slow} | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
@@ -337,6 +338,10 @@
     <profile>
       <id>faults</id>
       <properties><tier.faults>faults</tier.faults><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
+    </profile>
+    <profile>
+      <id>slow</id>
+      <properties><tier.slow>slow</tier.slow><tier.default>off</tier.default><skipUnitTests>true</skipUnitTests></properties>
     </profile>
     <profile>
       <id>packaging</id>

@@ -57,7 +57,7 @@ section() {
 
 # Runs the integration tests $2 of module $1; further arguments go to Maven.
 tests() {
-  mvn -B -pl "$1" -am verify -Pfaults,packaging,clients,nightly -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
+  mvn -B -pl "$1" -am verify -Pslow,faults,packaging,clients,nightly -Dtier.default='none()' -Dit.test="$2" -Dfailsafe.failIfNoSpecifiedTests=false "${@:3}"
 }
 
 # Only the nightly tests need Keycloak, which is a large download.

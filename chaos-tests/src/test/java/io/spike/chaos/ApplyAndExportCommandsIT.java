@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike apply}, {@code spike export} and the flags for typed secrets, on a real cluster. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class ApplyAndExportCommandsIT {
 
   private static final String READER = "spiffe://spike.ist/workload/tree-reader";

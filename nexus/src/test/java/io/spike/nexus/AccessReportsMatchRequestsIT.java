@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares explain, who-can and simulate with real requests after every step of a random history. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class AccessReportsMatchRequestsIT {
 
   private static final List<String> ACTIONS = List.of("read", "metadata", "list", "put", "write");

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An audit result either contains every match or reports its gaps. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class AuditCompletenessIT {
 
   private static final String APP = "spiffe://spike.ist/workload/complete";

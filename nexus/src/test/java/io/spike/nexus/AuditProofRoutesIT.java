@@ -17,11 +17,13 @@ import io.spike.store.merkle.TreeHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Signed heads of the log, and proofs of its entries, over HTTP. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class AuditProofRoutesIT {
 
   private static final String CHECKPOINT = "/v1/audit/checkpoint";

@@ -9,11 +9,13 @@ import io.spike.api.SecretUsesAnswer;
 import io.spike.api.endpoint.SecretEndpoints;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Exposure follows a value into other secrets, without confirming guesses. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class CopiedValueExposureIT {
 
   private final TestCluster cluster;

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The event log as an operator sees it. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class EventLogRouteIT {
 
   private static final String SECRETS = "/v1/store/secrets";

@@ -15,11 +15,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An unauthorized caller gets SPIKE's 401, and the denial is recorded in the log. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class Invariant07DenialsRecordedIT {
 
   private static final Set<Operation> OPEN_TO_ALL = EnumSet.of(Operation.HEALTH_READ, Operation.CHECKPOINT_READ,

@@ -7,11 +7,13 @@ import io.spike.api.SecretUse.Carried;
 import io.spike.api.SecretUse.State;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A leaked value needs rotation as long as any version serves it. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class LeakedSecretRotationIT {
 
   private static final String ROTATED = "{'password':'canary-new','note':'z'}";

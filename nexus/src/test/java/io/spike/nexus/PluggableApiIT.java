@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A second API on SPIKE's port shares its secrets, permissions and audit records, in a wire format of its own. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class PluggableApiIT {
 
   private static final String DATA = "/v1/kv/data/";

@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** As-of reads and weaker consistency levels, over HTTP. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class ReadModesIT {
 
   private static final String SECRETS = "/v1/store/secrets";

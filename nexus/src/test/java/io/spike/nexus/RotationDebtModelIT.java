@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares rotation debt with a model after every step of a random history. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class RotationDebtModelIT {
 
   private static final List<String> SECRETS = List.of("a", "b", "c", "d");

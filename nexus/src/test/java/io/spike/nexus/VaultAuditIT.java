@@ -24,11 +24,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What requests to the Vault API leave in the audit log. */
 @ExtendWith(SharedCluster.class)
+@Tag("slow")
 class VaultAuditIT {
 
   private static final String WORKLOAD = "spiffe://spike.ist/workload/vault-audit/";
