@@ -323,7 +323,7 @@ public final class NexusNode implements AutoCloseable {
           .start();
       components.<AutoCloseable>add(reloading::stop);
     });
-    VaultKvApi vault = new VaultKvApi(state, reader, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
+    VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
         auth.issuers(), auth.secretIds(), auth.chain(), new MountResolver(store, reader), CipherFeature.transit(node),
         spikeApi.topLevelPathSegments());
     Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));

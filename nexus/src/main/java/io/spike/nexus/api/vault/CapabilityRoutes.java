@@ -8,7 +8,6 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
-import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MountTable;
@@ -24,17 +23,15 @@ import java.util.stream.Stream;
 final class CapabilityRoutes {
 
   private final NodeState node;
-  private final LogReader reader;
   private final MountResolver aliases;
 
-  private CapabilityRoutes(NodeState node, LogReader reader, MountResolver aliases) {
+  private CapabilityRoutes(NodeState node, MountResolver aliases) {
     this.node = node;
-    this.reader = reader;
     this.aliases = aliases;
   }
 
-  static Map<String, Map<String, Route<?>>> of(NodeState node, LogReader reader, MountResolver aliases) {
-    CapabilityRoutes routes = new CapabilityRoutes(node, reader, aliases);
+  static Map<String, Map<String, Route<?>>> of(NodeState node, MountResolver aliases) {
+    CapabilityRoutes routes = new CapabilityRoutes(node, aliases);
     return Map.of(
         "sys/capabilities-self",
         Map.of("POST", VaultRequest.anyCallerRoute(Operation.CAPABILITIES_READ, routes::capabilities)));
@@ -48,12 +45,10 @@ final class CapabilityRoutes {
     if (paths.isEmpty()) {
       throw Failure.badRequest("paths must be supplied");
     }
-    reader.catchUp(call.deadline());
     SequencedMap<String, List<String>> found = new LinkedHashMap<>();
     String namespace = request.namespace();
-    MountTable table = paths.stream().allMatch(path -> path.startsWith(MountRoutes.DEFAULT_MOUNT))
-        ? MountTable.EMPTY
-        : aliases.aliasTable(call.principal(), namespace, call.deadline());
+    // Also for paths without an alias, because this waits for the latest policies.
+    MountTable table = aliases.aliasTable(call.principal(), namespace, call.deadline());
     paths.forEach(
         path -> found.put(path, capabilities(call, namespace, AliasPaths.toDefaultMountPath(table, namespace, path))));
     return VaultEnvelope.dataAndTopLevel(call, request, out -> {

@@ -19,7 +19,6 @@ import io.spike.nexus.http.Route;
 import io.spike.nexus.http.RouteMatch;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.issuer.SecretIds;
-import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountResolver;
 import io.spike.nexus.mount.MountRules;
 import io.spike.nexus.secret.SecretService;
@@ -63,8 +62,7 @@ public final class VaultKvApi implements Api {
   /** The first path segments after {@code /v1/} that belong to the main (non-Vault) API. */
   private final Set<String> nativeApiSegments;
 
-  public VaultKvApi(NodeState node, LogReader reader, SecretService secrets, Tokens tokens, JwtSvids svids,
-      Logins logins,
+  public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
       Issuers issuers, SecretIds secretIds, AuthenticatorChain authenticator, MountResolver aliases, TransitApi transit,
       Set<String> nativeApiSegments) {
     VaultIndexCheck index = new VaultIndexCheck(node);
@@ -76,7 +74,7 @@ public final class VaultKvApi implements Api {
     all.putAll(MountRoutes.of(aliases, transit));
     all.putAll(AuthMethodRoutes.of(issuers));
     all.putAll(StatusRoutes.of(node));
-    all.putAll(CapabilityRoutes.of(node, reader, aliases));
+    all.putAll(CapabilityRoutes.of(node, aliases));
     all.putAll(LoginRoutes.of(tokens, svids));
     this.authenticator = authenticator;
     this.issuerLogin = new IssuerLoginRoute(logins, svids, tokens);
