@@ -101,6 +101,18 @@ class LaggingFollowerIT {
   }
 
   @Test
+  void createdTenantIsReportedWithItsPolicies() throws Exception {
+    String token = tokenHeader(call(leader, 200, "POST", "auth/cert/login", ""));
+    for (int i = 0; i < ROUNDS; i++) {
+      String name = "lag-created-" + i;
+      String policy = policy("p", TestCluster.OUTSIDER + "/lag-created", "tenants/" + name + "/db");
+      String request = "{'name':'" + name + "','policies':[" + policy + "]}";
+      assertThat(call(follower, 200, "POST", "tenants", request.replace('\'', '"'), token).body())
+          .contains("\"policies\":1");
+    }
+  }
+
+  @Test
   void revokedTokenCannotListMounts() throws Exception {
     for (int i = 0; i < ROUNDS; i++) {
       String token = tokenHeader(call(leader, 200, "POST", "auth/cert/login", ""));

@@ -114,6 +114,7 @@ public final class LogWriter {
               deadline);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
+          RequestScope.markWritten();
           return accepted;
         }
         case Outcome.Refused refused -> validUntil = prepareRetry(authorized.tenant, refused, validUntil, deadline);

@@ -23,6 +23,13 @@ public final class RequestScope {
     return CURRENT.isBound() && CURRENT.get().caughtUp;
   }
 
+  /** A follower can learn the outcome of a write before it has applied it, so a later read must catch up again. */
+  static void markWritten() {
+    if (CURRENT.isBound()) {
+      CURRENT.get().caughtUp = false;
+    }
+  }
+
   /** Returns false outside a request. */
   static boolean markCaughtUp() {
     if (CURRENT.isBound()) {
