@@ -69,7 +69,8 @@ def compare(address, *reports):
     for name, report, news in (("rehearsal", rehearsal, True), ("first", first, True), ("second", second, False)):
         versions, policies = report["versions"], report["policies"]
         assert report["complete"] and versions["carried"] + versions["alreadyThere"] == live, f"{name}: {versions}"
-        assert policies["carried"] + policies["alreadyThere"] == 1, f"{name}: {policies}"
+        # All but the policy that no role assigns.
+        assert policies["carried"] + policies["alreadyThere"] == 2, f"{name}: {policies}"
         # A write that is retried after a late response conflicts with its own first attempt.
         assert (versions["carried"] > 0.9 * live) if news else versions["carried"] == policies["carried"] == 0, f"{name}: {versions}"
     compared = 0
