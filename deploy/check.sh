@@ -4,7 +4,7 @@
 # Debian package, with its systemd units and settings. For a release, it also checks the checksums and the chart.
 # Needs no build of the checkout, and installs nothing on the machine.
 # Usage: deploy/check.sh [DIRECTORY]      default: target/package
-# CLIENT_JAVA_HOME: the JDK that builds and runs the Maven project; default: JDK 25
+# CLIENT_JAVA_HOME: the JDK that compiles and runs the Maven project; default: JDK 25
 # MAVEN_REPOSITORY: local repository to try before downloading dependencies; default: ~/.m2/repository
 # SPIKE_PACKAGE_CACHES=no: the packages were built without AOT caches
 set -euo pipefail
@@ -107,8 +107,9 @@ cat > "$work/settings.xml" << EOF
 EOF
 cd "$work/home/shop"
 client_jdk=${CLIENT_JAVA_HOME:-$jdk}
-"${user[@]}" env HOME="$work/home" JAVA_HOME="$client_jdk" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -Duser.home=$work/home" \
-  mvn -B -s "$work/settings.xml" -Dspike.repository="$work/repository" compile \
+# Maven stays on the usual JDK, which has the machine's CAs.
+"${user[@]}" env HOME="$work/home" JAVA_HOME="$jdk" MAVEN_OPTS="-XX:TieredStopAtLevel=1 -Duser.home=$work/home" \
+  mvn -B -s "$work/settings.xml" -Dspike.repository="$work/repository" -Dmaven.compiler.fork=true -Dmaven.compiler.executable="$client_jdk/bin/javac" compile \
   dependency:tree dependency:build-classpath -DoutputFile=tree -Dmdep.outputFile=classpath > "$work/maven" 2>&1 ||
   { tail -n 20 "$work/maven" >&2; fail "the Maven project does not build"; }
 sed 's/^/  /' tree
