@@ -197,6 +197,8 @@ class RunbooksIT {
     List<String> beforeBackup = writer.acknowledged();
     runbook("Save a backup");
     writer.stop();
+    String printGeneration = "kubectl -n web get deployment/storefront -o jsonpath='{.metadata.generation}'";
+    String generation = pods.run(printGeneration);
 
     assertThat(runbook("Restore a backup")).contains("kubectl spike -n spike2 --release spike restore")
         .doesNotContain("SAVE");
@@ -205,8 +207,7 @@ class RunbooksIT {
     eventually().untilAsserted(
         () -> assertThat(pods.run("kubectl -n web get secrets -o name -l spike.ist/owner=spike2.spike-sync"))
             .isEqualTo("secret/db\n"));
-    assertThat(pods.run("kubectl -n web get deployment/storefront -o jsonpath='{.metadata.generation}'"))
-        .as("the takeover restarts no pod").isEqualTo("1");
+    assertThat(pods.run(printGeneration)).as("the takeover restarts no pod").isEqualTo(generation);
     pods.run("kubectl spike -n spike2 secret put " + DB + " password=after-restore");
     pods.awaitPassword("after-restore");
     assertThat(secretId()).isEqualTo(secretId);
