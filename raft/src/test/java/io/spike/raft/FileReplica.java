@@ -37,7 +37,7 @@ public final class FileReplica implements Replica {
   private final Map<String, Integer> ordinals = new HashMap<>();
   private final Map<String, Integer> arrivals = new HashMap<>();
   private final List<Integer> batchSizes = new ArrayList<>();
-  private RaftPosition applied = RaftPosition.NONE;
+  private volatile RaftPosition applied = RaftPosition.NONE;
   /** The number of requests that readers see: those up to {@code applied}. */
   private int visible;
   private long newestStamp;
@@ -159,12 +159,7 @@ public final class FileReplica implements Replica {
 
   @Override
   public RaftPosition appliedPosition() {
-    lock.readLock().lock();
-    try {
-      return applied;
-    } finally {
-      lock.readLock().unlock();
-    }
+    return applied;
   }
 
   @Override
@@ -354,7 +349,7 @@ public final class FileReplica implements Replica {
     return List.copyOf(checkpointSteps);
   }
 
-  /** Blocks all reads and writes until the result is closed, as if the process were paused. */
+  /** Blocks all reads and writes of data until the result is closed, as if the store hung. */
   Frozen freeze() throws InterruptedException {
     CountDownLatch thawed = new CountDownLatch(1);
     CountDownLatch held = new CountDownLatch(1);

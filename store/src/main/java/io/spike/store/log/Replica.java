@@ -20,7 +20,7 @@ public interface Replica extends AutoCloseable {
     public static final RaftPosition NONE = new RaftPosition(0, -1);
   }
 
-  /** The last Raft entry that was applied, or skipped because it had no proposals. */
+  /** The last Raft entry that was applied, or skipped because it had no proposals. Must not block: event loops call it. */
   RaftPosition appliedPosition();
 
   /** Whether no proposal was ever accepted here, so that a node that joins late has missed nothing. */
