@@ -37,6 +37,8 @@ step() {
   [[ $selected == *" $name "* ]] || return 0
   ran="$ran $name"
   echo "nightly: $name" >&2
+  # Failsafe would report the failures of an earlier step again.
+  rm -f ./*/target/failsafe-reports/failsafe-summary.xml
   if "$@" > "$work/$name.txt" 2> "$work/$name.err"; then
     return 0
   fi
