@@ -3,6 +3,7 @@ package io.spike.bench.growth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.bench.alone.InProcessStore;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.AccessRecordCrypto;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
@@ -148,7 +149,7 @@ final class AcceleratedNode implements AutoCloseable {
     awaitIndex(store, index);
     store.replica().prepareCopy();
     peakBytes = Math.max(peakBytes, sizeOf(directory.resolve("store")) + sizeOf(directory.resolve("audit")));
-    store.log().reclaimSpace();
+    store.log().reclaimSpace(RewriteRunner.IMMEDIATE);
     index.reclaimSpace();
   }
 

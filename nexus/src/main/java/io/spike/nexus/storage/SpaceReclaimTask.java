@@ -9,7 +9,6 @@ import io.spike.store.log.LogStore;
 import io.spike.store.segment.StorageState;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Returns the space of packed and deleted audit records to the file system, on every node, sealed or not. Rewriting the
@@ -22,6 +21,9 @@ public final class SpaceReclaimTask implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofHours(1);
   private static final Duration INTERVAL_AFTER_BULK_REMOVAL = Duration.ofSeconds(30);
   private static final Duration INTERVAL_NEAR_RESERVE = Duration.ofSeconds(5);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
+  /** What a snapshot writes besides the flush. */
+  private static final long SNAPSHOT_OVERHEAD_BYTES = 1L << 20;
   private static final long BULK_ENTRIES = 100_000;
   private static final long BULK_BYTES = 64L << 20;
 
@@ -29,7 +31,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
   private final AuditIndex index;
   private final RaftNode raft;
   private final DiskReserve reserve;
-  private final AtomicBoolean snapshotsStale = new AtomicBoolean();
+  private final RewriteGuard guard;
   private final RunningTask rewriting;
   private final RunningTask releasing;
   private StorageState reclaimed;
@@ -44,6 +46,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
     this.index = index;
     this.raft = raft;
     this.reserve = reserve;
+    this.guard = new RewriteGuard(reserve::freeBytes, reserve::bytes, RELEASE_TIMEOUT);
     this.reclaimed = log.storage();
     this.rewriting = PeriodicTask.every("reclaim", POLL_INTERVAL, this::rewriteFiles)
         .afterFailure(INTERVAL_NEAR_RESERVE).onPlatformThread().start();
@@ -53,7 +56,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
         .afterFailure(INTERVAL_NEAR_RESERVE).start();
   }
 
-  private void rewriteFiles() throws IOException {
+  private void rewriteFiles() throws IOException, InterruptedException {
     if (raft.status().installingSnapshot()) {
       return;
     }
@@ -62,8 +65,8 @@ public final class SpaceReclaimTask implements AutoCloseable {
         || System.nanoTime() - reclaimedNanos < interval(storage).toNanos()) {
       return;
     }
-    log.reclaimSpace();
-    snapshotsStale.set(true);
+    log.reclaimSpace(guard);
+    guard.awaitRoom();
     hasReclaimed = index.position() >= storage.revision();
     index.reclaimSpace();
     reclaimed = storage;
@@ -83,19 +86,14 @@ public final class SpaceReclaimTask implements AutoCloseable {
     peakFreeBytes = Math.max(peakFreeBytes, free);
     boolean isFilling = reserve.isNear() && peakFreeBytes - free > reserve.bytes() / 8;
     // A snapshot flushes the store, which a disk that is already full would not survive.
-    if (free < DiskReserve.START_BYTES || !(snapshotsStale.getAndSet(false) || isFilling)) {
+    if (!(guard.hasUnreleasedFiles() || isFilling) || free < SNAPSHOT_OVERHEAD_BYTES
+        + log.databaseLoad().map(LogStore.DatabaseLoad::unflushedBytes).orElse(0L)) {
       return;
     }
-    boolean replaced = false;
-    try {
-      replaced = raft.files().replaceSnapshots();
-    } finally {
-      if (replaced) {
-        peakFreeBytes = reserve.freeBytes();
-      } else {
-        snapshotsStale.set(true);
-        raft.appendEmptyEntry();
-      }
+    if (guard.release(raft.files()::replaceSnapshots)) {
+      peakFreeBytes = reserve.freeBytes();
+    } else {
+      raft.appendEmptyEntry();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.memory.MemoryBudget;
+import io.spike.store.rocks.Cancellation;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
@@ -186,8 +187,8 @@ final class GuardedDatabase implements Rows {
     });
   }
 
-  void compact(Family family, byte[] from, byte[] to) throws IOException {
-    withReadLock(() -> requireOpen().compact(family, from, to));
+  void compact(Family family, byte[] from, byte[] to, Cancellation cancellation) throws IOException {
+    withReadLock(() -> requireOpen().compact(family, from, to, cancellation));
   }
 
   private void awaitSnapshotClosed() throws IOException {

@@ -363,18 +363,23 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /** Rewrites the files from which compaction has deleted rows since the last call. One thread at a time. */
-  public void reclaimSpace() throws IOException {
+  public void reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
     long packedUpTo = storage().packedUpTo();
     if (packedUpTo > reclaimedUpTo) {
       for (Family family : List.of(Family.ENTRIES, Family.PAYLOADS, Family.MERKLE)) {
-        rows.compact(family, RowKeys.entry(reclaimedUpTo), RowKeys.entry(packedUpTo + 1));
+        rewrite(runner, family, RowKeys.entry(reclaimedUpTo), RowKeys.entry(packedUpTo + 1));
       }
-      rows.compact(Family.PAYLOADS, SegmentKeys.sections(reclaimedUpTo), SegmentKeys.sections(packedUpTo + 1));
+      rewrite(runner, Family.PAYLOADS, SegmentKeys.sections(reclaimedUpTo), SegmentKeys.sections(packedUpTo + 1));
       reclaimedUpTo = packedUpTo;
     }
     long firstLocal = segments().findSegment(storage().trimmedUpTo(), segment -> !segment.hasArchived())
         .map(SegmentInfo::getFirst).orElse(packedUpTo);
-    rows.compact(Family.PAYLOADS, SegmentKeys.entries(0), SegmentKeys.entries(firstLocal));
+    rewrite(runner, Family.PAYLOADS, SegmentKeys.entries(0), SegmentKeys.entries(firstLocal));
+  }
+
+  private void rewrite(RewriteRunner runner, Family family, byte[] from, byte[] to)
+      throws IOException, InterruptedException {
+    runner.run(cancellation -> rows.compact(family, from, to, cancellation));
   }
 
   private void write(Transaction transaction) throws IOException {
@@ -450,14 +455,16 @@ public final class LogStore extends LogReads implements Replica {
    * The database's size and write pressure.
    *
    * @param bytes size of its files
+   * @param unflushedBytes about what a flush would add to them
    * @param writesThrottled whether writes are throttled because compaction is not keeping up
    */
-  public record DatabaseLoad(long bytes, boolean writesThrottled) {}
+  public record DatabaseLoad(long bytes, long unflushedBytes, boolean writesThrottled) {}
 
   /** The database's current load; empty while no database is open. */
   public Optional<DatabaseLoad> databaseLoad() {
     try {
-      return Optional.of(rows.read(database -> new DatabaseLoad(database.bytes(), database.isThrottlingWrites())));
+      return Optional.of(rows.read(
+          database -> new DatabaseLoad(database.bytes(), database.unflushedBytes(), database.isThrottlingWrites())));
     } catch (IllegalStateException _) {
       return Optional.empty();
     }

@@ -28,6 +28,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -344,16 +345,28 @@ public final class Database implements AutoCloseable {
 
   /** Compacts a column family to the bottom level, so that its files hold no deleted or overwritten data. */
   public void compact(Family family) throws IOException {
-    compact(family, null, null);
+    compact(family, null, null, BottommostLevelCompaction.kForce, new Cancellation());
   }
 
-  /** The same for a range of keys; null is unbounded. */
-  public void compact(Family family, byte @Nullable [] from, byte @Nullable [] to) throws IOException {
+  /**
+   * Frees the space of deleted rows in a range of keys. Writes each file once, so it needs no more free space than the
+   * files that it replaces.
+   */
+  public void compact(Family family, byte[] from, byte[] to, Cancellation cancellation) throws IOException {
+    compact(family, from, to, BottommostLevelCompaction.kForceOptimized, cancellation);
+  }
+
+  private void compact(Family family, byte @Nullable [] from, byte @Nullable [] to, BottommostLevelCompaction bottom,
+      Cancellation cancellation) throws IOException {
     faultHook.onStep(DiskStep.BEFORE_COMPACTION);
-    try (CompactRangeOptions options = new CompactRangeOptions()
-        .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
+    try (CompactRangeOptions options = new CompactRangeOptions().setBottommostLevelCompaction(bottom)
         .setExclusiveManualCompaction(false)) {
-      db.compactRange(handle(family), from, to, options);
+      cancellation.attach(options);
+      try {
+        db.compactRange(handle(family), from, to, options);
+      } finally {
+        cancellation.attach(null);
+      }
     } catch (RocksDBException e) {
       throw report(failure("cannot be compacted", directory, e));
     }
@@ -374,6 +387,11 @@ public final class Database implements AutoCloseable {
   /** The size of its tables on disk. */
   public long bytes() {
     return sum("rocksdb.total-sst-files-size");
+  }
+
+  /** About what a flush would write now. */
+  public long unflushedBytes() {
+    return sum("rocksdb.cur-size-all-mem-tables");
   }
 
   /** Whether RocksDB is throttling or stalling writes because compaction is not keeping up. */
