@@ -109,6 +109,8 @@ class AuditIT {
           Scale.AUDIT_KILLS, written.size(),
           acknowledged.size(), recordCounts.size() - acknowledged.size());
     } finally {
+      // After a failure, the callers would otherwise spin and starve later tests.
+      stopped.set(true);
       identity.destroy();
     }
   }

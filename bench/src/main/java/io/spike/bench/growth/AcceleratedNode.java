@@ -150,7 +150,7 @@ final class AcceleratedNode implements AutoCloseable {
     store.replica().prepareCopy();
     peakBytes = Math.max(peakBytes, sizeOf(directory.resolve("store")) + sizeOf(directory.resolve("audit")));
     store.log().reclaimSpace(RewriteRunner.IMMEDIATE);
-    index.reclaimSpace();
+    index.reclaimSpace(RewriteRunner.IMMEDIATE);
   }
 
   /** Reclaims space, as a node does every hour, and measures the files. */

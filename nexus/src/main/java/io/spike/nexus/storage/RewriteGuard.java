@@ -1,12 +1,13 @@
 package io.spike.nexus.storage;
 
-import io.spike.api.ByteSize;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.log.RewriteRunner;
 import io.spike.store.rocks.Cancellation;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -43,18 +44,21 @@ final class RewriteGuard implements RewriteRunner {
     // Relative to the free space too, so that a rewrite that fits still runs deep in the reserve.
     long floor = Math.min(reserveBytes.getAsLong(), freeBytes.getAsLong()) / 4;
     Cancellation cancellation = new Cancellation();
+    AtomicBoolean filling = new AtomicBoolean();
     RunningTask watchdog = PeriodicTask.every("rewrite-watchdog", POLL_INTERVAL, () -> {
       if (freeBytes.getAsLong() < floor) {
+        filling.set(true);
         cancellation.cancel();
       }
     }).start();
     try {
       rewrite.run(cancellation);
-    } catch (IOException e) {
-      throw cancellation.isCanceled()
-          ? new IOException("a rewrite of the store was canceled before it filled the disk, whose reserve is "
-              + ByteSize.format(reserveBytes.getAsLong()) + "; add disk space unless this recovers", e)
-          : e;
+    } catch (IOException | UncheckedIOException e) {
+      if (filling.get()) {
+        throw new IOException("a rewrite of files was canceled before it filled the disk; "
+            + "add disk space unless this recovers", e);
+      }
+      throw e;
     } finally {
       rewrites.incrementAndGet();
       watchdog.stop();
@@ -62,7 +66,7 @@ final class RewriteGuard implements RewriteRunner {
   }
 
   /** In the reserve, waits until the files of earlier rewrites are released. */
-  void awaitRoom() throws IOException, InterruptedException {
+  private void awaitRoom() throws IOException, InterruptedException {
     long start = System.nanoTime();
     while (hasUnreleasedFiles() && freeBytes.getAsLong() < reserveBytes.getAsLong()) {
       if (System.nanoTime() - start >= timeout.toNanos()) {

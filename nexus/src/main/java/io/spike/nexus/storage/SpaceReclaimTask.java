@@ -66,9 +66,9 @@ public final class SpaceReclaimTask implements AutoCloseable {
       return;
     }
     log.reclaimSpace(guard);
-    guard.awaitRoom();
-    hasReclaimed = index.position() >= storage.revision();
-    index.reclaimSpace();
+    boolean isIndexCurrent = index.position() >= storage.revision();
+    index.reclaimSpace(guard);
+    hasReclaimed = isIndexCurrent;
     reclaimed = storage;
     reclaimedNanos = System.nanoTime();
   }

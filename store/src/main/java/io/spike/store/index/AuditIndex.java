@@ -13,6 +13,7 @@ import io.spike.store.history.AuditLog;
 import io.spike.store.history.LoggedEntry;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.projection.Projection;
 import io.spike.store.projection.UnsealedState;
@@ -332,8 +333,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   /** Rewrites the files, to free the space of records that were packed; slow. */
-  public void reclaimSpace() {
-    rows.compact();
+  public void reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
+    runner.run(rows::compact);
   }
 
   private static Optional<TenantKeys> keys(UnsealedState unsealedState, int tenant) {

@@ -1,5 +1,6 @@
 package io.spike.store.index;
 
+import io.spike.store.rocks.Cancellation;
 import io.spike.store.rocks.IndexDatabase;
 import io.spike.store.rocks.IndexDatabase.Row;
 import java.nio.ByteBuffer;
@@ -84,7 +85,7 @@ final class IndexPurger {
   void compact() {
     byte[] deleted = rows.get(DELETION_COUNTER_KEY);
     if (deleted != null && !Arrays.equals(deleted, rows.get(COMPACTED_COUNTER_KEY))) {
-      rows.compact();
+      rows.compact(new Cancellation());
       rows.write(List.of(new Row(COMPACTED_COUNTER_KEY, deleted)));
     }
   }

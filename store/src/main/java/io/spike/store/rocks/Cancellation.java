@@ -1,7 +1,10 @@
 package io.spike.store.rocks;
 
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** Lets another thread cancel one compaction, before or while it runs. Thread-safe. */
 public final class Cancellation {
@@ -20,8 +23,18 @@ public final class Cancellation {
     return canceled;
   }
 
-  /** @param options null before they are closed */
-  synchronized void attach(@Nullable CompactRangeOptions options) {
+  /** Runs the compaction; a null bound is unbounded. Throws if it is canceled. */
+  void compactRange(RocksDB db, ColumnFamilyHandle family, byte @Nullable [] from, byte @Nullable [] to,
+      CompactRangeOptions options) throws RocksDBException {
+    attach(options);
+    try {
+      db.compactRange(family, from, to, options);
+    } finally {
+      attach(null);
+    }
+  }
+
+  private synchronized void attach(@Nullable CompactRangeOptions options) {
     running = options;
     if (canceled) {
       cancel();

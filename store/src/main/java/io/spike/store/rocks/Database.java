@@ -361,12 +361,7 @@ public final class Database implements AutoCloseable {
     faultHook.onStep(DiskStep.BEFORE_COMPACTION);
     try (CompactRangeOptions options = new CompactRangeOptions().setBottommostLevelCompaction(bottom)
         .setExclusiveManualCompaction(false)) {
-      cancellation.attach(options);
-      try {
-        db.compactRange(handle(family), from, to, options);
-      } finally {
-        cancellation.attach(null);
-      }
+      cancellation.compactRange(db, handle(family), from, to, options);
     } catch (RocksDBException e) {
       throw report(failure("cannot be compacted", directory, e));
     }

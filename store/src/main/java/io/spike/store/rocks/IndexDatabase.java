@@ -10,6 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +55,9 @@ public final class IndexDatabase implements AutoCloseable {
       .setMaxCompactionBytes(Database.MAX_COMPACTION_BYTES)
       .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
   private final WriteOptions withoutWal = new WriteOptions().setDisableWAL(true);
-  private final CompactRangeOptions compaction = new CompactRangeOptions().setExclusiveManualCompaction(false)
-      .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+  private final Set<Cancellation> compactions = ConcurrentHashMap.newKeySet();
+  /** The number of threads that wait to replace the files. */
+  private final AtomicInteger exclusiveRequests = new AtomicInteger();
   /** Shared for using the files, exclusive for replacing them. */
   private final ReadWriteLock filesLock = new ReentrantReadWriteLock();
   /** Null if it could not be recreated; guarded by {@link #filesLock}. */
@@ -218,11 +222,20 @@ public final class IndexDatabase implements AutoCloseable {
   /**
    * Rewrites all files without deleted rows. Reads and writes continue; {@link #close} and {@link #clear} cancel it.
    */
-  public void compact() {
-    execute("cannot be compacted", rows -> {
-      rows.compactRange(rows.getDefaultColumnFamily(), null, null, compaction);
-      return null;
-    });
+  public void compact(Cancellation cancellation) {
+    compactions.add(cancellation);
+    try (CompactRangeOptions range = new CompactRangeOptions().setExclusiveManualCompaction(false)
+        .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)) {
+      if (exclusiveRequests.get() > 0) {
+        cancellation.cancel();
+      }
+      execute("cannot be compacted", rows -> {
+        cancellation.compactRange(rows, rows.getDefaultColumnFamily(), null, null, range);
+        return null;
+      });
+    } finally {
+      compactions.remove(cancellation);
+    }
   }
 
   /** Writes all rows, or none. */
@@ -278,17 +291,10 @@ public final class IndexDatabase implements AutoCloseable {
 
   /** Does not wait for a compaction, which can take minutes. */
   private void lockExclusively() {
-    cancelCompaction(true);
+    exclusiveRequests.incrementAndGet();
+    compactions.forEach(Cancellation::cancel);
     filesLock.writeLock().lock();
-    cancelCompaction(false);
-  }
-
-  private void cancelCompaction(boolean canceled) {
-    synchronized (compaction) {
-      if (compaction.isOwningHandle()) {
-        compaction.setCanceled(canceled);
-      }
-    }
+    exclusiveRequests.decrementAndGet();
   }
 
   private void closeFiles() {
@@ -300,9 +306,6 @@ public final class IndexDatabase implements AutoCloseable {
   }
 
   private void closeOptions() {
-    synchronized (compaction) {
-      compaction.close();
-    }
     withoutWal.close();
     options.close();
     filter.close();
