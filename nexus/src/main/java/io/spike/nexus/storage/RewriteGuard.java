@@ -2,7 +2,7 @@ package io.spike.nexus.storage;
 
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
-import io.spike.store.log.RewriteRunner;
+import io.spike.store.log.RewriteRunner.Rewrite;
 import io.spike.store.rocks.Cancellation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,9 +15,11 @@ import java.util.function.LongSupplier;
  * Keeps the rewrites that free space from filling the disk. A rewrite first takes space: its old files stay until the
  * snapshots that link to them are replaced, which a peer that reads one, or a missing leader, can delay. Thread-safe.
  */
-final class RewriteGuard implements RewriteRunner {
+final class RewriteGuard {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  /** What a flush and a snapshot write besides the unflushed rows. */
+  private static final long FLUSH_OVERHEAD_BYTES = 1L << 20;
 
   /** Replaces all snapshots by a new one; returns false if that is not possible now. */
   @FunctionalInterface
@@ -27,20 +29,34 @@ final class RewriteGuard implements RewriteRunner {
 
   private final LongSupplier freeBytes;
   private final LongSupplier reserveBytes;
+  private final LongSupplier unflushedBytes;
   private final Duration timeout;
   private final AtomicLong rewrites = new AtomicLong();
   private volatile long releasedRewrites;
 
   /** @param timeout how long a rewrite waits for the files of earlier ones to be released */
-  RewriteGuard(LongSupplier freeBytes, LongSupplier reserveBytes, Duration timeout) {
+  RewriteGuard(LongSupplier freeBytes, LongSupplier reserveBytes, LongSupplier unflushedBytes, Duration timeout) {
     this.freeBytes = freeBytes;
     this.reserveBytes = reserveBytes;
+    this.unflushedBytes = unflushedBytes;
     this.timeout = timeout;
   }
 
-  @Override
-  public void run(Rewrite rewrite) throws IOException, InterruptedException {
-    awaitRoom();
+  /** Runs a rewrite of files that snapshots link to; returns false if it does not fit. */
+  boolean rewriteStore(Rewrite rewrite) throws IOException, InterruptedException {
+    awaitRelease();
+    if (!hasRoomToFlush()) {
+      return false;
+    }
+    try {
+      return rewrite(rewrite);
+    } finally {
+      rewrites.incrementAndGet();
+    }
+  }
+
+  /** Returns false if the rewrite was canceled because it does not fit. */
+  boolean rewrite(Rewrite rewrite) throws IOException {
     // Relative to the free space too, so that a rewrite that fits still runs deep in the reserve.
     long floor = Math.min(reserveBytes.getAsLong(), freeBytes.getAsLong()) / 4;
     Cancellation cancellation = new Cancellation();
@@ -53,20 +69,19 @@ final class RewriteGuard implements RewriteRunner {
     }).start();
     try {
       rewrite.run(cancellation);
+      return true;
     } catch (IOException | UncheckedIOException e) {
       if (filling.get()) {
-        throw new IOException("a rewrite of files was canceled before it filled the disk; "
-            + "add disk space unless this recovers", e);
+        return false;
       }
       throw e;
     } finally {
-      rewrites.incrementAndGet();
       watchdog.stop();
     }
   }
 
   /** In the reserve, waits until the files of earlier rewrites are released. */
-  private void awaitRoom() throws IOException, InterruptedException {
+  private void awaitRelease() throws IOException, InterruptedException {
     long start = System.nanoTime();
     while (hasUnreleasedFiles() && freeBytes.getAsLong() < reserveBytes.getAsLong()) {
       if (System.nanoTime() - start >= timeout.toNanos()) {
@@ -75,6 +90,11 @@ final class RewriteGuard implements RewriteRunner {
       }
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  /** Rewrites and snapshots first flush the store, which cannot be canceled and would not survive a full disk. */
+  boolean hasRoomToFlush() {
+    return freeBytes.getAsLong() >= unflushedBytes.getAsLong() + FLUSH_OVERHEAD_BYTES;
   }
 
   boolean hasUnreleasedFiles() {

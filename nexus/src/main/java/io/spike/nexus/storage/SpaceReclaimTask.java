@@ -22,8 +22,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
   private static final Duration INTERVAL_AFTER_BULK_REMOVAL = Duration.ofSeconds(30);
   private static final Duration INTERVAL_NEAR_RESERVE = Duration.ofSeconds(5);
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(30);
-  /** What a snapshot writes besides the flush. */
-  private static final long SNAPSHOT_OVERHEAD_BYTES = 1L << 20;
+  private static final Duration REWRITE_RETRY_DELAY = Duration.ofSeconds(30);
   private static final long BULK_ENTRIES = 100_000;
   private static final long BULK_BYTES = 64L << 20;
 
@@ -46,10 +45,11 @@ public final class SpaceReclaimTask implements AutoCloseable {
     this.index = index;
     this.raft = raft;
     this.reserve = reserve;
-    this.guard = new RewriteGuard(reserve::freeBytes, reserve::bytes, RELEASE_TIMEOUT);
+    this.guard = new RewriteGuard(reserve::freeBytes, reserve::bytes,
+        () -> log.databaseLoad().map(LogStore.DatabaseLoad::unflushedBytes).orElse(0L), RELEASE_TIMEOUT);
     this.reclaimed = log.storage();
     this.rewriting = PeriodicTask.every("reclaim", POLL_INTERVAL, this::rewriteFiles)
-        .afterFailure(INTERVAL_NEAR_RESERVE).onPlatformThread().start();
+        .afterFailure(REWRITE_RETRY_DELAY).onPlatformThread().start();
     // On its own thread: a long rewrite, also one for an erasure, needs its old files released while it runs.
     this.releasing = PeriodicTask.every("release-snapshots", POLL_INTERVAL, this::releaseSnapshots)
         .onlyWhen(() -> raft.status().leader() != null && !raft.status().installingSnapshot())
@@ -65,9 +65,12 @@ public final class SpaceReclaimTask implements AutoCloseable {
         || System.nanoTime() - reclaimedNanos < interval(storage).toNanos()) {
       return;
     }
-    log.reclaimSpace(guard);
     boolean isIndexCurrent = index.position() >= storage.revision();
-    index.reclaimSpace(guard);
+    // First, because no snapshot holds the index's files, so its space is free at once.
+    boolean isIndexDone = index.reclaimSpace(guard::rewrite);
+    if (!log.reclaimSpace(guard::rewriteStore) || !isIndexDone) {
+      throw new IOException("the disk has no room to rewrite some files; add disk space unless this recovers");
+    }
     hasReclaimed = isIndexCurrent;
     reclaimed = storage;
     reclaimedNanos = System.nanoTime();
@@ -85,9 +88,7 @@ public final class SpaceReclaimTask implements AutoCloseable {
     long free = reserve.freeBytes();
     peakFreeBytes = Math.max(peakFreeBytes, free);
     boolean isFilling = reserve.isNear() && peakFreeBytes - free > reserve.bytes() / 8;
-    // A snapshot flushes the store, which a disk that is already full would not survive.
-    if (!(guard.hasUnreleasedFiles() || isFilling) || free < SNAPSHOT_OVERHEAD_BYTES
-        + log.databaseLoad().map(LogStore.DatabaseLoad::unflushedBytes).orElse(0L)) {
+    if (!(guard.hasUnreleasedFiles() || isFilling) || !guard.hasRoomToFlush()) {
       return;
     }
     if (guard.release(raft.files()::replaceSnapshots)) {

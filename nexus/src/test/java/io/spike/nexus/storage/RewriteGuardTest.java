@@ -13,30 +13,31 @@ import org.junit.jupiter.api.Test;
 
 class RewriteGuardTest {
 
-  private static final long RESERVE = 1000;
+  private static final long RESERVE = 1L << 30;
 
   private final AtomicLong free = new AtomicLong(RESERVE - 1);
+  private final AtomicLong unflushed = new AtomicLong();
   private final AtomicInteger runs = new AtomicInteger();
   private final Rewrite counted = _ -> runs.incrementAndGet();
-  private final RewriteGuard guard = new RewriteGuard(free::get, () -> RESERVE, Duration.ZERO);
+  private final RewriteGuard guard = new RewriteGuard(free::get, () -> RESERVE, unflushed::get, Duration.ZERO);
 
   @Test
   void rewriteInReserveWaitsUntilEarlierFilesAreReleased() throws Exception {
-    guard.run(counted);
+    guard.rewriteStore(counted);
     assertThat(guard.release(() -> false)).isFalse();
-    assertThatIOException().isThrownBy(() -> guard.run(counted)).withMessageContaining("old snapshots");
+    assertThatIOException().isThrownBy(() -> guard.rewriteStore(counted)).withMessageContaining("old snapshots");
     assertThat(runs).hasValue(1);
 
     assertThat(guard.release(() -> true)).isTrue();
-    guard.run(counted);
+    guard.rewriteStore(counted);
     assertThat(runs).hasValue(2);
   }
 
   @Test
   void rewritesOutsideReserveDoNotWait() throws Exception {
     free.set(RESERVE);
-    guard.run(counted);
-    guard.run(counted);
+    guard.rewriteStore(counted);
+    guard.rewriteStore(counted);
     assertThat(runs).hasValue(2);
     assertThat(guard.hasUnreleasedFiles()).isTrue();
   }
@@ -45,7 +46,7 @@ class RewriteGuardTest {
   void snapshotDoesNotReleaseFilesOfRewriteThatEndedMeanwhile() throws Exception {
     guard.release(() -> {
       try {
-        guard.run(counted);
+        guard.rewriteStore(counted);
       } catch (InterruptedException e) {
         throw new IOException(e);
       }
@@ -55,12 +56,26 @@ class RewriteGuardTest {
   }
 
   @Test
-  void rewriteIsCanceledBeforeItFillsTheDisk() {
-    assertThatIOException().isThrownBy(() -> guard.run(cancellation -> {
+  void rewriteIsCanceledBeforeItFillsTheDisk() throws Exception {
+    assertThat(guard.rewriteStore(cancellation -> {
       free.set(RESERVE / 5);
       await().until(cancellation::isCanceled);
       throw new IOException("Manual compaction paused");
-    })).withMessageContaining("canceled before it filled the disk");
+    })).isFalse();
     assertThat(guard.hasUnreleasedFiles()).isTrue();
+  }
+
+  @Test
+  void storeIsNotRewrittenIfItsFlushDoesNotFit() throws Exception {
+    unflushed.set(RESERVE);
+    assertThat(guard.rewriteStore(counted)).isFalse();
+    assertThat(runs).hasValue(0);
+  }
+
+  @Test
+  void rewriteOfOtherFilesDoesNotWaitForSnapshots() throws Exception {
+    guard.rewriteStore(counted);
+    assertThat(guard.rewrite(counted)).isTrue();
+    assertThat(runs).hasValue(2);
   }
 }

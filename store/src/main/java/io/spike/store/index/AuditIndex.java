@@ -332,9 +332,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
     purger.compact();
   }
 
-  /** Rewrites the files, to free the space of records that were packed; slow. */
-  public void reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
-    runner.run(rows::compact);
+  /** Rewrites the files, to free the space of records that were packed; slow. False if it was canceled. */
+  public boolean reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
+    return runner.run(rows::compact);
   }
 
   private static Optional<TenantKeys> keys(UnsealedState unsealedState, int tenant) {

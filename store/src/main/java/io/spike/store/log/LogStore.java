@@ -362,24 +362,32 @@ public final class LogStore extends LogReads implements Replica {
     rows.purgeRemoved();
   }
 
-  /** Rewrites the files from which compaction has deleted rows since the last call. One thread at a time. */
-  public void reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
+  /**
+   * Rewrites the files from which compaction has deleted rows since the last call. One thread at a time.
+   *
+   * @return false if a rewrite was canceled; the others have run, and the next call repeats it
+   */
+  public boolean reclaimSpace(RewriteRunner runner) throws IOException, InterruptedException {
     long packedUpTo = storage().packedUpTo();
+    boolean isComplete = true;
     if (packedUpTo > reclaimedUpTo) {
       for (Family family : List.of(Family.ENTRIES, Family.PAYLOADS, Family.MERKLE)) {
-        rewrite(runner, family, RowKeys.entry(reclaimedUpTo), RowKeys.entry(packedUpTo + 1));
+        isComplete &= rewrite(runner, family, RowKeys.entry(reclaimedUpTo), RowKeys.entry(packedUpTo + 1));
       }
-      rewrite(runner, Family.PAYLOADS, SegmentKeys.sections(reclaimedUpTo), SegmentKeys.sections(packedUpTo + 1));
-      reclaimedUpTo = packedUpTo;
+      isComplete &= rewrite(runner, Family.PAYLOADS, SegmentKeys.sections(reclaimedUpTo),
+          SegmentKeys.sections(packedUpTo + 1));
+      if (isComplete) {
+        reclaimedUpTo = packedUpTo;
+      }
     }
     long firstLocal = segments().findSegment(storage().trimmedUpTo(), segment -> !segment.hasArchived())
         .map(SegmentInfo::getFirst).orElse(packedUpTo);
-    rewrite(runner, Family.PAYLOADS, SegmentKeys.entries(0), SegmentKeys.entries(firstLocal));
+    return rewrite(runner, Family.PAYLOADS, SegmentKeys.entries(0), SegmentKeys.entries(firstLocal)) && isComplete;
   }
 
-  private void rewrite(RewriteRunner runner, Family family, byte[] from, byte[] to)
+  private boolean rewrite(RewriteRunner runner, Family family, byte[] from, byte[] to)
       throws IOException, InterruptedException {
-    runner.run(cancellation -> rows.compact(family, from, to, cancellation));
+    return runner.run(cancellation -> rows.compact(family, from, to, cancellation));
   }
 
   private void write(Transaction transaction) throws IOException {

@@ -7,7 +7,10 @@ import java.io.IOException;
 @FunctionalInterface
 public interface RewriteRunner {
 
-  RewriteRunner IMMEDIATE = rewrite -> rewrite.run(new Cancellation());
+  RewriteRunner IMMEDIATE = rewrite -> {
+    rewrite.run(new Cancellation());
+    return true;
+  };
 
   /** Throws if it is canceled. */
   @FunctionalInterface
@@ -15,5 +18,6 @@ public interface RewriteRunner {
     void run(Cancellation cancellation) throws IOException;
   }
 
-  void run(Rewrite rewrite) throws IOException, InterruptedException;
+  /** Returns false if the rewrite was canceled or skipped. */
+  boolean run(Rewrite rewrite) throws IOException, InterruptedException;
 }

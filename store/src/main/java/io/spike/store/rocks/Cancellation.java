@@ -36,8 +36,9 @@ public final class Cancellation {
 
   private synchronized void attach(@Nullable CompactRangeOptions options) {
     running = options;
-    if (canceled) {
-      cancel();
+    if (options != null) {
+      // Even if false: RocksDB watches the flag only if it was set before the compaction started.
+      options.setCanceled(canceled);
     }
   }
 }
