@@ -96,7 +96,7 @@ class AuditIT {
         return recordCounts.keySet().stream().map(key -> key.split(" ")[0]).collect(Collectors.toSet())
             .containsAll(acknowledged);
       });
-      assertThat(recordCounts.values()).as("records per request and node").containsOnly(1L);
+      assertThat(recordCounts.values()).as("records per attempt").containsOnly(1L);
       assertThat(acknowledged.stream().map(id -> id.split("-")[0]).distinct()).as("kinds of acknowledged requests")
           .containsExactlyInAnyOrder("get", "details", "names", "encrypt", "denied");
       Map<String, Long> writes = new HashMap<>();
@@ -125,14 +125,19 @@ class AuditIT {
         SpikeClient.open(ClientSettings.of(addresses, identity, id -> id.isAtOrBelow(nexus))));
   }
 
-  /** Adds the number of records to {@code counts}: by path for writes, otherwise by request and node. */
+  /**
+   * Adds the number of records to {@code counts}: by path for writes, otherwise by request, node and arrival time. A
+   * client that times out can send a read to the same node again, and each attempt gets its own record.
+   */
   private static void countRecords(SpikeClient spike, String operation, String outcome, Map<String, Long> counts) {
     // Cipher requests have no secret path.
     boolean cipher = operation.startsWith("cipher");
     spike.audit().query(
         new AuditQuery(cipher ? TENANT : null, "", "", cipher ? "" : PATH, operation, outcome, "", "", "", null, null,
             0, 0, "", 0, ""),
-        record -> counts.merge(operation.equals("secret put") ? record.path() : record.request() + " " + record.node(),
+        record -> counts.merge(operation.equals("secret put")
+            ? record.path()
+            : record.request() + " " + record.node() + " " + record.time(),
             (long) record.count(), Long::sum) != null);
   }
 
