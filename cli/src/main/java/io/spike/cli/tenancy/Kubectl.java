@@ -64,7 +64,7 @@ final class Kubectl {
     CompletableFuture<Process> exit = process.onExit().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((_, _) -> kill(process));
     CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> readStderr(process),
-        Thread::startVirtualThread);
+        Thread.ofPlatform().daemon()::start);
     boolean printedList = false;
     boolean valid = true;
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), process.getInputStream())) {
