@@ -75,7 +75,8 @@ class KeyRotationIT {
 
   private static void rotateUnderLoad(SpikeClient client) throws Exception {
     int rotations = Scale.NIGHTLY ? 20 : 2;
-    PutLoad puts = PutLoad.start(client, "chaos/root/", 8, Duration.ofMillis(5));
+    // Paced, because each rotation re-encrypts all that was written during the earlier ones.
+    PutLoad puts = PutLoad.start(client, "chaos/root/", 8, Duration.ofMillis(100));
     try (puts) {
       await().atMost(TIMEOUT).until(() -> puts.count() > 100);
       long before = System.nanoTime();
