@@ -85,8 +85,8 @@ final class RewriteGuard {
     long start = System.nanoTime();
     while (hasUnreleasedFiles() && freeBytes.getAsLong() < reserveBytes.getAsLong()) {
       if (System.nanoTime() - start >= timeout.toNanos()) {
-        throw new IOException("the disk is nearly full, and old snapshots cannot be deleted yet; that needs a leader, "
-            + "and that no other node is fetching one");
+        throw new IOException("the disk is nearly full, and old snapshots cannot be deleted yet; "
+            + "check that the cluster has a leader, wait for nodes that are catching up, or add disk space");
       }
       Thread.sleep(POLL_INTERVAL);
     }
