@@ -14,6 +14,7 @@ import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogCopy;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proto.CompactLog;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,6 +95,22 @@ class CompactorTest {
     c.advance(Duration.ofDays(9));
     c.compact();
     assertThat(c.store.state().sequence()).isEqualTo(end);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void canceledRewriteIsRepeatedAndDoesNotStopOthers(int canceled) throws Exception {
+    c.read("ann");
+    c.compact();
+    AtomicInteger rewrites = new AtomicInteger();
+    RewriteRunner runner = rewrite -> rewrites.getAndIncrement() != canceled && RewriteRunner.IMMEDIATE.run(rewrite);
+
+    assertThat(c.store.log().reclaimSpace(runner)).isFalse();
+    assertThat(rewrites).as("four ranges of packed rows and one of archived segments").hasValue(5);
+    assertThat(c.store.log().reclaimSpace(runner)).isTrue();
+    assertThat(rewrites).as("all five again").hasValue(10);
+    assertThat(c.store.log().reclaimSpace(runner)).isTrue();
+    assertThat(rewrites).as("only the archived segments again").hasValue(11);
   }
 
   @Test
