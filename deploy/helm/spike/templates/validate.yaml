@@ -3,7 +3,7 @@
 {{- $prefix := include "spike.prefix" . }}
 
 {{- if not $v.image.repository }}
-  {{- fail "image.repository is not set, and no image is published. Build one with './spike package && docker build -f deploy/Dockerfile -t REGISTRY/spike:TAG target/package', push it, and set image.repository and image.tag." }}
+  {{- fail "image.repository is not set, and no image is published. Load a release's image with 'docker load -i spike-image-VERSION.oci.tar', or build one with './spike package && docker build -f deploy/Dockerfile -t REGISTRY/spike:TAG target/package'. Then push it, and set image.repository and image.tag." }}
 {{- end }}
 {{- if not (regexMatch "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$" $prefix) }}
   {{- fail (printf "%q cannot be the prefix of Service and pod names. Set fullnameOverride to at most 40 lowercase letters, digits and hyphens, starting with a letter." $prefix) }}
