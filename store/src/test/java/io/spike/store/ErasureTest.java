@@ -48,6 +48,24 @@ class ErasureTest {
   }
 
   @Test
+  void repeatedErasuresDoNotAccumulateFiles() throws IOException {
+    Path live = directory.resolve("a");
+    try (StoreFixture f = StoreFixture.initialized(live)) {
+      int erasures = 50;
+      for (int i = 0; i < erasures; i++) {
+        f.put(0, "db", "{}");
+        f.put(0, "db", "{}");
+        f.store.log().prepareCopy();
+        f.store.log().purgeRemoved();
+      }
+      try (Stream<Path> files = Files.walk(live)) {
+        assertThat(files.filter(file -> file.toString().endsWith(".sst")).count()).isLessThan(erasures);
+      }
+      assertThat(EventLogReplay.reproducesState(f.store.log(), directory.resolve("replay"))).isTrue();
+    }
+  }
+
+  @Test
   void destroyErasesVersionAlreadyEvictedByMaxVersions() throws IOException {
     Path live = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(live)) {

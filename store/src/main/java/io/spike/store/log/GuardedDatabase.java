@@ -184,6 +184,9 @@ final class GuardedDatabase implements Rows {
     withReadLock(() -> {
       requireOpen().compact(Family.PAYLOADS);
       requireOpen().compact(Family.KEYS);
+      // Each erasure flushes several times, however little was written.
+      requireOpen().mergeSmallFiles(Family.ENTRIES);
+      requireOpen().mergeSmallFiles(Family.MERKLE);
     });
   }
 

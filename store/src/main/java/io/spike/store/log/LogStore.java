@@ -355,8 +355,8 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /**
-   * Rewrites the files that hold payloads and wrapped keys, to purge removed ones. Takes seconds per gigabyte and
-   * blocks only a replacement of the whole state.
+   * Rewrites the files that hold payloads and wrapped keys, to purge removed ones, and merges small files of the log.
+   * Takes seconds per gigabyte and blocks only a replacement of the whole state.
    */
   public void purgeRemoved() throws IOException {
     rows.purgeRemoved();

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.memory.MemoryBudget;
+import io.spike.store.rocks.SmallFiles.TableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -354,6 +355,17 @@ public final class Database implements AutoCloseable {
    */
   public void compact(Family family, byte[] from, byte[] to, Cancellation cancellation) throws IOException {
     compact(family, from, to, BottommostLevelCompaction.kForceOptimized, cancellation);
+  }
+
+  /** Merges at most one sequence of {@link SmallFiles}. */
+  public void mergeSmallFiles(Family family) throws IOException {
+    byte[] name = family.label().getBytes(US_ASCII);
+    List<TableFile> selected = SmallFiles.select(db.getLiveFilesMetaData().stream()
+        .filter(file -> Arrays.equals(file.columnFamilyName(), name))
+        .map(file -> new TableFile(file.smallestKey(), file.size())).toList());
+    if (!selected.isEmpty()) {
+      compact(family, selected.getFirst().firstKey(), selected.getLast().firstKey(), new Cancellation());
+    }
   }
 
   private void compact(Family family, byte @Nullable [] from, byte @Nullable [] to, BottommostLevelCompaction bottom,
