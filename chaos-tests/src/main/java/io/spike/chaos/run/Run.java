@@ -83,7 +83,7 @@ final class Run {
         Verdict verdict = new Verdict(Totals.of(history), check(history, errors));
         if (!verdict.failedCheckers().isEmpty()) {
           Shell.run("tar", "-C", Cluster.DIRECTORY, "-czf", directory.resolve("data.tar.gz"), "--exclude=*.img",
-              "--exclude=*.sock", "--exclude=./*/tmp", "--exclude=ballast.*", ".");
+              "--exclude=*.sock", "--exclude=ballast.*", "--no-wildcards-match-slash", "--exclude=./*/tmp", ".");
         }
         return verdict;
       } finally {
