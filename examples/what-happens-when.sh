@@ -17,7 +17,6 @@ set -euo pipefail
 
 self=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)/${BASH_SOURCE[0]##*/}
 root=${self%/examples/*}
-nodes=3
 
 spike() { "$root/spike" "$@"; }
 dev() { "$root/spike" dev "$1" --data "$WORK/data" "${@:2}"; }
@@ -72,7 +71,7 @@ leader_killed() {
 }
 
 zone_lost() {
-  spike operator transfer nexus-1
+  spike operator transfer nexus-1 >&2
   say 'zone-1 is lost: nexus-1 (the leader), nexus-4 and keeper-1'
   dev kill nexus-1 &
   dev kill nexus-4 &
@@ -214,6 +213,7 @@ clean() {
 
 # Starts the cluster for a scenario.
 prepare() {
+  nodes=3
   case $1 in
     zone-lost)
       nodes=5
@@ -253,7 +253,7 @@ prepare() {
     clock-ahead)
       echo '+0' > "$WORK/clock"
       by_hand nexus-1 "$root/spike" LD_PRELOAD="$library" FAKETIME_TIMESTAMP_FILE="$WORK/clock" FAKETIME_CACHE_DURATION=1 FAKETIME_DONT_FAKE_MONOTONIC=1
-      spike operator transfer nexus-1
+      spike operator transfer nexus-1 >&2
       ;;
   esac
 }
