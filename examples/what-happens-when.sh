@@ -252,7 +252,9 @@ prepare() {
     power-gone) spike dev as --data "$WORK/data" spiffe://spike.ist/spike/pilot/role/recover -- "$root/spike" operator recover --dir "$WORK/shards" >&2 ;;
     clock-ahead)
       echo '+0' > "$WORK/clock"
-      by_hand nexus-1 "$root/spike" LD_PRELOAD="$library" FAKETIME_TIMESTAMP_FILE="$WORK/clock" FAKETIME_CACHE_DURATION=1 FAKETIME_DONT_FAKE_MONOTONIC=1
+      # Without the last two variables, every timed wait in the JVM returns at once.
+      by_hand nexus-1 "$root/spike" LD_PRELOAD="$library" FAKETIME_TIMESTAMP_FILE="$WORK/clock" FAKETIME_CACHE_DURATION=1 \
+        FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
       spike operator transfer nexus-1 >&2
       ;;
   esac
