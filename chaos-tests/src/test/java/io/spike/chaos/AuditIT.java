@@ -108,6 +108,9 @@ class AuditIT {
               + " other requests acknowledged, each recorded once; %d more records of requests whose response was lost",
           Scale.AUDIT_KILLS, written.size(),
           acknowledged.size(), recordCounts.size() - acknowledged.size());
+    } catch (Exception | AssertionError e) {
+      Evidence.saveLogs(AuditIT.class, cluster.directory());
+      throw e;
     } finally {
       // After a failure, the callers would otherwise spin and starve later tests.
       stopped.set(true);
