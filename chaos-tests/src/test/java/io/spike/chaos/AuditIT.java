@@ -15,9 +15,9 @@ import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
 import io.spike.testkit.process.HealthChecks;
 import io.spike.testkit.process.ProcessCluster;
-import io.spike.testkit.process.SharedCluster;
 import io.spike.testkit.process.Spike;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,10 +32,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Audit queries on real processes, and the durability of records when nodes are killed. */
-@ExtendWith(SharedCluster.class)
 @Tag("faults")
 class AuditIT {
 
@@ -53,7 +52,15 @@ class AuditIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes minutes: part of scripts/nightly.sh")
-  void acknowledgedRequestsAreRecordedOnceDespiteNodeKills(ProcessCluster cluster) throws Exception {
+  void acknowledgedRequestsAreRecordedOnceDespiteNodeKills(@TempDir Path directory) throws Exception {
+    // Without snapshots, each restart would replay the whole log and take longer than the one before.
+    try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"), "--set",
+        "SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES=500")) {
+      killNodesAndCountRecords(cluster);
+    }
+  }
+
+  private static void killNodesAndCountRecords(ProcessCluster cluster) throws Exception {
     Queue<String> written = new ConcurrentLinkedQueue<>();
     Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
     AtomicBoolean stopped = new AtomicBoolean();
