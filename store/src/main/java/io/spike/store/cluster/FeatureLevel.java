@@ -48,7 +48,7 @@ public final class FeatureLevel {
   /** From this level on, a log can continue in a new cluster epoch. */
   public static final int CLUSTER_EPOCHS = 3;
   /** The highest level that this version reads and writes. */
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   /** The largest level that an entry can encode. */
   static final int MAX_ENCODABLE = 0xffff;
