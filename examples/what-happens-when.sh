@@ -11,6 +11,7 @@
 #   backup-refused     Make the backup target unavailable for a while.
 #   upgrade-half-way   Upgrade two nodes from an earlier release, wait $HOLD seconds (default 120), roll back, then upgrade all nodes
 #                      and Keepers. $RELEASED names a built checkout of that release; by default the script builds one.
+#   upgrade-held       Upgrade all servers with the hold, roll all back, upgrade again and finalize. $RELEASED is 0.2.0 or later.
 #
 # Exits with 1 if a request or a scenario failed. A scenario whose prerequisite is missing is reported and skipped.
 set -euo pipefail
@@ -163,9 +164,44 @@ upgrade_half_way() {
   done
   spike status >&2
 }
+
+upgrade_held() {
+  local level
+  store_records released
+  level=$(levels)
+  restart_all "$root/spike"
+  spike operator upgrade status | grep '^State *held' >&2
+  store_records held
+  read_records released held
+  restart_all "$RELEASED/spike"
+  read_records released held
+  store_records rolled-back
+  restart_all "$root/spike"
+  [ "$(levels)" = "$level" ]
+  spike operator upgrade finalize --yes >&2
+  [ "$(levels)" -gt "$level" ]
+  read_records released held rolled-back
+}
+restart_all() { # launcher
+  local name
+  for name in nexus-1 nexus-2 nexus-3 keeper-1 keeper-2 keeper-3; do
+    say "restarting $name with $("$1" version)"
+    : > "$WORK/$name.log"
+    by_hand "$name" "$1" SPIKE_UPGRADE_HOLD=true
+    case $name in
+      nexus-1) [ "$1" != "$root/spike" ] || spike operator upgrade check >&2 ;;
+      keeper-*) await 60 grep -q 'stored a shard' "$WORK/$name.log" ;;
+    esac
+  done
+}
+store_records() { "$root/scripts/upgrade-records.sh" store "$RELEASED/spike" "$WORK" "$1" >&2; }
+read_records() {
+  local tenant
+  for tenant in "$@"; do "$root/scripts/upgrade-records.sh" read "$RELEASED/spike" "$WORK" "$tenant" >&2; done
+}
 levels() { spike operator log --kind FeatureLevelRaised | wc -l; }
-released() { # builds the earlier release, unless it is already built
-  local commit=ccaaf63
+released() { # commit: builds that release, unless it is already built
+  local commit=$1
   RELEASED=$root/target/released-$commit
   if [ ! -f "$RELEASED/cli/target/dist/built" ]; then
     mkdir -p "$RELEASED"
@@ -241,7 +277,11 @@ prepare() {
       start "$root/spike" --svid-ttl 86400
       ;;
     upgrade-half-way)
-      [ -n "${RELEASED-}" ] || released
+      [ -n "${RELEASED-}" ] || released ccaaf63
+      start "$RELEASED/spike"
+      ;;
+    upgrade-held)
+      [ -n "${RELEASED-}" ] || released "$(awk 'END { print substr($2, 1, 7) }' "$root/config/releases.txt")"
       start "$RELEASED/spike"
       ;;
     *) start "$root/spike" ;;
@@ -269,7 +309,7 @@ if [ "${1-}" = --do ]; then
 fi
 
 [ $# -gt 0 ] || { sed -n '/^# Usage/,/^set/p' "$self" | grep '^#' >&2; exit 1; }
-scenarios=(leader-killed zone-lost disk-full clock-ahead power-gone backup-refused upgrade-half-way)
+scenarios=(leader-killed zone-lost disk-full clock-ahead power-gone backup-refused upgrade-half-way upgrade-held)
 [ "$1" != all ] || set -- "${scenarios[@]}"
 for scenario in "$@"; do
   [[ " ${scenarios[*]} " == *" $scenario "* ]] || { echo "unknown scenario '$scenario'; use 'all' or one of: ${scenarios[*]}" >&2; exit 1; }
@@ -277,7 +317,9 @@ done
 export SPIKE_BUILD=${SPIKE_BUILD-}
 spike version > /dev/null
 failed=0
+chosen_release=${RELEASED-}
 for scenario in "$@"; do
+  RELEASED=$chosen_release
   if [ "$scenario" = disk-full ] && [ "$(id -u)" != 0 ]; then
     echo "$scenario: skipped, because mounting a file system requires root"
     continue

@@ -2,7 +2,7 @@
 # Tests the upgrade from each release to this checkout, on real processes:
 #   - What the release stored can be read, also by its own CLI, and the audit log extends the checkpoint that it signed.
 #   - Its backup restores into an empty cluster.
-#   - Three nodes are upgraded, rolled back and upgraded again under load, without a failed write.
+#   - Three nodes are upgraded, rolled back and upgraded again under load, without a failed write. From 0.2.0, also with the hold.
 # Usage: scripts/test-upgrade.sh [RELEASE...]      default: all in config/releases.txt, each of which is built once
 set -euo pipefail
 cd -P "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -14,6 +14,7 @@ workload=spiffe://spike.ist/workload/shop
 pilot=spiffe://spike.ist/spike/pilot/role
 secret=tenants/acme/db/creds
 first_level_with_backups=3
+first_level_with_all_records=5
 
 "$new" version > /dev/null
 work=$(mktemp -d)
@@ -114,4 +115,8 @@ for release in $releases; do
 
   result=$(RELEASED=$checkout HOLD=10 examples/what-happens-when.sh upgrade-half-way) || fail "$result"
   echo "$release: $result"
+  if [ "$(release_level "$release")" -ge $first_level_with_all_records ]; then
+    result=$(RELEASED=$checkout examples/what-happens-when.sh upgrade-held) || fail "$result"
+    echo "$release: $result"
+  fi
 done

@@ -97,6 +97,13 @@ groups:
         annotations:
           summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
           description: "Run 'spike operator recover' and store the shards offline."
+      - alert: SpikeUpgradeNotFinalized
+        expr: max by (cluster, namespace) (spike_feature_level_supported) > max by (cluster, namespace) (spike_feature_level)
+        for: 3d
+        labels: {severity: warning}
+        annotations:
+          summary: "An upgrade has not been finalized for three days, so some features and security fixes are off"
+          description: "Run 'spike operator upgrade status'. Finalize the upgrade, or roll it back."
       - alert: SpikeZoneIndispensable
         expr: max by (cluster, namespace) (spike_zone_indispensable) == 1
         for: 10m

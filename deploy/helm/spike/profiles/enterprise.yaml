@@ -7,6 +7,7 @@ pilot: {enabled: false, onDemand: true}
 
 # Equal requests and limits give Guaranteed QoS.
 nexus:
+  upgradeHold: true
   persistence: {size: 50Gi}
   resources:
     requests: {cpu: 2, memory: 4Gi}

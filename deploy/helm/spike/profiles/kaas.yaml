@@ -18,6 +18,7 @@ networkPolicy:
 
 # Equal requests and limits give Guaranteed QoS.
 nexus:
+  upgradeHold: true
   replicas: 5
   persistence: {size: 100Gi}
   resources:

@@ -28,6 +28,7 @@ networkPolicy:
 
 # Equal requests and limits give Guaranteed QoS.
 nexus:
+  upgradeHold: true
   resources:
     requests: {cpu: 1, memory: 2Gi}
     limits: {cpu: 1, memory: 2Gi}

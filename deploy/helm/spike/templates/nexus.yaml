@@ -34,6 +34,9 @@ env:
   SPIKE_NEXUS_HEALTH_PORT: "0.0.0.0:8600"
   # Empty unless Kubernetes copies the node's topology labels to its pods.
   SPIKE_NEXUS_ZONE: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+  {{- if .Values.nexus.upgradeHold }}
+  SPIKE_UPGRADE_HOLD: "true"
+  {{- end }}
   {{- with .Values.nexus.leaderZone }}
   SPIKE_NEXUS_LEADER_ZONE: {{ quote . }}
   {{- end }}

@@ -21,7 +21,9 @@ public enum Reason {
   /** The request needs archived audit entries, and the node cannot read the archive. */
   ARCHIVE_UNAVAILABLE,
   /** The cluster keeps its remaining disk space for an operator to recover it. */
-  DISK_FULL;
+  DISK_FULL,
+  /** The request needs a higher feature level. Retrying does not help until an operator completes the upgrade. */
+  UPGRADE_PENDING;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

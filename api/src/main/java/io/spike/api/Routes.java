@@ -98,6 +98,12 @@ public final class Routes {
   public static final String CLUSTER_MEMBERS = "/v1/cluster/members";
   /** {@code POST}, extension: transfers leadership to another node. For superuser pilots. */
   public static final String OPERATOR_TRANSFER = "/v1/operator/transfer";
+  /** {@code GET}, extension: the progress of an upgrade. For superuser pilots and auditors. */
+  public static final String UPGRADE = "/v1/operator/upgrade";
+  /** {@code POST}, extension: finds what an upgrade affects. For superuser pilots. */
+  public static final String UPGRADE_CHECK = UPGRADE + "/check";
+  /** {@code POST}, extension: raises the feature level. For superuser pilots. */
+  public static final String UPGRADE_FINALIZE = UPGRADE + "/finalize";
   /** {@code GET}, extension: the latest signed tree head as text. For any SVID. */
   public static final String AUDIT_CHECKPOINT = "/v1/audit/checkpoint";
   /** {@code GET}, extension: the log's public key as text. For any SVID. */

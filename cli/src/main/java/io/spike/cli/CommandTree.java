@@ -141,6 +141,8 @@ public final class CommandTree {
       case "mount" -> "Manage mount aliases, which show a folder to Vault clients as a KV mount." + "\n\nExamples:"
           + "\n  spike mount put kv"
           + "\n  spike mount list --tenant acme";
+      case "upgrade" -> "Check and finalize an upgrade." + "\n\nExamples:" + "\n  spike operator upgrade check"
+          + "\n  spike operator upgrade finalize";
       case "members" -> "Manage cluster membership.";
       case "rotate" -> "Rotate encryption keys.";
       case "raft" -> "Recover from a loss of quorum.";

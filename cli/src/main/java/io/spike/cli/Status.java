@@ -8,6 +8,7 @@ import io.spike.api.NodeRole;
 import io.spike.api.RootKeyStatus;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
+import io.spike.api.UpgradeStatus;
 import io.spike.api.wire.ClusterCodecs;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
@@ -82,6 +83,10 @@ final class Status extends ClusterVerb {
     out.print("Leader    " + orDash(cluster.leader()) + "\n");
     out.print("Term      " + cluster.term() + "\n");
     out.print("Position  " + orDash(Renderer.text(cluster.position())) + "\n");
+    UpgradeStatus upgrade = cluster.upgrade();
+    if (upgrade != null)
+      out.println("Features  level " + upgrade.featureLevel()
+          + (upgrade.state().equals(UpgradeStatus.FINALIZED) ? "" : "; " + upgrade.summary()));
     RootKeyStatus rootKey = cluster.rootKey();
     if (rootKey != null)
       out.print("Root key  " + describe(rootKey) + "\n");

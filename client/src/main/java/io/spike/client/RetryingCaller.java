@@ -9,6 +9,7 @@ import io.spike.api.ErrorCode;
 import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.api.Reason;
+import io.spike.api.Routes;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.EmptyCodecs;
 import io.spike.client.AttemptFailure.RetryDecision;
@@ -243,6 +244,8 @@ final class RetryingCaller implements AutoCloseable {
           if (replaceToken(failure))
             continue;
         }
+        if (skipOlderNode(address, failure))
+          continue;
         recordFailure(address, failure);
         if (failure.retryDecision() != RetryDecision.FINAL)
           checkOpen();
@@ -255,6 +258,14 @@ final class RetryingCaller implements AutoCloseable {
           failures.putLast(address, failure);
         lastFailure = mostInformativeFailure();
       }
+    }
+
+    /** Operators use the upgrade routes while only some nodes have them. Returns whether to try another node. */
+    private boolean skipOlderNode(URI address, AttemptFailure failure) {
+      if (failure.status() != 400 || !operation.target().startsWith(Routes.UPGRADE))
+        return false;
+      triedAddresses.add(address);
+      return nodeSelector.next(triedAddresses, false) != null;
     }
 
     /** Whether to retry with another token; a call does so at most once. */
@@ -484,9 +495,12 @@ final class RetryingCaller implements AutoCloseable {
     Reason reason = status == 503 ? Reason.fromWire(response.headers().firstValue(Headers.REASON).orElse(null)) : null;
     RetryDecision retryDecision = switch (status) {
       case 502, 504 -> RetryDecision.UNKNOWN;
-      case 503 -> reason == Reason.UNINITIALIZED
-          ? RetryDecision.UNINITIALIZED
-          : reason == Reason.TIMEOUT ? RetryDecision.UNKNOWN : RetryDecision.TRY_ANOTHER_NODE;
+      case 503 -> switch (reason) {
+        case UNINITIALIZED -> RetryDecision.UNINITIALIZED;
+        case TIMEOUT -> RetryDecision.UNKNOWN;
+        case UPGRADE_PENDING -> RetryDecision.FINAL;
+        case null, default -> RetryDecision.TRY_ANOTHER_NODE;
+      };
       default -> RetryDecision.FINAL;
     };
     String similarPath = similarPath(response);

@@ -16,6 +16,7 @@ import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
 import io.spike.nexus.api.spike.ClusterRoutes;
 import io.spike.nexus.api.spike.SpikeApi;
+import io.spike.nexus.api.spike.UpgradeRoutes;
 import io.spike.nexus.api.vault.VaultKvApi;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
@@ -28,7 +29,6 @@ import io.spike.nexus.cluster.ClusterStatusCollector;
 import io.spike.nexus.cluster.DiskReserve;
 import io.spike.nexus.cluster.DiskReserveTask;
 import io.spike.nexus.cluster.DiskSpaceTask;
-import io.spike.nexus.cluster.FeatureLevelTask;
 import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.cluster.NodeStatus;
@@ -90,12 +90,15 @@ import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.ScopeUsageTask;
 import io.spike.nexus.tenant.TenantErasureTask;
 import io.spike.nexus.tenant.Tenants;
+import io.spike.nexus.upgrade.UpgradeChecks;
+import io.spike.nexus.upgrade.Upgrades;
 import io.spike.raft.RaftNode;
 import io.spike.raft.Recovery;
 import io.spike.raft.model.Halt;
 import io.spike.raft.model.RaftSettings;
 import io.spike.raft.model.TransferCandidates;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.history.SegmentArchive;
 import io.spike.store.index.AuditIndex;
 import java.io.IOException;
@@ -144,21 +147,22 @@ public final class NexusNode implements AutoCloseable {
    * @throws IOException naming the directory, file or address at fault; nothing is left running
    */
   public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream) throws IOException {
-    return start(config, identity, auditStream, settings -> settings);
+    return start(config, identity, auditStream, FeatureLevel.NEWEST, settings -> settings);
   }
 
-  static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream,
+  /** For tests, in which a lower {@code maxFeatureLevel} stands for an earlier release. */
+  static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
       UnaryOperator<RaftSettings> adjustSettings) throws IOException {
     StartedComponents components = new StartedComponents();
     try {
-      return new NexusNode(config, identity, auditStream, adjustSettings, components);
+      return new NexusNode(config, identity, auditStream, maxFeatureLevel, adjustSettings, components);
     } catch (IOException | RuntimeException e) {
       components.close();
       throw e;
     }
   }
 
-  private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream,
+  private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, int maxFeatureLevel,
       UnaryOperator<RaftSettings> adjustSettings,
       StartedComponents components) throws IOException {
     this.components = components;
@@ -188,6 +192,7 @@ public final class NexusNode implements AutoCloseable {
     archive.ifPresent(store.auditLog()::useArchive);
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
+    state.setUpgradeSettings(maxFeatureLevel, config.upgradeHold());
 
     AuditIndex index = components
         .add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
@@ -248,7 +253,10 @@ public final class NexusNode implements AutoCloseable {
     state.useDiskForecast(disk);
     components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
-    components.add(new FeatureLevelTask(store, raft, id));
+    Upgrades upgrades = new Upgrades(store, raft, reader, writer);
+    writer.setRequiredUpgradeAction(level -> upgrades.requiredAction(level, peers.reports()));
+    RunningTask finalization = upgrades.startAutomaticFinalization(id);
+    components.<AutoCloseable>add(finalization::stop);
     Membership membership = new Membership(store, raft, candidates, reader, writer, state, drain);
     scaling = Optional.ofNullable(config.statefulSet())
         .map(statefulSet -> components.add(new ScalingTask(statefulSet, raft, membership, id)));
@@ -298,11 +306,13 @@ public final class NexusNode implements AutoCloseable {
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(accessRules, tenants),
         tenants.routes(secrets, policies, grants, scopeUsage, identity),
-        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage),
+        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage,
+            maxFeatureLevel),
+        UpgradeRoutes.of(upgrades, new UpgradeChecks(store, reader, upgrades, auth.issuers())),
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
         ClusterRoutes.of(state,
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
-                store.log()),
+                store.log(), upgrades::localStatus),
             membership),
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());

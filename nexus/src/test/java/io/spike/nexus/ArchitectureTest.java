@@ -33,6 +33,7 @@ import io.spike.nexus.seal.RecoveryShards;
 import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.TenantLifecycle;
+import io.spike.nexus.upgrade.Upgrades;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
@@ -99,7 +100,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
       .doNotBelongToAnyOf(LogWriter.class, ClusterSealer.class, RecoveryShards.class, KeyRotations.class,
-          TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
+          TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
 

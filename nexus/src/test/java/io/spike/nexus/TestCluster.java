@@ -12,6 +12,7 @@ import io.spike.keeper.sealer.SealerSettings;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.testkit.InProcessCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +82,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   /** By node index and SPIFFE ID. */
   private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
   private volatile boolean reusing;
+  private volatile int maxFeatureLevel = FeatureLevel.NEWEST;
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
   private volatile long requiredFreeBytes;
   private volatile Duration clockOffset = Duration.ZERO;
@@ -173,6 +175,31 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
+  /** Like {@link #ready}, with nodes that report {@code level} as their highest, as an earlier release does. */
+  public static TestCluster atFeatureLevel(Path data, int size, int level) throws Exception {
+    TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
+    cluster.maxFeatureLevel = level;
+    cluster.startAll();
+    cluster.bootstrap(false).run();
+    cluster.awaitServing();
+    cluster.awaitFeatureLevel(level);
+    return cluster;
+  }
+
+  /** Restarts a node of {@link #atFeatureLevel} with support for the newest level. */
+  void upgrade(int index, boolean hold) throws IOException {
+    maxFeatureLevel = FeatureLevel.NEWEST;
+    setVariable("SPIKE_UPGRADE_HOLD", Boolean.toString(hold));
+    stop(index);
+    restart(index);
+    awaitServing();
+  }
+
+  void awaitFeatureLevel(int level) {
+    await("all nodes are at feature level " + level,
+        () -> runningNodes().stream().allMatch(node -> node.store().state().requireCluster().featureLevel() == level));
+  }
+
   /** Like {@link #ready}, serving only the cipher. */
   static TestCluster lite(Path data, int size) throws Exception {
     return ready(data, size, LITE);
@@ -232,7 +259,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   void start(int index) throws IOException {
     register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
-        audit,
+        audit, maxFeatureLevel,
         settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
             .withHalt((message, cause) -> halted(index, message, cause))));
   }

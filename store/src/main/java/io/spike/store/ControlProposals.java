@@ -7,19 +7,19 @@ import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
-import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.SkippedEntries;
+import io.spike.store.projection.TenantHeldKeys;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Command;
@@ -56,7 +56,12 @@ public final class ControlProposals {
    * the audit record.
    */
   public byte[] raiseFeatureLevel(Caller caller) {
-    return encrypt(caller, new ClusterEvent.FeatureLevelRaised(cluster().featureLevel() + 1));
+    return raiseFeatureLevel(caller, cluster().featureLevel() + 1);
+  }
+
+  /** Refused unless {@code level} is the next one, so concurrent callers cannot pass the level that they checked. */
+  public byte[] raiseFeatureLevel(Caller caller, int level) {
+    return encrypt(caller, new ClusterEvent.FeatureLevelRaised(level));
   }
 
   /** Seals the cluster: all nodes wipe their keys until it is unsealed. */

@@ -12,6 +12,9 @@ import io.spike.api.RestoreRequest;
 import io.spike.api.RotateAnswer;
 import io.spike.api.RotateRequest;
 import io.spike.api.Routes;
+import io.spike.api.UpgradeCheckRequest;
+import io.spike.api.UpgradeCheckResponse;
+import io.spike.api.UpgradeStatus;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
 
@@ -54,6 +57,21 @@ public final class OperatorEndpoints {
   public static final Endpoint<MemberRequest, MembersAnswer> OPERATOR_TRANSFER = Endpoint
       .write(Routes.OPERATOR_TRANSFER, MemberRequest.class, MembersAnswer.class, "operator transfer")
       .withErrorsAs(MembersAnswer.class);
+
+  /** Get the cluster's feature level, the level that each member supports, and whether the upgrade is held. */
+  public static final Endpoint<EmptyRequest, UpgradeStatus> UPGRADE_STATUS = Endpoint
+      .get(Routes.UPGRADE, EmptyRequest.class, UpgradeStatus.class, "cluster read");
+
+  /** Find the nodes, policies and issuers that an upgrade affects. Repeat it with {@code next} until that is 0. */
+  public static final Endpoint<UpgradeCheckRequest, UpgradeCheckResponse> UPGRADE_CHECK = Endpoint
+      .read(Routes.UPGRADE_CHECK, UpgradeCheckRequest.class, UpgradeCheckResponse.class, "upgrade check");
+
+  /**
+   * Raise the feature level despite a hold. Earlier releases cannot run afterwards. Returns 409 while a member is
+   * unreachable or not upgraded. It does not run the checks. Idempotent.
+   */
+  public static final Endpoint<EmptyRequest, UpgradeStatus> UPGRADE_FINALIZE = Endpoint
+      .write(Routes.UPGRADE_FINALIZE, EmptyRequest.class, UpgradeStatus.class, "feature level raised");
 
   /** Initialize the cluster, or verify that it has the root key. Compatible with SPIKE. */
   public static final Endpoint<VerifyRequest, VerifyAnswer> VERIFY = Endpoint

@@ -26,7 +26,15 @@ public final class OperatorCommands {
         .add("seal", () -> new OperatorSeal())
         .add("unseal", () -> new OperatorUnseal())
         .group("members", () -> members())
-        .add("transfer", () -> OperatorMembers.transfer());
+        .add("transfer", () -> OperatorMembers.transfer())
+        .group("upgrade", () -> upgrade());
+  }
+
+  private static CommandTable upgrade() {
+    return new CommandTable()
+        .add("status", () -> new OperatorUpgradeStatus())
+        .add("check", () -> new OperatorUpgradeCheck())
+        .add("finalize", () -> new OperatorUpgradeFinalize());
   }
 
   private static CommandTable rotate() {

@@ -138,6 +138,10 @@ public enum Operation {
   MEMBERS_CHANGE("members change", role(Role.SUPERUSER), NOBODY),
   /** Transfer leadership to another node. */
   OPERATOR_TRANSFER("operator transfer", role(Role.SUPERUSER), NOBODY),
+  /** Find the policies and issuers of all tenants that an upgrade affects. */
+  UPGRADE_CHECK("upgrade check", role(Role.SUPERUSER), NOBODY),
+  /** Raise the feature level despite a hold. */
+  UPGRADE_FINALIZE("feature level raised", role(Role.SUPERUSER), NOBODY),
   /** Download a full backup, which cannot be decrypted without the root key. */
   BACKUP_SAVE("backup save", role(Role.SUPERUSER), NOBODY),
   /** Restore a backup into an empty cluster. */

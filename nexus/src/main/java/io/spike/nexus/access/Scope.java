@@ -1,6 +1,7 @@
 package io.spike.nexus.access;
 
 import io.spike.store.tenant.TenantPath;
+import java.util.Optional;
 
 /**
  * The path prefix to which a tenant administrator (a "pilot") or a tenant auditor is limited, matched by whole
@@ -33,6 +34,12 @@ public record Scope(String path, boolean auditor) {
     return (idPathSuffix + "/").startsWith(AUDITOR_SUFFIX + "/", role + 1)
         ? new Scope(TENANT_PATH_PREFIX + idPathSuffix.substring(0, role), true)
         : EMPTY;
+  }
+
+  /** The scope that allowed a request, from the rule in its audit record; empty for a role or a policy. */
+  public static Optional<Scope> ofAuditRule(String rule) {
+    String prefix = "scope " + TENANT_PATH_PREFIX;
+    return rule.startsWith(prefix) ? Optional.of(of(rule.substring(prefix.length()))) : Optional.empty();
   }
 
   /** Whether a scoped ID spells out the pilot role, after which further segments name a person and not a folder. */

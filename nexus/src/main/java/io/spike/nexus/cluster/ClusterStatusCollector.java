@@ -7,6 +7,7 @@ import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
 import io.spike.api.ShardStorage;
+import io.spike.api.UpgradeStatus;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.StorageReport;
 import io.spike.nexus.log.Await;
@@ -48,11 +49,13 @@ public final class ClusterStatusCollector {
   private final Function<String, Optional<String>> divergenceOfNode;
   private final Supplier<Optional<String>> backupStatus;
   private final LogStore log;
+  private final Function<List<PeerReport>, UpgradeStatus> upgradeStatus;
 
   /** @param backupStatus the backup status as a clause; empty if no backups are scheduled */
   public ClusterStatusCollector(NodeState node, RaftNode raft, KeeperClient keepers,
       Function<String, Optional<String>> divergenceOfNode,
-      Supplier<Optional<String>> backupStatus, LogStore log) {
+      Supplier<Optional<String>> backupStatus, LogStore log, Function<List<PeerReport>, UpgradeStatus> upgradeStatus) {
+    this.upgradeStatus = upgradeStatus;
     this.backupStatus = backupStatus;
     this.log = log;
     this.node = node;
@@ -85,7 +88,8 @@ public final class ClusterStatusCollector {
     return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
-        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null));
+        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null),
+        cluster == null ? null : upgradeStatus.apply(peers));
   }
 
   private Optional<String> describeGrowth(List<PeerReport> peers) {

@@ -44,6 +44,8 @@ public final class NodeState {
   private final InstantSource clock;
   private final String version;
   private final String zone;
+  private volatile int maxFeatureLevel = FeatureLevel.NEWEST;
+  private volatile boolean upgradeHold;
   private volatile LongSupplier secondsUntilFull = () -> -1;
   private volatile Optional<DiskReserveTask> diskReserve = Optional.empty();
   private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
@@ -90,6 +92,12 @@ public final class NodeState {
     this.store = store;
     this.version = version;
     this.zone = zone;
+  }
+
+  /** Call before Raft starts: a single report without the hold would let the leader raise the level. */
+  public void setUpgradeSettings(int supportedLevel, boolean hold) {
+    maxFeatureLevel = supportedLevel;
+    upgradeHold = hold;
   }
 
   public void attach(Components running) {
@@ -271,9 +279,9 @@ public final class NodeState {
     List<KeeperState> keepers = reports.stream().map(KeeperReport::state).toList();
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.sealManager().isUnsealed(),
-        FeatureLevel.NEWEST, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
+        maxFeatureLevel, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
         diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent(),
-        reports.stream().map(KeeperReport::storage).toList());
+        reports.stream().map(KeeperReport::storage).toList(), upgradeHold);
   }
 
   public boolean isServing() {

@@ -28,11 +28,12 @@ import java.util.List;
  * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
  * @param inDiskReserve whether that disk has only its {@link DiskReserve} left
  * @param keeperStorage whether each Keeper has saved its shard, like {@code keeperStates}; empty if not reported
+ * @param upgradeHold whether it is configured to hold the feature level after an upgrade
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
-    boolean inDiskReserve, List<StorageReport> keeperStorage) {
+    boolean inDiskReserve, List<StorageReport> keeperStorage, boolean upgradeHold) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
@@ -47,7 +48,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
       long secondsUntilDiskFull) {
     this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, false, List.of());
+        secondsUntilDiskFull, false, List.of(), false);
   }
 
   /** Without a disk forecast. */
@@ -96,6 +97,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
         out.writeUTF(storage.state().wire());
         out.writeUTF(storage.problem());
       }
+      out.writeBoolean(upgradeHold);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -117,7 +119,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
           in.available() > 0 && in.readBoolean(),
           in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
           in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1,
-          in.available() > 0 && in.readBoolean(), readKeeperStorage(in));
+          in.available() > 0 && in.readBoolean(), readKeeperStorage(in), in.available() > 0 && in.readBoolean());
     } catch (IOException _) {
       return UNKNOWN;
     }

@@ -29,6 +29,7 @@ public final class PeerStatusCache implements AutoCloseable {
   /** Cached because every response includes the leader's address. */
   private final Map<String, URI> addressByName = new ConcurrentHashMap<>();
   private final RunningTask running;
+  private volatile List<PeerReport> reports = List.of();
   private volatile String addresses = "";
   private volatile Map<String, Boolean> inDiskReserve = Map.of();
 
@@ -55,7 +56,13 @@ public final class PeerStatusCache implements AutoCloseable {
         .collect(Collectors.joining(","));
     inDiskReserve = peers.stream().filter(PeerReport::reachable).collect(
         Collectors.toMap(PeerReport::id, peer -> NodeStatus.decode(peer.status()).inDiskReserve(), Boolean::logicalOr));
+    reports = peers;
     return INTERVAL;
+  }
+
+  /** The members' responses to the last poll; empty before the first. */
+  public List<PeerReport> reports() {
+    return reports;
   }
 
   /** For each node that responded to the last poll, whether it has reached its disk reserve. */

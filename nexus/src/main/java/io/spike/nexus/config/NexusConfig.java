@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param pruningDelay how long a leader waits to prune old values after it starts or log time jumps
  * @param auditResources whether audit stream lines include the resource
  * @param statefulSet the StatefulSet that membership follows; null if operators manage it
+ * @param upgradeHold whether the feature level waits for an operator after an upgrade
  */
 public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Path dataDirectory, List<URI> keepers, Duration keeperUpdateInterval, int threshold, int maxShardIndex,
@@ -63,7 +64,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     Comparison comparison,
     Backups backups,
     Zones zones, boolean auditResources, AuditStorageConfig auditStorage,
-    @Nullable StatefulSetConfig statefulSet) {
+    @Nullable StatefulSetConfig statefulSet, boolean upgradeHold) {
 
   private static final int MAX_SHARES = 255;
   private static final int MAX_SHARD_INDEX = 65_535;
@@ -275,19 +276,6 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
     members = List.copyOf(members);
   }
 
-  /** Without an audit archive, an initial size limit or a StatefulSet. */
-  public NexusConfig(ServerSettings common, InetSocketAddress bind, Path dataDirectory, List<URI> keepers,
-      Duration keeperUpdateInterval, int threshold, int maxShardIndex, String backendStore, int maxSecretVersions,
-      int maxCipherBytes, String node, List<ClusterMember> members, UUID cluster,
-      @Nullable InetSocketAddress healthBind, Logins logins, boolean autoCreateTenants, RaftLog raftLog,
-      Duration rootRotationInterval, Duration tenantRotationInterval, Duration erasureInterval, Duration pruningDelay,
-      Comparison comparison, Backups backups, Zones zones, boolean auditResources) {
-    this(common, bind, dataDirectory, keepers, keeperUpdateInterval, threshold, maxShardIndex, backendStore,
-        maxSecretVersions, maxCipherBytes, node, members, cluster, healthBind, logins, autoCreateTenants, raftLog,
-        rootRotationInterval, tenantRotationInterval, erasureInterval, pruningDelay, comparison, backups, zones,
-        auditResources, new AuditStorageConfig("", ""), null);
-  }
-
   /**
    * Reads the configuration; flags override the environment, which overrides the file.
    *
@@ -328,7 +316,8 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
         zones(sources, shares),
         sources.isTrue(Setting.AUDIT_RESOURCES),
         AuditStorageConfig.read(sources, backups(sources)),
-        StatefulSetConfig.read(sources));
+        StatefulSetConfig.read(sources),
+        sources.isTrue(Setting.UPGRADE_HOLD));
   }
 
   public Roles roles() {

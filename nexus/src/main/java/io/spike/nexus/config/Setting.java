@@ -128,6 +128,8 @@ final class Setting {
   /** The audit size limit of a cluster that this node bootstraps; no effect on any other. */
   static final ServerSetting AUDIT_SIZE_LIMIT = new ServerSetting("SPIKE_NEXUS_AUDIT_SIZE_LIMIT", "--audit-size-limit",
       null);
+  /** Not under SPIKE_NEXUS_, where earlier releases reject unknown variables: it must not prevent a rollback. */
+  static final ServerSetting UPGRADE_HOLD = new ServerSetting("SPIKE_UPGRADE_HOLD", "--upgrade-hold", "false");
 
   /** All settings that a node recognizes. The address meant for Go SPIKE's clients is ignored. */
   static final Sources.Known KNOWN = new Sources.Known(ServerSetting.withCommonSettings(
@@ -141,7 +143,7 @@ final class Setting {
       COMPARISON_INTERVAL, SCRUB_INTERVAL, SCRUB_BYTES_PER_SECOND,
       BACKUP_TARGET, BACKUP_INTERVAL, BACKUP_KEEP, BACKUP_REGION, BACKUP_CREDENTIALS, BACKUP_CA, BACKUP_ADDRESSING,
       ZONE, LEADER_ZONE, KEEPER_ZONES, STATEFULSET, KUBERNETES_CREDENTIALS,
-      AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT),
+      AUDIT_RESOURCES, AUDIT_ARCHIVE, AUDIT_SIZE_LIMIT, UPGRADE_HOLD),
       "SPIKE_NEXUS_", List.of("SPIKE_NEXUS_API_URL"));
 
   private Setting() {}

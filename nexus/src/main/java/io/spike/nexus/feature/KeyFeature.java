@@ -7,15 +7,15 @@ import io.spike.nexus.api.spike.TenantKeyRoutes;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.seal.BootstrapVerifier;
+import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
 import io.spike.nexus.seal.RootKeyRestorer;
 import io.spike.nexus.seal.RootRotations;
-import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.TenantHeldKeyService;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.nexus.seal.UnsealLoop;
-import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.nexus.storage.InitialStorageTask;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class KeyFeature {
 
   public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
       RootKeyRestorer restorer, RootRotations rootRotations, TenantRotations tenantRotations,
-      TenantFeature tenants, InitialStorageTask initialStorage) {
+      TenantFeature tenants, InitialStorageTask initialStorage, int maxFeatureLevel) {
     EventStore store = node.store();
     LogReader reader = node.reader();
     LogWriter writer = node.writer();
@@ -38,7 +38,7 @@ public final class KeyFeature {
         new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
-            node.id(), initialStorage::markNewCluster)));
+            node.id(), maxFeatureLevel, initialStorage::markNewCluster)));
     routes.addAll(TenantKeyRoutes.of(new TenantHeldKeyService(store, reader, writer, restorer, tenantRotations),
         tenants.lifecycle));
     return routes;

@@ -199,6 +199,11 @@ public final class Issuers {
     });
   }
 
+  /** The issuers of an unsealed tenant, without client secrets. The caller authorizes the read. */
+  public List<Issuer> definitions(int tenant) {
+    return registry.list(tenant).stream().map(ClientSecrets::redact).toList();
+  }
+
   /** The warnings about an issuer that the caller has just read or written. */
   public List<IssuerWarning> warnings(Issuer issuer) {
     return Stream.concat(IssuerWarnings.ofRoles(issuer, rules.trustRoots()).stream(),

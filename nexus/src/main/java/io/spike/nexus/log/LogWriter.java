@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 
 /**
  * Encrypts mutations, submits them to the Raft leader as a proposal and waits for the outcome. A view is a snapshot of
@@ -44,6 +46,8 @@ public final class LogWriter {
   private final InstantSource clock;
   private final TenantNumberAllocator tenantNumbers;
   private final MetadataQuota quota;
+  private final CatchUp catchUp;
+  private volatile IntFunction<Optional<String>> requiredUpgradeAction = _ -> Optional.empty();
 
   /** Catches this node up with the cluster. */
   @FunctionalInterface
@@ -76,6 +80,7 @@ public final class LogWriter {
   public LogWriter(EventStore store, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
       InstantSource clock, CatchUp catchUp) {
     this.quota = new MetadataQuota(store, catchUp);
+    this.catchUp = catchUp;
     this.store = store;
     this.submission = submission;
     this.clock = clock;
@@ -130,23 +135,39 @@ public final class LogWriter {
         () -> Outcome.decode(Await.on(submission.apply(proposal, deadline))));
   }
 
+  /** From now on, a write fails at once if {@code action} says what an operator must do for its feature level. */
+  public void setRequiredUpgradeAction(IntFunction<Optional<String>> action) {
+    requiredUpgradeAction = action;
+  }
+
   /**
    * Waits until the log's feature level is at least {@code needed}, which takes seconds in a new or just upgraded cluster.
    *
-   * @throws Failure if some node's version does not support that level
+   * @throws Failure if the upgrade is held, or some node's version does not support that level
    */
   public void awaitFeatureLevel(int needed, Instant deadline) throws Exception {
+    if (featureLevel(store.state()) < needed && requiredUpgradeAction.apply(needed).isPresent()) {
+      // Another node may just have finalized the upgrade.
+      catchUp.await(deadline);
+    }
     for (LogState view = store.state(); featureLevel(view) < needed; view = store.state()) {
+      Optional<String> action = requiredUpgradeAction.apply(needed);
+      if (action.isPresent()) {
+        throw Failure.notReady(Reason.UPGRADE_PENDING, describeMissingLevel(needed) + ": " + action.get());
+      }
       try {
         // The level rises only through a log entry.
         Await.on(store.log().await(view.sequence() + 1), deadline.minus(GRACE));
       } catch (TimeoutException _) {
         throw Failure.notReady(Reason.LAGGING,
-            "all nodes must be upgraded and reachable first: the cluster is at feature level "
-                + featureLevel(store.state())
-                + ", but this operation requires level " + needed);
+            "all nodes must be upgraded and reachable first: " + describeMissingLevel(needed));
       }
     }
+  }
+
+  private String describeMissingLevel(int needed) {
+    return "the cluster is at feature level " + featureLevel(store.state()) + ", but this operation requires level "
+        + needed;
   }
 
   private static int featureLevel(LogState view) {

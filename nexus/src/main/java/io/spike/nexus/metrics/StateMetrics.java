@@ -26,6 +26,7 @@ import io.spike.nexus.journal.Journal;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.RaftMeters;
 import io.spike.raft.model.RaftStatus;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogState;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,9 @@ final class StateMetrics implements MultiCollector {
     }
     all.add(
         gauge("spike_log_sequence", "Sequence number of the last log entry in this node's store.", state.sequence()));
+    all.add(gauge("spike_feature_level", "Feature level of the log.", state.requireCluster().featureLevel()));
+    all.add(
+        gauge("spike_feature_level_supported", "Highest feature level that this node supports.", FeatureLevel.NEWEST));
     all.add(gauge("spike_recovery_shards_exported", "1 if valid recovery shards have been exported.",
         state.requireCluster().hasRecoveryShards() ? 1 : 0));
     all.add(gauge("spike_log_time_seconds", "Log time of the last log entry in this node's store, in Unix seconds.",

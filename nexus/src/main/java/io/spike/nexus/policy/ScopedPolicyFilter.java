@@ -21,8 +21,12 @@ public final class ScopedPolicyFilter {
   /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
   public static boolean isOwnedByCaller(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
-    return scope.isEmpty() || !scope.get().isNested()
-        || (!text.grantsTransit() && patternReach(scope.get(), text) instanceof PatternReach.Inside);
+    return scope.isEmpty() || isInside(scope.get(), text);
+  }
+
+  /** Whether a policy of the scope's tenant provably grants nothing outside the scope. */
+  public static boolean isInside(Scope scope, PolicyText text) {
+    return !scope.isNested() || (!text.grantsTransit() && patternReach(scope, text) instanceof PatternReach.Inside);
   }
 
   static List<ActivePolicy> filterOwned(Call call, List<ActivePolicy> all) {

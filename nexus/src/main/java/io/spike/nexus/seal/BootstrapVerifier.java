@@ -9,12 +9,13 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
+import io.spike.nexus.upgrade.BootstrapLevel;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,7 @@ public final class BootstrapVerifier {
   private final ClusterInitializer initializer;
   private final UnsealLoop unsealing;
   private final String nodeSpiffeId;
+  private final int maxFeatureLevel;
 
   /**
    * @param collector still owned by the caller
@@ -48,11 +50,12 @@ public final class BootstrapVerifier {
    */
   public BootstrapVerifier(EventStore store, RaftNode raft, LogReader reader, ShardCollector collector,
       UnsealLoop unsealing,
-      int threshold, int shares, String nodeSpiffeId, Consumer<byte[]> beforeInitialization) {
+      int threshold, int shares, String nodeSpiffeId, int maxFeatureLevel, Consumer<byte[]> beforeInitialization) {
     this.store = store;
     this.initializer = new ClusterInitializer(store, raft, reader, collector, threshold, shares, beforeInitialization);
     this.unsealing = unsealing;
     this.nodeSpiffeId = nodeSpiffeId;
+    this.maxFeatureLevel = maxFeatureLevel;
   }
 
   /** For this class and the {@link UnsealLoop}; {@code threshold} applies while the cluster has no share set. */
@@ -69,7 +72,8 @@ public final class BootstrapVerifier {
    */
   public Result<String> verify(Call call, byte[] encrypted) throws Exception {
     if (store.state().cluster() == null) {
-      Caller caller = new Caller(nodeSpiffeId, "verify call of " + call.principal(), "");
+      Caller caller = new Caller(nodeSpiffeId,
+          BootstrapLevel.appendTo("verify call of " + call.principal(), maxFeatureLevel), "");
       initializer.initialize(candidate -> tryDecrypt(candidate, encrypted).isPresent(), caller, call.deadline());
     }
     awaitDistributed(Instant.now().plus(DISTRIBUTION_TIMEOUT));

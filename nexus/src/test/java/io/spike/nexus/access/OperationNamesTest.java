@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OperationNamesTest {
 
   private static final Set<EntryKind> INTERNAL_KINDS = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED,
-      EntryKind.FEATURE_LEVEL_RAISED, EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
+      EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_ERASED,
       EntryKind.TENANT_PAYLOADS_ERASED, EntryKind.TENANT_ERASURE_CERTIFIED, EntryKind.SECRET_PRUNED,
       EntryKind.ACCESS_DENIED, EntryKind.ACCESS_DENIED_BY_NODE, EntryKind.ACCESS_RECORDED, EntryKind.RECORDS_REMOVED,

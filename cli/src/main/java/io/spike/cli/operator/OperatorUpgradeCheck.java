@@ -1,0 +1,82 @@
+package io.spike.cli.operator;
+
+import io.spike.api.UpgradeCheckRequest;
+import io.spike.api.UpgradeCheckResponse;
+import io.spike.api.UpgradeFinding;
+import io.spike.api.UpgradeStatus;
+import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.api.wire.Codecs;
+import io.spike.api.wire.RawJson;
+import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Console;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
+import io.spike.cli.output.Renderer;
+import io.spike.cli.output.Table;
+import io.spike.client.SpikeClient;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The {@code spike operator upgrade check} command. */
+final class OperatorUpgradeCheck extends ClusterVerb {
+
+  OperatorUpgradeCheck() {
+    super(/* write= */ false);
+  }
+
+  @Override
+  protected Command declareCommand() {
+    return Format.addTo(Command.named("check", "", "Find the policies, issuers and nodes that an upgrade affects.",
+        "Run it as soon as one node is upgraded. It covers all tenants, and changes nothing.\n"
+            + "Exits with 10 if it finds something, and otherwise with 9 if a tenant or node could not be checked."
+            + "\n\nExample:" + "\n  spike operator upgrade check -f json"));
+  }
+
+  @Override
+  protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.arguments(0, 0);
+    Format format = Format.of(parsed);
+    return client -> {
+      UpgradeStatus status = OperatorUpgradeStatus.fetch(client);
+      int exitCode = check(client, console, format);
+      if (status.state().equals(UpgradeStatus.IN_PROGRESS))
+        console.notice(status.summary());
+      return exitCode;
+    };
+  }
+
+  /** Prints the findings of all pages, and returns the exit code. */
+  static int check(SpikeClient client, Console console, Format format) {
+    List<UpgradeFinding> findings = new ArrayList<>();
+    int cursor = 0;
+    do {
+      UpgradeCheckResponse page = client.call(OperatorEndpoints.UPGRADE_CHECK, new UpgradeCheckRequest(cursor));
+      findings.addAll(page.findings());
+      cursor = page.next();
+    } while (cursor != 0);
+    new Renderer(console.out(), format).print(
+        RawJson.of(Codecs.of(UpgradeCheckResponse.class).encode(new UpgradeCheckResponse(findings, 0))),
+        () -> print(console.out(), findings));
+    console.notice(
+        "clients, scripts, SPIRE entries and deployment settings were not checked; see the changelog's upgrade notes");
+    if (findings.isEmpty())
+      return ExitCode.OK;
+    return findings.stream().allMatch(finding -> finding.rule().equals(UpgradeFinding.NOT_CHECKED))
+        ? ExitCode.INCOMPLETE
+        : ExitCode.CHANGES;
+  }
+
+  private static void print(PrintStream out, List<UpgradeFinding> findings) {
+    if (findings.isEmpty()) {
+      out.println("No policy, issuer or node needs attention.");
+      return;
+    }
+    Table table = new Table("CHECK", "TENANT", "NAME", "PROBLEM");
+    findings.forEach(finding -> table.row(finding.rule(), finding.tenant(), finding.name(), finding.text()));
+    table.print(out);
+  }
+}

@@ -1,0 +1,93 @@
+package io.spike.nexus.upgrade;
+
+import io.spike.api.Issuer;
+import io.spike.api.UpgradeCheckResponse;
+import io.spike.api.UpgradeFinding;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.cluster.DiskReserve;
+import io.spike.nexus.cluster.NodeStatus;
+import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.log.LogReader;
+import io.spike.raft.model.PeerReport;
+import io.spike.store.EventStore;
+import io.spike.store.log.LogState;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.tenant.Tenant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Searches the nodes and every tenant for the conditions in the changelog's upgrade notes. Thread-safe. */
+public final class UpgradeChecks {
+
+  /** A page ends with the tenant that reaches one of these. */
+  private static final int PAGE_TENANTS = 100;
+  private static final int PAGE_POLICIES = 2000;
+
+  private final EventStore store;
+  private final LogReader reader;
+  private final Upgrades upgrades;
+  private final Issuers issuers;
+
+  public UpgradeChecks(EventStore store, LogReader reader, Upgrades upgrades, Issuers issuers) {
+    this.store = store;
+    this.reader = reader;
+    this.upgrades = upgrades;
+    this.issuers = issuers;
+  }
+
+  /** @param firstTenant the number of the page's first tenant; the page of the system tenant also covers the nodes */
+  public Result<UpgradeCheckResponse> check(Call call, int firstTenant) throws Exception {
+    List<PeerReport> peers = firstTenant == 0 ? upgrades.queryPeers() : List.of();
+    return reader.read(call, view -> {
+      List<UpgradeFinding> findings = new ArrayList<>();
+      peers.forEach(peer -> checkNode(peer).ifPresent(findings::add));
+      int tenant = firstTenant;
+      int last = view.state().largestTenant();
+      for (int policies = 0; tenant <= last && tenant - firstTenant < PAGE_TENANTS
+          && policies < PAGE_POLICIES; tenant++) {
+        policies += checkTenant(view.state(), tenant, findings);
+      }
+      return new UpgradeCheckResponse(findings, tenant <= last ? tenant : 0);
+    });
+  }
+
+  private static Optional<UpgradeFinding> checkNode(PeerReport peer) {
+    if (!peer.reachable()) {
+      return Optional.of(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, "", peer.id(),
+          "the node is unreachable; start it, or remove it from the cluster"));
+    }
+    return NodeStatus.decode(peer.status()).inDiskReserve()
+        ? Optional.of(new UpgradeFinding("disk-reserve", "", peer.id(),
+            "the node has reached its disk reserve; " + DiskReserve.ADVICE))
+        : Optional.empty();
+  }
+
+  /** Returns the number of policies that it checked. */
+  private int checkTenant(LogState view, int tenant, List<UpgradeFinding> findings) {
+    Tenant record = view.tenants().get(tenant);
+    if (record == null || record.state() == Tenant.State.ERASED) {
+      return 0;
+    }
+    String name = store.tenants().name(tenant).orElse("");
+    Collection<ActivePolicy> policies = store.policies().activePolicies(tenant).all();
+    // After the read, because a sealed tenant appears to have no policies.
+    if (!store.keys().isTenantLoaded(tenant)) {
+      findings.add(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, name, "",
+          "the tenant is sealed, so its policies and issuers cannot be read; unseal it and check again"));
+      return 0;
+    }
+    UpgradeRules rules = new UpgradeRules(name, view.requireCluster().featureLevel(), findings::add);
+    for (ActivePolicy policy : policies) {
+      rules.checkPolicy(policy,
+          store.history().descriptor(policy.sequence()).flatMap(written -> Scope.ofAuditRule(written.policy())));
+    }
+    for (Issuer issuer : issuers.definitions(tenant)) {
+      rules.checkIssuer(issuer, issuers.warnings(issuer));
+    }
+    return policies.size();
+  }
+}

@@ -1,0 +1,71 @@
+package io.spike.nexus.upgrade;
+
+import io.spike.api.UpgradeNode;
+import io.spike.api.UpgradeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Decides from the members' reports whether the feature level can rise.
+ *
+ * @param level the log's feature level
+ * @param bootstrapLevel the level up to which the hold is ignored; see {@link BootstrapLevel}
+ */
+record UpgradeProgress(int level, int bootstrapLevel, List<UpgradeNode> nodes) {
+
+  private static final String FINALIZE = "'spike operator upgrade finalize'";
+
+  int targetLevel() {
+    return nodes.stream().mapToInt(UpgradeNode::maxFeatureLevel).reduce(level, Math::max);
+  }
+
+  boolean isSupportedByAll(int candidate) {
+    return !nodes.isEmpty() && nodes.stream().allMatch(node -> node.maxFeatureLevel() >= candidate);
+  }
+
+  /** One member's setting is enough, so that the outcome does not depend on which node leads. */
+  private boolean isHeldBelow(int candidate) {
+    return candidate > bootstrapLevel && nodes.stream().anyMatch(UpgradeNode::hold);
+  }
+
+  boolean canRiseAutomatically() {
+    return isSupportedByAll(level + 1) && !isHeldBelow(level + 1);
+  }
+
+  /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */
+  Optional<String> requiredAction(int needed) {
+    if (nodes.stream().anyMatch(node -> node.reachable() && node.maxFeatureLevel() < needed)) {
+      return Optional.of("all nodes must be upgraded first; see 'spike operator upgrade status'");
+    }
+    return isHeldBelow(needed)
+        ? Optional.of("the upgrade is held until a superuser runs " + FINALIZE)
+        : Optional.empty();
+  }
+
+  /** Names the members that keep the log from the target level. */
+  String describePendingNodes() {
+    return nodes.stream().filter(node -> node.maxFeatureLevel() < targetLevel())
+        .map(node -> node.name() + (node.reachable() ? " is not upgraded" : " is unreachable"))
+        .collect(Collectors.joining(", "));
+  }
+
+  UpgradeStatus status() {
+    int target = targetLevel();
+    if (target == level) {
+      return status(UpgradeStatus.FINALIZED, "releases below feature level " + level + " cannot run this cluster");
+    }
+    if (!isSupportedByAll(target)) {
+      return status(UpgradeStatus.IN_PROGRESS, describePendingNodes() + "; level " + target + (isHeldBelow(target)
+          ? " is held"
+          : " follows the last node and prevents a rollback, because no responding node holds it"));
+    }
+    return isHeldBelow(target)
+        ? status(UpgradeStatus.HELD, "the upgrade to level " + target + " is held; roll back, or run " + FINALIZE)
+        : status(UpgradeStatus.FINALIZING, "rising to level " + target + " as soon as an unsealed node leads");
+  }
+
+  private UpgradeStatus status(String state, String summary) {
+    return new UpgradeStatus(level, targetLevel(), state, summary, nodes);
+  }
+}

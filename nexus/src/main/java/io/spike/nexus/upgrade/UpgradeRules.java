@@ -1,0 +1,75 @@
+package io.spike.nexus.upgrade;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
+import io.spike.api.IssuerWarning;
+import io.spike.api.UpgradeFinding;
+import io.spike.identity.Roles;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyText;
+import io.spike.store.policy.ReservedPaths;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the policies and issuers of one tenant that an earlier release stored, and that are unsafe or that this release
+ * treats differently. Add a rule for each such upgrade note in the changelog.
+ *
+ * @param level the log's feature level, which shows the release that the upgrade started from
+ */
+record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings) {
+
+  private static final int LEVEL_OF_0_2 = 5;
+  /** What the scope check before 0.2.0 read differently from RE2: a count such as {00}, or a range that ends in '['. */
+  private static final Pattern MISREAD_SYNTAX = Pattern.compile("\\{(\\d+,)?0\\d|\\[\\^?]?[^]]*-\\[");
+
+  /** @param writerScope the scope of the pilot who wrote it; empty if a superuser wrote or imported it */
+  void checkPolicy(ActivePolicy policy, Optional<Scope> writerScope) {
+    PolicyText text = policy.text();
+    if (writerScope.isPresent() && !ScopedPolicyFilter.isInside(writerScope.get(), text)) {
+      add("policy-outside-scope", policy.name(), "the pilot of " + writerScope.get().path()
+          + " wrote it, and it can grant access outside that scope; the tenant's pilot should delete or correct it");
+    } else if (writerScope.isEmpty() && !tenant.isEmpty() && MISREAD_SYNTAX.matcher(text.pathPattern()).find()) {
+      add("policy-outside-scope", policy.name(), "its path pattern has syntax with which a scope's pilot could reach"
+          + " outside that scope, and its author is unknown after an import; the tenant's pilot should review and rewrite it");
+    }
+    if (level < LEVEL_OF_0_2) {
+      checkGainedAccess(policy);
+    }
+  }
+
+  private void checkGainedAccess(ActivePolicy policy) {
+    PolicyText text = policy.text();
+    if (text.grantsTransit() || text.pathPattern().contains(ReservedPaths.SECRET_IDS)) {
+      add("policy-gains-access", policy.name(),
+          "its path pattern now grants access to transit keys or AppRole secret IDs; confirm that this is intended");
+    } else if (text.permits(Permission.EXECUTE) && !ReservedPaths.contains(policy.pathPrefix())) {
+      add("policy-gains-access", policy.name(), "'execute' or 'super' on secrets now lets a writer report the progress"
+          + " of a rotation, and a reader list who holds a version; confirm that this is intended");
+    }
+  }
+
+  void checkIssuer(Issuer issuer, List<IssuerWarning> warnings) {
+    for (IssuerWarning warning : warnings) {
+      if (warning.rule().equals(IssuerWarning.OPEN_TO_OUTSIDERS)
+          || (level < LEVEL_OF_0_2 && warning.rule().equals(IssuerWarning.RESTRICTED_LOGIN))) {
+        add("issuer-" + warning.rule(), issuer.name(), warning.text());
+      }
+    }
+    for (IssuerRole role : issuer.roles()) {
+      if (level < LEVEL_OF_0_2 && role.spiffeId().contains(Roles.SCOPES) && Scope.isNamedPilot(role.spiffeId())) {
+        add("issuer-gains-access", issuer.name(), "the identities of role '" + role.name()
+            + "' had no permissions, and are now pilots of their scope; confirm that this is intended");
+      }
+    }
+  }
+
+  private void add(String rule, String name, String text) {
+    findings.accept(new UpgradeFinding(rule, tenant, name, text));
+  }
+}

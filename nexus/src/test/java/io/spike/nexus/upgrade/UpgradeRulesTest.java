@@ -1,0 +1,60 @@
+package io.spike.nexus.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Issuer;
+import io.spike.api.IssuerWarning;
+import io.spike.api.wire.Codecs;
+import io.spike.nexus.access.Scope;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpgradeRulesTest {
+
+  private final List<String> found = new ArrayList<>();
+
+  private UpgradeRules rules(int level) {
+    return new UpgradeRules("t", level, finding -> found.add(finding.rule()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      5; scope tenants/t/a; READ;    ^tenants/t/a/x-[a-z]+$;                        ''
+      5; scope tenants/t/a; READ;    ^tenants/t/y{00}a/.*$;                         policy-outside-scope
+      5; scope tenants/t/a; READ;    (^tenants/t/a/[+-[:x]|secret|:]);              policy-outside-scope
+      5; scope tenants/t;   READ;    ^tenants/t/y{00}a/.*$;                         ''
+      5; role superuser;    READ;    ^tenants/t/y{00}a/.*$;                         policy-outside-scope
+      5; role superuser;    READ;    (^tenants/t/a/[+-[:x]|secret|:]);              policy-outside-scope
+      5; role superuser;    READ;    ^tenants/t/[a-z]+-[0-9]{0,10}$;                ''
+      5; scope tenants/t;   EXECUTE; ^tenants/t/spike/system/transit/decrypt/k$;    ''
+      4; scope tenants/t;   EXECUTE; ^tenants/t/spike/system/transit/decrypt/k$;    policy-gains-access
+      4; scope tenants/t;   WRITE;   ^tenants/t/secret-id:.*$;                      policy-gains-access
+      4; scope tenants/t;   SUPER;   ^tenants/t/.*$;                                policy-gains-access
+      4; scope tenants/t;   READ;    ^tenants/t/.*$;                                ''
+      """)
+  void affectedPoliciesAreReported(int level, String writer, Permission permission, String pattern, String expected) {
+    PolicyText text = new PolicyText("^spiffe://a/b$", pattern, List.of(permission), PatternForm.FULL);
+    rules(level).checkPolicy(new ActivePolicy("p", 1, 1, 1, 1, text), Scope.ofAuditRule(writer));
+    assertThat(String.join(" ", found)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, issuer-open-to-outsiders", "4, issuer-open-to-outsiders issuer-restricted-login issuer-gains-access"})
+  void affectedIssuersAreReported(int level, String expected) throws Exception {
+    Issuer issuer = Codecs.of(Issuer.class).decode("""
+        {"name":"sso","roles":[{"name":"lead","spiffeId":"/spike/pilot/scope/tenants/t/role/pilot/{sub}"},
+          {"name":"dev","spiffeId":"/people/{sub}"}]}""".getBytes(UTF_8));
+    rules(level).checkIssuer(issuer,
+        Stream.of(IssuerWarning.OPEN_TO_OUTSIDERS, IssuerWarning.RESTRICTED_LOGIN, IssuerWarning.NO_BOUND_CLAIM)
+            .map(rule -> new IssuerWarning("sso", rule, "text")).toList());
+    assertThat(String.join(" ", found)).isEqualTo(expected);
+  }
+}
