@@ -7,6 +7,7 @@ import io.spike.api.ShardStorage;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.dev.DevWorkloadApi;
 import io.spike.identity.dev.Registrations;
+import io.spike.keeper.sealer.HsmRestarts;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.net.URI;
@@ -64,8 +65,8 @@ class BuiltInSealersIT {
     fixture.close();
   }
 
-  @Test
-  void pkcs11RestoresShardOncePinIsCorrected() throws Exception {
+  /** Returns the PIN file. */
+  private Path createToken() throws Exception {
     Prerequisites.require(Files.exists(SOFTHSM), "SoftHSM");
     environment.put("SOFTHSM2_CONF", Files.writeString(directory.resolve("softhsm.conf"),
         "directories.tokendir = " + Files.createDirectory(directory.resolve("tokens")) + "\n").toString());
@@ -76,7 +77,21 @@ class BuiltInSealersIT {
     run(JAVA_BIN.resolve("keytool").toString(), "-genseckey", "-alias", "shards", "-keyalg", "AES", "-keysize", "256",
         "-keystore", "NONE", "-storetype", "PKCS11", "-addprovider", "SunPKCS11", "-providerarg", config.toString(),
         "-storepass", "246813");
-    Path pin = Files.writeString(directory.resolve("pin"), "246813\n");
+    return Files.writeString(directory.resolve("pin"), "246813\n");
+  }
+
+  @Test
+  void pkcs11RecoversFromHsmRestarts() throws Exception {
+    Path pin = createToken();
+    int status = start(JAVA_BIN.resolve("java").toString(), "--enable-native-access=ALL-UNNAMED", "-cp",
+        System.getProperty("java.class.path"), HsmRestarts.class.getName(), SOFTHSM.toString(), pin.toString())
+        .waitFor();
+    assertThat(status).as(Files.readString(directory.resolve("log"))).isZero();
+  }
+
+  @Test
+  void pkcs11RestoresShardOncePinIsCorrected() throws Exception {
+    Path pin = createToken();
     String sealer = "pkcs11:object=shards?module-path=" + SOFTHSM + "&pin-source=" + pin;
     saveShard(sealer);
 
@@ -112,17 +127,41 @@ class BuiltInSealersIT {
     assertThat(awaitStorage(ShardStorage.UNREADABLE).problem()).contains("InvalidCiphertextException");
   }
 
+  @Test
+  @Tag("nightly")
+  void awsKmsOpensShardAfterAliasMoves() throws Exception {
+    URI kms = URI.create("http://127.0.0.1:" + KeeperFixture.unusedAddress().getPort());
+    String attributes = "?region=us-east-1&endpoint=" + kms;
+    start("moto_server", "-H", "127.0.0.1", "-p", Integer.toString(kms.getPort()));
+    String alias = "{\"AliasName\":\"alias/spike\",\"TargetKeyId\":\"";
+    callKms(kms, "CreateAlias", alias + createKey(kms) + "\"}");
+    saveShard("aws-kms:alias/spike" + attributes);
+
+    String second = createKey(kms);
+    callKms(kms, "UpdateAlias", alias + second + "\"}");
+    restartKeeper("aws-kms:alias/spike" + attributes);
+    assertShardIsLoaded();
+    restartKeeper("aws-kms:" + second + attributes);
+    assertShardIsLoaded();
+  }
+
   private static String createKey(URI kms) {
-    HttpRequest request = HttpRequest.newBuilder(kms).header("X-Amz-Target", "TrentService.CreateKey")
+    Matcher arn = Pattern.compile("arn:aws:kms:[^\"]+").matcher(callKms(kms, "CreateKey", "{}"));
+    assertThat(arn.find()).isTrue();
+    return arn.group();
+  }
+
+  private static String callKms(URI kms, String action, String json) {
+    HttpRequest request = HttpRequest.newBuilder(kms).header("X-Amz-Target", "TrentService." + action)
         .header("Content-Type", "application/x-amz-json-1.1")
         .header("Authorization", "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/kms/aws4_request")
-        .POST(HttpRequest.BodyPublishers.ofString("{}")).build();
+        .POST(HttpRequest.BodyPublishers.ofString(json)).build();
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      Matcher arn = Pattern.compile("arn:aws:kms:[^\"]+").matcher(Awaitility.await().atMost(KeeperFixture.TIMEOUT)
+      return Awaitility.await().atMost(KeeperFixture.TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)
-          .until(() -> http.send(request, HttpResponse.BodyHandlers.ofString()).body(), body -> !body.isEmpty()));
-      assertThat(arn.find()).isTrue();
-      return arn.group();
+          .until(() -> http.send(request, HttpResponse.BodyHandlers.ofString()),
+              response -> response.statusCode() == 200)
+          .body();
     }
   }
 

@@ -42,7 +42,9 @@ final class AwsKmsSealer extends BuiltInSealer {
 
   @Override
   byte[] decrypt(byte[] ciphertext) throws IOException {
-    return call("decrypt", kms -> kms.decrypt(request -> request.keyId(address.key()).encryptionContext(context)
+    // An alias may have moved since. KMS then takes the key from the ciphertext, and the Keeper's role must allow it.
+    String key = address.key().startsWith("alias/") || address.key().contains(":alias/") ? null : address.key();
+    return call("decrypt", kms -> kms.decrypt(request -> request.keyId(key).encryptionContext(context)
         .ciphertextBlob(SdkBytes.fromByteArrayUnsafe(ciphertext))).plaintext());
   }
 

@@ -14,6 +14,7 @@ import java.security.Provider;
 import java.security.ProviderException;
 import java.security.Security;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
@@ -26,10 +27,15 @@ import org.jspecify.annotations.Nullable;
 final class Pkcs11Sealer extends BuiltInSealer {
 
   static final String KIND = "pkcs11";
+  private static final Pattern LOST_SESSION = Pattern
+      .compile(
+          "CKR_(SESSION_|DEVICE_|TOKEN_NOT_|GENERAL_ERROR|USER_NOT_LOGGED_IN)|Token has been removed|No token present|PKCS11 not found|no such algorithm");
 
   private final SealerAddress.Pkcs11 address;
-  /** Kept after failures, because each configured provider has a thread of its own. */
+  /** Kept while its sessions work, because each configured provider has a thread of its own. */
   private @Nullable AuthProvider provider;
+  /** The number of calls that found the sessions lost, since the last success. */
+  private long lostSessionCalls;
   /** The hash of the PIN that the token rejected. Tokens lock after a few attempts, so it is not tried again. */
   private byte @Nullable [] rejectedPin;
 
@@ -54,7 +60,21 @@ final class Pkcs11Sealer extends BuiltInSealer {
         Arrays.copyOfRange(ciphertext, Crypto.NONCE_BYTES, ciphertext.length));
   }
 
+  /** A provider keeps using its pooled sessions after the HSM has restarted, so only a new one recovers. */
   private byte[] apply(int mode, byte[] nonce, byte[] input) throws IOException {
+    try {
+      return applyOnce(mode, nonce, input);
+    } catch (IOException e) {
+      // Exponential backoff bounds the threads that a permanent failure leaves behind.
+      if (provider == null || !LOST_SESSION.matcher(rootMessage(e)).find() || Long.bitCount(++lostSessionCalls) != 1) {
+        throw e;
+      }
+      provider = null;
+      return applyOnce(mode, nonce, input);
+    }
+  }
+
+  private byte[] applyOnce(int mode, byte[] nonce, byte[] input) throws IOException {
     AuthProvider token = provider();
     try {
       try {
@@ -64,7 +84,9 @@ final class Pkcs11Sealer extends BuiltInSealer {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding", token);
         cipher.init(mode, key, new GCMParameterSpec(Crypto.TAG_BYTES * Byte.SIZE, nonce));
         cipher.updateAAD(header());
-        return cipher.doFinal(input);
+        byte[] output = cipher.doFinal(input);
+        lostSessionCalls = 0;
+        return output;
       } finally {
         token.logout();
       }
