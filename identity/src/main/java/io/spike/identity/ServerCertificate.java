@@ -54,13 +54,15 @@ public final class ServerCertificate {
   }
 
   private final Files files;
+  private final boolean nativeTls;
   private volatile Loaded current;
   private volatile Loaded previous;
   private volatile @Nullable String problem;
   private byte[] loadedHash;
   private byte[] lastSeenHash;
 
-  private ServerCertificate(Files files) throws IOException {
+  private ServerCertificate(Files files, boolean nativeTls) throws IOException {
+    this.nativeTls = nativeTls;
     this.files = files;
     this.loadedHash = hashFiles();
     this.lastSeenHash = loadedHash;
@@ -74,8 +76,13 @@ public final class ServerCertificate {
    * @throws IOException naming the file and the cause
    */
   public static ServerCertificate load(Files files) throws IOException {
+    return load(files, false);
+  }
+
+  /** @param nativeTls whether to reject, also in a reload, the key types that BoringSSL cannot serve */
+  public static ServerCertificate load(Files files, boolean nativeTls) throws IOException {
     try {
-      ServerCertificate certificate = new ServerCertificate(files);
+      ServerCertificate certificate = new ServerCertificate(files, nativeTls);
       LOG.info("loaded {}", certificate.current);
       return certificate;
     } catch (IOException e) {
@@ -160,6 +167,11 @@ public final class ServerCertificate {
   private Loaded read(long generation) throws IOException {
     List<X509Certificate> chain = PemFiles.completeCertificates(files.chain);
     PrivateKey key = PemFiles.privateKey(files.key, chain.getFirst().getPublicKey());
+    String algorithm = chain.getFirst().getPublicKey().getAlgorithm();
+    if (nativeTls && !algorithm.equals("RSA") && !algorithm.equals("EC")) {
+      throw new IOException("native TLS cannot use the " + algorithm + " key in '" + files.key
+          + "'; use an RSA or ECDSA key, or set SPIKE_NEXUS_TOKEN_LISTENER_TLS=jdk");
+    }
     List<String> dnsNames = new ArrayList<>();
     boolean hasIpAddress = false;
     try {

@@ -8,6 +8,7 @@ import io.spike.identity.SvidSource;
 import io.spike.identity.http.ListenAddress;
 import io.spike.identity.http.MtlsServer;
 import io.spike.identity.http.PlainServer;
+import io.spike.identity.http.TlsProvider;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
@@ -170,10 +171,11 @@ public final class NexusNode implements AutoCloseable {
     String id = identity.current().id().toString();
     RaftSettings settings = adjustSettings.apply(raftSettings(config, identity));
 
+    Optional<TlsProvider> nativeTls = config.logins().nativeTls() ? BoringSsl.load() : Optional.empty();
     ServerCertificate.Files certificateFiles = config.logins().certificate();
     Optional<ServerCertificate> certificate = certificateFiles == null
         ? Optional.empty()
-        : Optional.of(ServerCertificate.load(certificateFiles));
+        : Optional.of(ServerCertificate.load(certificateFiles, nativeTls.isPresent()));
 
     // The store, repaired first if it is damaged.
     requireFreePorts(config);
@@ -354,7 +356,7 @@ public final class NexusNode implements AutoCloseable {
         : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
             .withMaxBlockingTasks(Router.MAX_THREADS).withStrangers(), certificate.orElse(null),
-            config.logins().nativeTls() ? BoringSsl.load().orElse(null) : null,
+            nativeTls.orElse(null),
             ConsoleHandler.wrap(router.withApis(List.of(vault, spikeApi.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.TokenSource;
@@ -36,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The token listener with an ordinary server certificate. */
 @Tag("clients")
@@ -127,6 +127,13 @@ class ServerCertificateIT {
           () -> assertThat(admin.get("/v1/cluster").body()).contains("cannot reload the server certificate"));
       assertThat(metrics(cluster)).containsPattern("\nspike_server_certificate_reload_failed 1")
           .contains("\nspike_server_certificate_expiry_seconds ", "\nspike_server_certificate_lifetime_seconds 864000");
+      assertThat(whoAmI(ClientSettings.of(byName, system), token)).isEqualTo(TestCluster.SUPERUSER);
+
+      Issued edwards = authority.issue("genpkey -algorithm ed25519 -out new.key");
+      authority.install(edwards);
+      await().atMost(TIMEOUT).until(() -> tls.equals("jdk")
+          ? presented(cluster, "TLSv1.3").equals(edwards.leaf())
+          : admin.get("/v1/cluster").body().contains("use an RSA or ECDSA key"));
       assertThat(whoAmI(ClientSettings.of(byName, system), token)).isEqualTo(TestCluster.SUPERUSER);
 
       authority.install(renewed);
