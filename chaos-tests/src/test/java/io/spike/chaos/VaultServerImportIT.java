@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -42,10 +43,7 @@ class VaultServerImportIT {
   void importHandlesRateLimitAndNeverWidensPermissions(ProcessCluster cluster, @TempDir Path home)
       throws Exception {
     try (http; HeldPorts ports = new HeldPorts()) {
-      int port = ports.next();
-      address = "http://127.0.0.1:" + port;
-      try (ExternalServer _ = ExternalServer.start(home, port, "vault", "server", "-dev", "-dev-no-store-token",
-          "-dev-root-token-id=root", "-dev-listen-address=127.0.0.1:" + port)) {
+      try (ExternalServer _ = startVault(home, ports.next())) {
         await().atMost(Duration.ofSeconds(30))
             .untilAsserted(() -> write("secret/data/app/admin", "{'data':{'v':'admin'}}"));
         for (int i = 1; i < SECRETS; i++) {
@@ -54,8 +52,7 @@ class VaultServerImportIT {
         write("sys/mounts/kv", "{'type':'kv','options':{'version':'2'}}");
         await().atMost(Duration.ofSeconds(30))
             .untilAsserted(() -> write("kv/data/shop", "{'data':{'v':'from-kv'}}"));
-        Map<String, String> environment = new HashMap<>(cluster.environment());
-        String ca = Files.readString(Path.of(Objects.requireNonNull(environment.get("VAULT_CACERT"))));
+        String ca = Files.readString(Path.of(Objects.requireNonNull(cluster.environment().get("VAULT_CACERT"))));
         write("sys/auth/cert", "{'type':'cert'}");
         policy("web", "");
         policy("app", "path '/secret/data/app/admin' { capabilities = ['deny'] }");
@@ -65,9 +62,7 @@ class VaultServerImportIT {
         role("pinned", "web", leaf(cluster), "");
         write("sys/quotas/rate-limit/slow", "{'path':'secret/','rate':15}");
 
-        environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
-        Spike.Result result = Spike.run(environment, "operator", "import", "--from-vault", address, "--to-tenant",
-            "from-vault", "-f", "json");
+        Spike.Result result = importInto(cluster, "from-vault", "-f", "json");
         assertThat(result.status()).as(result.err()).isEqualTo(INCOMPLETE);
         try (ProcessCluster.Client client = cluster.client()) {
           assertThat(IntStream.range(1, SECRETS))
@@ -91,6 +86,60 @@ class VaultServerImportIT {
             "shop");
       }
     }
+  }
+
+  @Test
+  void separateImportsNeverOpenOneMountToAnothersRole(ProcessCluster cluster, @TempDir Path home) throws Exception {
+    try (http; HeldPorts ports = new HeldPorts(); ExternalServer _ = startVault(home, ports.next())) {
+      await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> write("secret/data/prod/app", "{'data':{'v':'app'}}"));
+      write("sys/auth/cert", "{'type':'cert'}");
+      String ca = Files.readString(Path.of(Objects.requireNonNull(cluster.environment().get("VAULT_CACERT"))));
+      policy("prod", "");
+      role("shop", "prod", ca, "");
+      write("sys/mounts/prod", "{'type':'kv'}");
+      write("sys/policies/acl/dba", "{'policy':'path \\'prod/*\\' { capabilities = [\\'read\\', \\'list\\'] }'}");
+      role("dba", "dba", ca, "");
+      SoftAssertions softly = new SoftAssertions();
+
+      softly.assertThat(importInto(cluster, "empty-mount").status()).isEqualTo(INCOMPLETE);
+      Spike.run(cluster.environment(), "secret", "put", "tenants/empty-mount/prod/later", "v=1").orFail();
+      softly.assertThat(canRead(cluster, "shop", "empty-mount/prod/later")).as("written later").isFalse();
+
+      write("prod/root-db", "{'v':'root'}");
+      importInto(cluster, "secret-first", "--mount", "secret").orFail();
+      softly.assertThat(importInto(cluster, "secret-first", "--mount", "prod").out()).contains("vault/cert/shop");
+      softly.assertThat(canRead(cluster, "shop", "secret-first/prod/root-db")).as("secret, then prod").isFalse();
+      softly.assertThat(canRead(cluster, "shop", "secret-first/prod/app")).isTrue();
+      importInto(cluster, "secret-first", "--mount", "secret").orFail();
+
+      importInto(cluster, "prod-first", "--mount", "prod").orFail();
+      softly.assertThat(importInto(cluster, "prod-first", "--mount", "secret").status()).isEqualTo(INCOMPLETE);
+      softly.assertThat(canRead(cluster, "dba", "prod-first/prod/app")).as("prod, then secret").isFalse();
+      softly.assertThat(canRead(cluster, "shop", "prod-first/prod/root-db")).isFalse();
+
+      write("prod/app", "{'v':'same name'}");
+      importInto(cluster, "secret-first", "--mount", "prod");
+      softly.assertThat(canRead(cluster, "dba", "secret-first/prod/app")).as("one name in both mounts").isFalse();
+      softly.assertAll();
+    }
+  }
+
+  private ExternalServer startVault(Path home, int port) throws Exception {
+    address = "http://127.0.0.1:" + port;
+    return ExternalServer.start(home, port, "vault", "server", "-dev", "-dev-no-store-token", "-dev-root-token-id=root",
+        "-dev-listen-address=127.0.0.1:" + port);
+  }
+
+  private Spike.Result importInto(ProcessCluster cluster, String tenant, String... flags) {
+    Map<String, String> environment = new HashMap<>(cluster.environment());
+    environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
+    return Spike.run(environment,
+        Stream.concat(Stream.of("operator", "import", "--from-vault", address, "--to-tenant", tenant), Stream.of(flags))
+            .toArray(String[]::new));
+  }
+
+  private static boolean canRead(ProcessCluster cluster, String workload, String path) {
+    return cluster.spikeAs("spiffe://spike.ist/imported/" + workload, "secret", "get", "tenants/" + path).status() == 0;
   }
 
   /** Runs Vault's CLI against the cluster, in the namespace of the import. */

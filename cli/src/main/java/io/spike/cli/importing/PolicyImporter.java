@@ -4,6 +4,7 @@ import io.spike.api.PolicyDetails;
 import io.spike.api.PutPolicyRequest;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,10 @@ final class PolicyImporter {
     this.dryRun = dryRun;
     this.report = report;
     target.policies("", "").forEach(policy -> existingByName.put(policy.name(), policy));
+  }
+
+  Collection<PolicyDetails> existing() {
+    return existingByName.values();
   }
 
   /** Whether an identical policy exists. */

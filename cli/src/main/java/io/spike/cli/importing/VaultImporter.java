@@ -1,9 +1,6 @@
 package io.spike.cli.importing;
 
 import io.spike.api.ImportSecretRequest;
-import io.spike.api.ListNamesAnswer;
-import io.spike.api.ListNamesRequest;
-import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.api.wire.GoTime;
 import io.spike.api.wire.RawJson;
@@ -15,16 +12,14 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,11 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class VaultImporter {
 
-  /** Policies that every Vault has. */
-  private static final Set<String> BUILT_IN_POLICIES = Set.of("default", "default-ceiling");
-  /** Fields of a policy that do not restrict it. Any other field, such as OpenBao's {@code expiration}, may. */
-  private static final Set<String> NON_RESTRICTING_FIELDS = Set.of("name", "policy", "rules", "version", "modified",
-      "cas_required");
   private static final int CONCURRENCY = 16;
   /** Each attempt lasts up to the client's timeout. */
   private static final int MAX_ATTEMPTS = 5;
@@ -57,6 +47,10 @@ final class VaultImporter {
   private final Console console;
   /** The source mounts that map to each destination path. */
   private final SortedMap<String, String> mountsByTargetPath = new TreeMap<>();
+  /** The destination paths at which this cluster may have another secret than the source. */
+  private final Set<String> occupiedPaths = ConcurrentHashMap.newKeySet();
+  /** By mount, the existing policies that would grant more in it than the source does. */
+  private final Map<String, List<VaultGrant>> excessGrants = new HashMap<>();
 
   /**
    * Does no I/O.
@@ -88,6 +82,10 @@ final class VaultImporter {
     try (Progress _ = Progress.start(console, "listing secrets")) {
       names = listSecretsByMount(mounts);
     }
+    VaultPolicyImporter policies = new VaultPolicyImporter(source, target, tenant, dryRun, report);
+    policies.plan(mounts);
+    mounts.forEach(mount -> excessGrants.put(mount.path(),
+        policies.findExcessGrants(mount, names.getOrDefault(mount.path(), List.of()))));
     long total = names.values().stream().mapToLong(List::size).sum();
     try (Progress progress = Progress.start(console, "importing", "secrets", total);
         ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY, Thread.ofVirtual().factory())) {
@@ -109,10 +107,19 @@ final class VaultImporter {
         }
       }
     }
-    importPolicies(mounts);
+    mountsByTargetPath.keySet().removeAll(occupiedPaths);
+    policies.importPolicies(mounts, mountsByTargetPath);
     // Last, so that no client finds a mount whose secrets are still missing.
-    mounts.forEach(new MountImporter(target, tenant, dryRun, report)::createAlias);
+    mounts.forEach(this::createAlias);
     report.markComplete();
+  }
+
+  private void createAlias(VaultMount mount) {
+    if (mount.targetPath("").isEmpty() || excessGrants.getOrDefault(mount.path(), List.of()).isEmpty()) {
+      new MountImporter(target, tenant, dryRun, report).createAlias(mount);
+    } else {
+      report.skipMount(mount.path(), "a policy of an earlier import would grant access to what is written there");
+    }
   }
 
   private static void await(Future<?> one) throws IOException, InterruptedException {
@@ -230,6 +237,13 @@ final class VaultImporter {
           + " both have a secret that maps to this path; import only one of them with --mount");
       return;
     }
+    for (VaultGrant grant : excessGrants.getOrDefault(mount.path(), List.of())) {
+      if (grant.matches(withTenantPrefix(targetPath))) {
+        occupiedPaths.add(targetPath);
+        skipSecret(targetPath, "policy '" + grant.policyName() + "' would grant access to it");
+        return;
+      }
+    }
     try {
       if (mount.versioned()) {
         importVersions(mount, name, targetPath);
@@ -287,6 +301,9 @@ final class VaultImporter {
     Map<String, RawJson> targetVersions = targetVersionsJson == null ? Map.of() : targetVersionsJson.members();
     boolean isUnrelatedSecret = !targetVersions.isEmpty()
         && !parseTime(metadata.get("created_time")).equals(parseTime(targetMetadata.get("created_time")));
+    if (isUnrelatedSecret) {
+      occupiedPaths.add(targetPath);
+    }
     // A secret's version limit is fixed at creation here, so use Vault's limit and not the current version count.
     Secret secret = new Secret(targetPath, VaultApi.encodePath(mount.path() + "data/" + name),
         parseTime(metadata.get("created_time")), Math.max(versions.size(), mount.maxVersions(metadata)));
@@ -386,6 +403,9 @@ final class VaultImporter {
         report.countVersion(imported);
       }
     } catch (SpikeException e) {
+      if (number == 1 && e.kind() == SpikeException.Kind.CONFLICT) {
+        occupiedPaths.add(targetPath);
+      }
       skipVersion(targetPath, number, skipReason(e));
     }
   }
@@ -444,102 +464,5 @@ final class VaultImporter {
         skipSecret(targetPath, "cannot write its metadata: this cluster " + e.getMessage());
       }
     }
-  }
-
-  // ---- policies
-
-  /** Converts Vault roles that name SPIFFE IDs, with their policies, into SPIKE policies that never grant more. */
-  private void importPolicies(List<VaultMount> mounts) throws IOException, InterruptedException {
-    Map<String, List<VaultRule>> rules = new TreeMap<>();
-    List<VaultRoles.Role> roles = new ArrayList<>(new AppRoleImporter(source, target, tenant, dryRun, report).run());
-    try {
-      for (String name : source.list("sys/policies/acl")) {
-        if (!name.equals("root")) {
-          rules.put(name, readPolicyRules(name));
-        }
-      }
-      roles.addAll(VaultRoles.readAll(source));
-    } catch (VaultApi.StatusException e) {
-      report.skipPolicies("the source " + e.getMessage());
-      return;
-    }
-    List<VaultRule> denials = rules.values().stream().flatMap(List::stream)
-        .filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList();
-    PolicyImporter importer = new PolicyImporter(target, dryRun, report);
-    Set<String> assigned = new HashSet<>(BUILT_IN_POLICIES);
-    for (VaultRoles.Role role : roles) {
-      assigned.addAll(role.policies());
-      if (!role.conditions().isEmpty()) {
-        report.skipPolicy("of role " + role.name(), "its logins also require " + String.join(", ", role.conditions())
-            + ", which SPIKE policies cannot check; create the policy with 'spike policy create'");
-        continue;
-      }
-      VaultPermissions permissions = new VaultPermissions(
-          role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
-      Set<String> skipReasons = new TreeSet<>();
-      for (VaultMount mount : mounts) {
-        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add)
-            .forEach(grant -> importGrant(importer, role, mount, grant, skipReasons));
-      }
-      skipReasons.forEach(reason -> report.skipPolicy("of role " + role.name(), reason));
-    }
-    rules.keySet().stream().filter(name -> !assigned.contains(name)).forEach(name -> report.skipPolicy(name,
-        "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
-            + "with 'spike policy create'"));
-  }
-
-  private List<VaultRule> readPolicyRules(String name) throws IOException, InterruptedException {
-    Map<String, RawJson> policy = read("sys/policies/acl/" + VaultApi.encodePath(name)).members();
-    List<VaultRule> rules = VaultRule.parse(policy.getOrDefault("policy", RawJson.NULL).text());
-    List<String> conditions = VaultFields.findConditions(policy, NON_RESTRICTING_FIELDS);
-    if (conditions.isEmpty()) {
-      return rules;
-    }
-    report.skip("policy " + name,
-        "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
-    return rules.stream().map(VaultRule::asInexact).toList();
-  }
-
-  private void importGrant(PolicyImporter importer, VaultRoles.Role role, VaultMount mount,
-      VaultPermissions.Grant grant,
-      Set<String> skipReasons) {
-    String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
-    String end = grant.isPrefix() ? "*" : "";
-    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end,
-        role.spiffeIdPattern(),
-        "^" + VaultRoles.escapeRegex(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(),
-        OptionalLong.of(0));
-    if (grant.isPrefix() && ("tenants/".startsWith(targetPath) || "spike/system/".startsWith(targetPath))
-        || coversOtherMounts(mount, grant)
-        || !importer.hasIdentical(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
-      skipReasons
-          .add("'" + targetPath + end + "' would also grant access to paths that were not imported from this mount");
-      return;
-    }
-    importer.importPolicy(policy);
-  }
-
-  /** Whether a new permission would cover an existing secret that is not part of this import. */
-  private boolean coversPreexistingSecrets(String targetPath, boolean isPrefix) {
-    int root = withTenantPrefix("").length();
-    for (ListNamesRequest request = ListNamesRequest.below(targetPath, true);;) {
-      ListNamesAnswer page = target.names(request);
-      if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> isPrefix || path.equals(targetPath))
-          .anyMatch(path -> !mountsByTargetPath.containsKey(path.substring(root)))) {
-        return true;
-      }
-      if (page.next().isEmpty()) {
-        return false;
-      }
-      request = request.next(page);
-    }
-  }
-
-  /** Whether a permission would cover secrets from other mounts. */
-  private boolean coversOtherMounts(VaultMount mount, VaultPermissions.Grant grant) {
-    String targetPath = mount.targetPath(grant.path());
-    return mountsByTargetPath.tailMap(targetPath).entrySet().stream()
-        .takeWhile(each -> grant.isPrefix() ? each.getKey().startsWith(targetPath) : each.getKey().equals(targetPath))
-        .anyMatch(each -> !each.getValue().equals(mount.path()));
   }
 }
