@@ -11,6 +11,7 @@ import io.spike.store.StoredTransitKeys;
 import io.spike.store.index.IndexReader;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,13 +86,13 @@ final class PolicyPreview {
       Stream<String> transit = store.tenants().number(keyOwner)
           .filter(number -> policy.text().grantsTransit() && store.keys().isTenantLoaded(number)).stream()
           .flatMap(number -> new StoredTransitKeys(store.metadata()).actionPaths(number, keyOwner))
-          .takeWhile(_ -> ++matches <= MAX_MATCHES).filter(policy::appliesTo);
+          .takeWhile(_ -> ++matches <= MAX_MATCHES).filter(path -> policy.appliesTo(path, Permission.EXECUTE));
       return Stream.concat(tenant.isEmpty() ? policy.reservedPaths().stream().sorted() : Stream.empty(), transit)
           .toList();
     }
 
     private void addIfMatching(String path) {
-      if (policy.appliesTo(path)
+      if (policy.appliesTo(path, Permission.READ)
           && evaluator.policySetsFor(path).stream().anyMatch(set -> set.tenant().equals(tenant))) {
         exampleByTenant.putIfAbsent(TenantPath.tenantOfPrefix(path), path);
         if (secretCount++ < MAX_LISTED) {

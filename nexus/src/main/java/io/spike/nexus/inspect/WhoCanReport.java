@@ -55,8 +55,7 @@ public final class WhoCanReport {
       for (AccessRequest request : requests) {
         for (PolicySet set : evaluator.policySetsFor(request.path())) {
           for (ActivePolicy policy : set.all()) {
-            if (policy.text().permits(request.permission()) && policy.appliesTo(request.path())
-                && !policy.isTooBroadFor(request.path(), request.permission())) {
+            if (policy.text().permits(request.permission()) && policy.appliesTo(request.path(), request.permission())) {
               pattern(set, policy, request, evaluator.boundId(request), epoch).ifPresent(patterns::add);
               // A token that is confined to the tenant can use the permission to list all secrets only there.
               roles.forEach(role -> finder.findByPolicy(role, policy, evaluator,

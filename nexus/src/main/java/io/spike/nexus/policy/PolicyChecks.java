@@ -14,6 +14,7 @@ import io.spike.store.StoredTransitKeys;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
+import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyLint;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.tenant.TenantPath;
@@ -112,7 +113,7 @@ public final class PolicyChecks {
         return true;
       }
       int strippedPrefixLength = policy.text().form() == PatternForm.FULL ? 0 : tenantPrefix.length();
-      if (policy.text().grantsTransit() && matchesTransitKey(policy, strippedPrefixLength)) {
+      if (policy.text().grantsTransit() && matchesTransitKey(policy)) {
         return true;
       }
       String prefix = tenantPrefix.substring(0, strippedPrefixLength) + policy.pathPrefix();
@@ -123,7 +124,7 @@ public final class PolicyChecks {
     }
 
     /** Also true for a system policy that can reach other tenants, whose keys may be sealed. */
-    private boolean matchesTransitKey(ActivePolicy policy, int strippedPrefixLength) {
+    private boolean matchesTransitKey(ActivePolicy policy) {
       String tenant = TenantPath.tenantOfPrefix(tenantPrefix.isEmpty() ? policy.pathPrefix() : tenantPrefix);
       if (tenant.isEmpty()
           && ("tenants/".startsWith(policy.pathPrefix()) || policy.pathPrefix().startsWith("tenants/"))) {
@@ -134,7 +135,7 @@ public final class PolicyChecks {
         return number.isPresent();
       }
       boolean matchedOrGaveUp = new StoredTransitKeys(store.metadata()).actionPaths(number.get(), tenant)
-          .anyMatch(path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(strippedPrefixLength)));
+          .anyMatch(path -> ++scanned > MAX_SCANNED || policy.appliesTo(path, Permission.EXECUTE));
       uncheckedPolicies += scanned > MAX_SCANNED ? 1 : 0;
       return matchedOrGaveUp;
     }

@@ -1,7 +1,6 @@
 package io.spike.store.policy;
 
 import io.spike.store.tenant.TenantPath;
-import io.spike.store.transit.TransitAction;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +24,7 @@ public final class ActivePolicy {
   private final PolicyPattern spiffeId;
   private final PolicyPattern path;
   private final @Nullable CallerSegments callerSegments;
-  private final Set<String> reservedPaths;
-  private final boolean grantsTransit;
+  private final ReservedPaths.Grants reserved;
 
   /**
    * Compiles a policy.
@@ -46,16 +44,12 @@ public final class ActivePolicy {
     this.text = text;
     this.permissions = EnumSet.allOf(Permission.class);
     this.permissions.removeIf(permission -> !text.permits(permission));
-    this.grantsTransit = text.grantsTransit();
     this.spiffeId = text.isForGroup()
         ? PolicyPattern.literal(text.spiffeIdPattern())
         : PolicyPattern.of(text.spiffeIdPattern());
     this.path = PolicyPattern.of(text.widestPathPattern());
     this.callerSegments = CallerSegments.of(text.spiffeIdPattern(), text.pathPattern());
-    // Otherwise a namespace named spike could manage policies.
-    this.reservedPaths = callerSegments != null
-        ? Set.of()
-        : ReservedPaths.accessibleBy(path, text.spiffeIdPattern(), text.pathPattern());
+    this.reserved = new ReservedPaths.Grants(text, path);
   }
 
   private ActivePolicy(ActivePolicy original, long created) {
@@ -69,8 +63,7 @@ public final class ActivePolicy {
     this.spiffeId = original.spiffeId;
     this.path = original.path;
     this.callerSegments = original.callerSegments;
-    this.reservedPaths = original.reservedPaths;
-    this.grantsTransit = original.grantsTransit;
+    this.reserved = original.reserved;
   }
 
   public ActivePolicy withCreated(long time) {
@@ -111,28 +104,16 @@ public final class ActivePolicy {
     return permissions.contains(permission);
   }
 
-  /** Whether the path stands for a transit action, which this policy cannot grant even if it matches. */
-  public boolean isTooBroadFor(String fullPath, Permission permission) {
-    return permission == Permission.EXECUTE && !grantsTransit && TransitAction.ofFullPath(fullPath).isPresent();
-  }
-
   /**
    * Whether it matches this caller and path.
    *
    * @param fullPath the full path
    * @param relativePath the path relative to the policy's tenant
    */
-  boolean matches(String caller, String fullPath, String relativePath) {
+  boolean matches(String caller, String fullPath, String relativePath, Permission permission) {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     return matchesCaller(caller) && path.matches(matched) && hasSegmentsOf(caller, matched)
-        && isPreciseEnoughFor(fullPath);
-  }
-
-  /** A secret ID gives another identity, so a pattern such as {@code .*} must not grant it. */
-  private boolean isPreciseEnoughFor(String fullPath) {
-    return ReservedPaths.isSecretIds(fullPath)
-        ? ReservedPaths.isSecretIds(path.prefix())
-        : !ReservedPaths.contains(fullPath) || reservedPaths.contains(fullPath);
+        && reserved.findMismatch(fullPath, matched, permission) == null;
   }
 
   /**
@@ -161,10 +142,13 @@ public final class ActivePolicy {
     return callerSegments == null ? Map.of() : callerSegments.captures(matchedPart(fullPath));
   }
 
-  /** Whether it matches a full path, which must be within its tenant's reach, for some caller. */
-  public boolean appliesTo(String fullPath) {
-    return path.matches(matchedPart(fullPath))
-        && isPreciseEnoughFor(fullPath);
+  /**
+  * Whether its patterns could grant a permission on a full path, which must be within its tenant's reach, to some caller.
+  * Ignores which permissions it has.
+  */
+  public boolean appliesTo(String fullPath, Permission permission) {
+    String matched = matchedPart(fullPath);
+    return path.matches(matched) && reserved.findMismatch(fullPath, matched, permission) == null;
   }
 
   private String matchedPart(String fullPath) {
@@ -195,10 +179,8 @@ public final class ActivePolicy {
     String matched = text.form() == PatternForm.FULL ? fullPath : relativePath;
     if (!path.matches(matched) || (matchesCaller(caller) && !hasSegmentsOf(caller, matched))) {
       mismatches.add(Explanation.Mismatch.PATH);
-    } else if (!isPreciseEnoughFor(fullPath)) {
-      mismatches.add(Explanation.Mismatch.PRECISION);
-    } else if (permits(permission) && isTooBroadFor(fullPath, permission)) {
-      mismatches.add(Explanation.Mismatch.TRANSIT);
+    } else {
+      Optional.ofNullable(reserved.findMismatch(fullPath, matched, permission)).ifPresent(mismatches::add);
     }
     return mismatches.size() == 1 ? mismatches.stream().findFirst() : Optional.empty();
   }
@@ -207,9 +189,7 @@ public final class ActivePolicy {
   boolean covers(ActivePolicy other) {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()
         && other.permissions.stream().allMatch(this::permits)
-        && (grantsTransit || !other.grantsTransit)
-        && (!ReservedPaths.isSecretIds(other.path.prefix()) || ReservedPaths.isSecretIds(path.prefix()))
-        && reservedPaths.containsAll(other.reservedPaths) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
+        && reserved.covers(other.reserved) && spiffeId.covers(other.spiffeId) && path.covers(other.path);
   }
 
   /**
@@ -228,7 +208,7 @@ public final class ActivePolicy {
 
   /** The reserved paths that it may act on. */
   public Set<String> reservedPaths() {
-    return reservedPaths;
+    return reserved.operations();
   }
 
   /** A prefix of every caller ID that it matches; may be empty. */

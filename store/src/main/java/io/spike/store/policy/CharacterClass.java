@@ -29,7 +29,8 @@ final class CharacterClass {
     return Math.min(pattern.length(), at + 1);
   }
 
-  private static int afterMember(String pattern, int at) {
+  /** The index after the character or escape that starts here. */
+  static int afterMember(String pattern, int at) {
     if (at + 1 >= pattern.length()) {
       return pattern.length();
     }

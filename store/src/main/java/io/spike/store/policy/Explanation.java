@@ -32,8 +32,9 @@ public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMi
     CALLER("does not match this caller"),
     /** Its patterns are not precise enough for a reserved path. */
     PRECISION("has patterns that are too broad for a reserved path"),
-    /** Its path pattern does not spell out the transit paths. */
-    TRANSIT("does not grant transit access, because its path pattern does not contain " + TransitAction.PREFIX);
+    /** The alternative that matches does not spell out the transit paths. */
+    TRANSIT("does not grant transit access, because the matching alternative of its path pattern does not contain "
+        + TransitAction.PREFIX);
 
     private final String description;
 

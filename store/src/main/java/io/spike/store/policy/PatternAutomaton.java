@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,8 @@ final class PatternAutomaton {
   /** The order in which characters are tried, so that the example paths shown to users look natural. */
   private static final String PREFERRED_CHARACTERS = "xabcdefghijklmnopqrstuvwyz0123456789-_./";
   private static final int LAST_ASCII = 0x7e;
+  /** Bounds the work of a comparison, which can otherwise be exponential. */
+  private static final int MAX_COMPARED_STATES = 2000;
   /** One non-ASCII letter, and the two that case-fold to ASCII letters. */
   private static final String NON_ASCII_SAMPLES = "\u00e9\u017f\u212a";
 
@@ -114,7 +117,7 @@ final class PatternAutomaton {
         yield first;
       }
       case PatternTree.Repeated repeated -> add(repeated, next);
-      case PatternTree.Unsupported(String why) -> throw new UnsupportedPatternException(why);
+      case PatternTree.Unsupported(String _, String why) -> throw new UnsupportedPatternException(why);
     };
   }
 
@@ -241,6 +244,40 @@ final class PatternAutomaton {
       states = after;
     }
     return isMatch(states, false);
+  }
+
+  /**
+  * Whether it matches an ASCII text that {@code excluded} does not; true if undecidable.
+  *
+  * @param domain matches the texts to consider; anchored at both ends
+  */
+  boolean matchesMoreThan(PatternAutomaton excluded, PatternAutomaton domain) {
+    record States(BitSet own, BitSet excluded, BitSet domain) {}
+    BitSet outsideDomain = domain.closure(NOTHING, false, false);
+    Set<States> seen = new HashSet<>();
+    Deque<States> pending = new ArrayDeque<>(
+        List.of(new States(initialStates(), excluded.initialStates(), domain.initialStates())));
+    while (!pending.isEmpty()) {
+      States at = pending.remove();
+      if (seen.size() > MAX_COMPARED_STATES
+          || (domain.isMatch(at.domain, false) && isMatch(at.own, false) && !excluded.isMatch(at.excluded, false))) {
+        return true;
+      }
+      // ASCII characters have the same indexes in every automaton.
+      for (int i = 0; characters[i] <= LAST_ASCII; i++) {
+        BitSet inDomain = domain.next(at.domain, i);
+        if (!inDomain.equals(outsideDomain)) {
+          BitSet character = new BitSet();
+          character.set(i);
+          States next = new States(afterAnyOf(at.own, character), excluded.afterAnyOf(at.excluded, character),
+              inDomain);
+          if (seen.add(next)) {
+            pending.add(next);
+          }
+        }
+      }
+    }
+    return false;
   }
 
   private BitSet afterLiteral(BitSet from, String text) {

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The syntax tree of a policy's RE2 pattern, for analyzing what it can match. Single-character atoms are kept as RE2
@@ -29,7 +30,7 @@ sealed interface PatternTree {
   record Anchor(boolean end) implements PatternTree {}
 
   /** A character or assertion that is not analyzed; {@code reason} is a clause whose subject is the pattern. */
-  record Unsupported(String reason) implements PatternTree {}
+  record Unsupported(String source, String reason) implements PatternTree {}
 
   /** No upper bound on repeats. */
   int UNBOUNDED = -1;
@@ -61,12 +62,35 @@ sealed interface PatternTree {
     return isBoundedBy(atEnd, new Anchor(atEnd)::equals);
   }
 
+  /** An RE2 pattern that matches the same single lines, as one group. */
+  default String toPattern() {
+    return "(?:" + switch (this) {
+      case Atom(String atom) -> atom;
+      case Unsupported(String source, String _) -> source;
+      case Anchor(boolean end) -> end ? "$" : "^";
+      case Concatenation(List<PatternTree> parts) ->
+        parts.stream().map(PatternTree::toPattern).collect(Collectors.joining());
+      case Alternation(List<PatternTree> alternatives) ->
+        alternatives.stream().map(PatternTree::toPattern).collect(Collectors.joining("|"));
+      case Repeated(PatternTree part, int min, int max) ->
+        part.toPattern() + "{" + min + "," + (max == UNBOUNDED ? "" : max) + "}";
+    } + ")";
+  }
+
+  /** Whether it is this character, written out and not as a class or wildcard. It may be repeated. */
+  default boolean isLiteral(char c) {
+    return this instanceof Repeated repeated
+        ? repeated.element.isLiteral(c)
+        : this instanceof Atom(String atom) && List.of(String.valueOf(c), c == '/' ? "\\/" : "", Scan.quote(c))
+            .contains(atom.replace(Scan.IGNORING_CASE, ""));
+  }
+
   /** A single-pass, left-to-right parser. */
   final class Scan {
     /** Escapes for classes and characters that do not depend on context. */
     private static final String PLAIN = "dDsSwWafnrtv";
     private static final String IGNORING_CASE = "(?i)";
-    private static final Atom NO_CHARACTER = new Atom("[^\\s\\S]");
+    static final Atom NO_CHARACTER = new Atom("[^\\s\\S]");
 
     private final String pattern;
     private final Map<String, String> captures;
@@ -122,7 +146,7 @@ sealed interface PatternTree {
 
     private PatternTree parseAtom(String atom) {
       if (ignoresCase && atom.chars().anyMatch(c -> c > 0x7e)) {
-        return new Unsupported("uses case-insensitive matching of non-ASCII letters");
+        return new Unsupported(IGNORING_CASE + atom, "uses case-insensitive matching of non-ASCII letters");
       }
       return new Atom(ignoresCase ? IGNORING_CASE + atom : atom);
     }
@@ -182,7 +206,7 @@ sealed interface PatternTree {
       offset = CharacterClass.end(pattern, offset);
       for (int i = start; i < offset; i++) {
         if (pattern.charAt(i) == '\\' && !isPlain(pattern.charAt(++i))) {
-          return unsupported(pattern.charAt(i));
+          return unsupported(start, pattern.charAt(i));
         }
       }
       return parseAtom(pattern.substring(start, offset));
@@ -197,9 +221,10 @@ sealed interface PatternTree {
         }
         case 'Q' -> parseQuoted(parts);
         default -> {
-          // The rest of a longer escape, such as \x41, is parsed as literal text after the unsupported element.
-          PatternTree escape = parseAtom(2);
-          parts.add(isPlain(c) ? escape : unsupported(c));
+          int start = offset;
+          PatternTree escape = parseAtom(
+              Math.min(pattern.length(), CharacterClass.afterMember(pattern, start)) - start);
+          parts.add(isPlain(c) ? escape : unsupported(start, c));
         }
       }
     }
@@ -208,8 +233,9 @@ sealed interface PatternTree {
       return !Character.isLetterOrDigit(escaped) || PLAIN.indexOf(escaped) >= 0;
     }
 
-    private static PatternTree unsupported(char escaped) {
-      return new Unsupported("contains the escape \\" + escaped);
+    private PatternTree unsupported(int start, char escaped) {
+      return new Unsupported((ignoresCase ? IGNORING_CASE : "") + pattern.substring(start, offset),
+          "contains the escape \\" + escaped);
     }
 
     private void parseQuoted(List<PatternTree> parts) {

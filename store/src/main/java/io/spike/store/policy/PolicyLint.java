@@ -97,7 +97,7 @@ public final class PolicyLint {
       return "pathPattern does not match an action on any existing transit key, such as " + TransitAction.PREFIX
           + "encrypt/KEY";
     }
-    return text.namesTransit()
+    return ReservedPaths.namesTransit(text.pathPattern())
         ? "pathPattern names transit paths, on which only execute has an effect; grant execute"
         : "pathPattern does not match any existing secret";
   }

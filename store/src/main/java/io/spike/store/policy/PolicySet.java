@@ -89,8 +89,7 @@ public final class PolicySet {
     }
     String relativePath = path.substring(tenantPrefix.length());
     for (ActivePolicy policy : index().candidates(caller, path)) {
-      if (policy.permits(permission) && policy.matches(caller, path, relativePath)
-          && !policy.isTooBroadFor(path, permission)) {
+      if (policy.permits(permission) && policy.matches(caller, path, relativePath, permission)) {
         return Optional.of(policy);
       }
     }

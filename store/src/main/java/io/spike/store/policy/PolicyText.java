@@ -61,15 +61,16 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return "PolicyText[" + form + ", " + permissions + "]";
   }
 
-  /**
-   * Whether it can grant {@linkplain TransitAction transit actions}. The path pattern must spell out their prefix, so
-   * that a broad policy for secrets, or one written before transit keys existed, never allows decryption.
-   */
+  /** Whether it is meant to grant {@linkplain TransitAction transit actions}. {@link ReservedPaths} decides which. */
   public boolean grantsTransit() {
-    return permits(Permission.EXECUTE) && namesTransit();
+    return permits(Permission.EXECUTE) && ReservedPaths.namesTransit(pathPattern);
   }
 
-  boolean namesTransit() {
-    return pathPattern.replace("\\/", "/").contains(TransitAction.PREFIX);
+  /**
+   * Whether 0.2.0 granted access through this policy that this version does not; true if that is undecidable. There, one
+   * alternative with the transit prefix let all others match transit paths. The path pattern must compile.
+   */
+  public boolean losesReservedAccess() {
+    return grantsTransit() && ReservedPaths.matchesWithheldTransitPath(this);
   }
 }

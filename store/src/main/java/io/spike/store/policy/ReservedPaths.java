@@ -3,14 +3,26 @@ package io.spike.store.policy;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.spike.store.tenant.TenantPath;
+import io.spike.store.transit.TransitAction;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths that represent operations instead of secrets, and Go SPIKE's rule (its ADR-0033) for access to them: the
- * policy's path pattern must match the whole path, and its identity pattern the whole ID.
+ * The paths that represent operations instead of secrets. To grant one, a policy must match it and pass its rule:
+ *
+ * <ul>
+ * <li>Go SPIKE's three paths keep its rule (its ADR-0033): the path pattern matches the whole path, and the identity
+ * pattern the whole ID. A wildcard is enough, so {@code {{name}}} is excluded: a namespace can be named spike.
+ * <li>A transit path needs an alternative that spells out the transit prefix, so that no wildcard for secrets allows
+ * decryption. This restricts only {@code execute}, because a secret can have the same path.
+ * <li>A secret ID gives another identity, so the whole pattern must begin with {@link #SECRET_IDS}.
+ * </ul>
+ *
+ * <p>The last two allow {@code {{name}}}, because captured text cannot supply their prefixes.
  */
 public final class ReservedPaths {
 
@@ -38,15 +50,84 @@ public final class ReservedPaths {
         && TenantPath.find(path).filter(inTenant -> inTenant.path().startsWith(SECRET_IDS)).isPresent());
   }
 
-  /** Whether {@code path} is one of them, exactly. */
+  /** Whether {@code path} is one of Go SPIKE's three, exactly. */
   public static boolean contains(String path) {
     return ALL.contains(path);
   }
 
-  /** The reserved paths that a policy with these patterns may act on. */
-  static Set<String> accessibleBy(PolicyPattern path, String spiffeIdPattern, String pathPattern) {
-    return ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
-        && isAnchoredOrWildcard(spiffeIdPattern)).collect(Collectors.toUnmodifiableSet());
+  /** The rules, applied to one policy. Immutable. */
+  static final class Grants {
+
+    private final String pathPattern;
+    private final Set<String> operations;
+    private final boolean hasSecretIds;
+    private final boolean hasTransit;
+    /** Null unless only some alternatives grant transit paths. */
+    private final @Nullable Pattern transitAlternatives;
+
+    Grants(PolicyText text, PolicyPattern path) {
+      pathPattern = text.widestPathPattern();
+      operations = CallerSegments.isUsedBy(text.spiffeIdPattern(), text.pathPattern())
+          ? Set.of()
+          : ALL.stream().filter(reserved -> path.matches(reserved) && matchesEntirely(pathPattern, reserved)
+              && isAnchoredOrWildcard(text.spiffeIdPattern())).collect(Collectors.toUnmodifiableSet());
+      hasSecretIds = isSecretIds(path.prefix());
+      Optional<PatternTree> transit = transitAlternatives(text);
+      hasTransit = transit.isPresent();
+      transitAlternatives = transit.filter(tree -> !tree.equals(PatternTree.of(pathPattern)))
+          .map(tree -> Pattern.compile(tree.toPattern())).orElse(null);
+    }
+
+    /**
+     * The rule that withholds a path which the policy matches; null if none does.
+     *
+     * @param matched the path in the form of the policy's pattern
+     */
+    Explanation.@Nullable Mismatch findMismatch(String fullPath, String matched, Permission permission) {
+      if (isSecretIds(fullPath) ? !hasSecretIds : ALL.contains(fullPath) && !operations.contains(fullPath)) {
+        return Explanation.Mismatch.PRECISION;
+      }
+      return permission == Permission.EXECUTE && TransitAction.ofFullPath(fullPath).isPresent()
+          && !(hasTransit && (transitAlternatives == null || transitAlternatives.matcher(matched).find()))
+              ? Explanation.Mismatch.TRANSIT
+              : null;
+    }
+
+    /** Whether the rules provably withhold nothing from this policy that they leave to the other. */
+    boolean covers(Grants other) {
+      return operations.containsAll(other.operations) && (hasSecretIds || !other.hasSecretIds)
+          && (!other.hasTransit
+              || (hasTransit && (transitAlternatives == null || pathPattern.equals(other.pathPattern))));
+    }
+
+    /** Those of Go SPIKE's paths that it may act on. */
+    Set<String> operations() {
+      return operations;
+    }
+  }
+
+  static boolean namesTransit(String pathPattern) {
+    return pathPattern.replace("\\/", "/").contains(TransitAction.PREFIX);
+  }
+
+  private static Optional<PatternTree> transitAlternatives(PolicyText text) {
+    return namesTransit(text.pathPattern())
+        ? LiteralAlternatives.containing(TransitAction.PREFIX, PatternTree.of(text.widestPathPattern()))
+        : Optional.empty();
+  }
+
+  /** Whether the pattern matches an action on some possible transit key without granting it; true if undecidable. */
+  static boolean matchesWithheldTransitPath(PolicyText text) {
+    String pattern = text.widestPathPattern();
+    PatternTree granting = transitAlternatives(text).orElse(PatternTree.Scan.NO_CHARACTER);
+    String actions = Arrays.stream(TransitAction.values()).map(action -> action.path("\\w([\\w.-]*\\w)?"))
+        .collect(Collectors.joining("|", text.form() == PatternForm.FULL ? "^(tenants/[a-z0-9-]+/)?(" : "^(", ")$"));
+    try {
+      return !granting.equals(PatternTree.of(pattern)) && new PatternAutomaton(pattern, "")
+          .matchesMoreThan(new PatternAutomaton(pattern, granting, ""), new PatternAutomaton(actions, ""));
+    } catch (PatternAutomaton.UnsupportedPatternException _) {
+      return true;
+    }
   }
 
   /**

@@ -29,7 +29,7 @@ class CallerSegmentsTest {
       ^{{n}}/.*$,          spike, spike/system/acl, false
       """)
   void captureIsOneLiteralSegment(String pattern, String captured, String path, boolean matches) {
-    assertThat(policy(ID, pattern).matches("spiffe://a/x" + captured, path, path)).isEqualTo(matches);
+    assertThat(policy(ID, pattern).matches("spiffe://a/x" + captured, path, path, Permission.READ)).isEqualTo(matches);
   }
 
   @ParameterizedTest
@@ -42,7 +42,7 @@ class CallerSegmentsTest {
   @Test
   void bracesStayLiteralWithoutNamedGroup() {
     ActivePolicy literal = policy("^spiffe://a/(.*)$", "^{{n}}$");
-    assertThat(literal.matches("spiffe://a/b", "{{n}}", "{{n}}")).isTrue();
+    assertThat(literal.matches("spiffe://a/b", "{{n}}", "{{n}}", Permission.READ)).isTrue();
     assertThat(literal.text().minFeatureLevel()).isEqualTo(1);
     assertThat(policy(ID, "^{{n}}$").text().minFeatureLevel()).isEqualTo(5);
   }

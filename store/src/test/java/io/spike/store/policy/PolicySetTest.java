@@ -140,7 +140,7 @@ class PolicySetTest {
         String inner = "db-" + random.nextInt(7) + (random.nextBoolean() ? "/x" : "");
         Permission requested = Permission.values()[random.nextInt(Permission.values().length)];
         List<ActivePolicy> expected = policies.stream()
-            .filter(p -> p.permits(requested) && p.matches(caller, root + inner, inner)).toList();
+            .filter(p -> p.permits(requested) && p.matches(caller, root + inner, inner, requested)).toList();
         assertThat(set.findAllowingPolicy(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
         set.findAllowingPolicy(caller, root + inner, requested)
             .ifPresent(found -> assertThat(expected).contains(found));
