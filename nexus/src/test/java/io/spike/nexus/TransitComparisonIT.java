@@ -121,7 +121,51 @@ class TransitComparisonIT {
       GET encrypt/k
       POST keys/-x {} != 404 400
       POST keys/signing {'type':'ed25519'} != 200 400
-      POST keys/derived {'derived':true} != 200 400
+      POST keys/d {'derived':true}
+      POST keys/d {}
+      POST encrypt/d {'plaintext':'aGk='}
+      POST encrypt/d {'plaintext':'aGk=','context':'!'}
+      POST encrypt/d {'context':'YQ==','batch_input':[{'plaintext':'aGk='}]}
+      POST encrypt/users {'plaintext':'aGk=','context':'YQ=='} => ANN
+      GET keys/users
+      POST decrypt/users {'ciphertext':'$ANN','context':'YQ=='}
+      POST decrypt/users {'ciphertext':'$ANN','context':'Yg=='}
+      POST decrypt/users {'ciphertext':'$ANN','context':'YQA='}
+      POST decrypt/users {'ciphertext':'$ANN','context':'YQ==','associated_data':'YQ=='}
+      POST decrypt/users {'ciphertext':'$ANN'}
+      POST decrypt/users {'batch_input':[{'ciphertext':'$ANN','context':'YQ=='},{'ciphertext':'$ANN','context':'Yg=='}]}
+      POST decrypt/users {'batch_input':[{'ciphertext':'$ANN','context':'YQ=='},{'ciphertext':'$ANN'}]}
+      POST keys/users/rotate {}
+      POST rewrap/users {'ciphertext':'$ANN'}
+      POST rewrap/users {'ciphertext':'$ANN','context':'Yg=='}
+      POST rewrap/users {'batch_input':[{'ciphertext':'$ANN','context':'YQ=='},{'ciphertext':'$ANN','context':'Yg=='}]}
+      POST rewrap/users {'ciphertext':'$ANN','context':'YQ=='} => ANN
+      POST decrypt/users {'ciphertext':'$ANN','context':'YQ=='}
+      POST decrypt/users {'ciphertext':'$ANN','context':'Yg=='}
+      POST datakey/wrapped/users {}
+      POST datakey/plaintext/users {'context':'YQ=='} => DATA
+      POST rewrap/users {'ciphertext':'$DATA','context':'YQ=='}
+      POST decrypt/users {'ciphertext':'$DATA','context':'Yg=='}
+      POST encrypt/batch {'batch_input':[{'plaintext':'aGk='},{'plaintext':'aGk=','context':'YQ=='}]}
+      GET keys/batch
+      POST encrypt/batch {'batch_input':[{'plaintext':'aGk=','context':'YQ=='},{'plaintext':'aGk=','context':'!'}]}
+      GET keys/batch
+      POST encrypt/plain {'plaintext':'aGk=','context':''}
+      GET keys/plain
+      POST decrypt/k {'ciphertext':'$THREE','context':'Yg=='}
+      POST keys/k {'derived':true} != 200 400
+      POST encrypt/k {'plaintext':'aGk=','derived':true} != 200 400
+      POST encrypt/k {'plaintext':'aGk=','context':'!'} != 400 200
+      POST encrypt/k {'batch_input':[{'plaintext':'aGk='},{'plaintext':'aGk=','context':'YQ=='}]} != 400 200
+      POST random {}
+      POST random {'bytes':131072}
+      POST random/4 {'format':'hex','bytes':8}
+      POST random/platform/5 {'format':'base64'}
+      POST random/all {'bytes':3}
+      POST random/seal {}
+      POST random/0 {}
+      POST random {'format':'x'}
+      POST random/131073 {} != 200 400
       POST hmac/k {'input':'aGk='} != 200 400
       POST encrypt/k {'plaintext':null} != 200 400
       POST encrypt/k {'plaintext':'aGk=','associated_data':'!'} != 500 400
@@ -220,7 +264,6 @@ class TransitComparisonIT {
     if (value.isObject()) {
       Map<String, String> members = new TreeMap<>();
       value.members().forEach((key, member) -> members.put(key, normalize(key, member, hasRandomPlaintext, errors)));
-      members.remove("supports_derivation");
       // The values of "keys" are times.
       return name.equals("keys") ? members.keySet().toString() : members.toString();
     }
@@ -231,7 +274,7 @@ class TransitComparisonIT {
     if (name.equals("ciphertext")) {
       return value.text().substring(0, value.text().lastIndexOf(':'));
     }
-    return name.equals("plaintext") && hasRandomPlaintext
+    return name.equals("random_bytes") || (name.equals("plaintext") && hasRandomPlaintext)
         ? value.text().length() + " characters"
         : new String(value.bytes(), UTF_8);
   }

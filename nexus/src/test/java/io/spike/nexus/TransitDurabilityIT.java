@@ -89,6 +89,32 @@ class TransitDurabilityIT {
   }
 
   @Test
+  void derivedKeysNeedLevelSixAndSurviveMove(TestCluster source) throws Exception {
+    String tenant = "transit-derived";
+    String request = "{'plaintext':'aGk=','context':'YQ=='}";
+    String ciphertext = VaultCalls.text(pilot(source, 0, tenant).call(200, "POST encrypt/k", request), "data",
+        "ciphertext");
+    try (TestCluster target = TestCluster.atFeatureLevel(data, 1, 5)) {
+      target.upgrade(0, true);
+      assertThat(move(source, target, tenant, true)).extracting(Loss::what).containsExactly("transit key k");
+      assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("transit key k");
+      TransitCaller to = pilot(target, 0, tenant);
+      assertThat(to.call(503, "POST encrypt/k", request).body()).contains("requires level 6");
+      to.call(503, "POST keys/k", "{'derived':true}");
+      to.call(404, "GET keys/k", "");
+      to.call(200, "POST keys/plain", "");
+      RawHttps.Response plain = to.call(200, "POST encrypt/plain", request);
+      assertThat(plain.body()).contains("not derived");
+
+      new AuditCaller(target, TestCluster.SUPERUSER).ok(Routes.UPGRADE_FINALIZE, "{}");
+      assertThat(to.decrypt("plain", VaultCalls.text(plain, "data", "ciphertext"))).isEqualTo("hi");
+      assertThat(move(source, target, tenant, false)).isEmpty();
+      to.call(200, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'YQ=='}");
+      to.call(400, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'Yg=='}");
+    }
+  }
+
+  @Test
   void moveCarriesKeysOfSeveralChunks(TestCluster source) throws Exception {
     String tenant = "transit-many";
     List<String> ciphertexts = new ArrayList<>();

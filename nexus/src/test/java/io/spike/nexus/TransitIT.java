@@ -277,7 +277,7 @@ class TransitIT {
   @Test
   void unsupportedAndOversizedRequestsAreRejected() throws Exception {
     TransitCaller pilot = pilot(cluster, 0, "transit-input");
-    for (String body : List.of("{'type':'rsa-2048'}", "{'derived':true}", "{'exportable':true}")) {
+    for (String body : List.of("{'type':'rsa-2048'}", "{'convergent_encryption':true}", "{'exportable':true}")) {
       assertThat(pilot.call(400, "POST keys/k", body).body()).contains("supported");
     }
     for (String request : List.of("POST sign/k", "GET export/encryption-key/k", "GET backup/k", "POST keys/k/import")) {
@@ -332,12 +332,12 @@ class TransitIT {
     TransitCipher cipher = cipher(Duration.ZERO, 1);
     String last;
     try (OpenKey key = open(cipher, tenant)) {
-      last = key.encrypt(0, NOTHING, NOTHING).text();
+      last = key.encrypt(0, NOTHING, NOTHING, NOTHING).text();
     }
     assertThat(pilot.encrypt("k", "a")).startsWith("vault:v2:");
     assertThat(pilot.decrypt("k", last)).isEmpty();
     try (OpenKey key = open(cipher, tenant)) {
-      assertThatThrownBy(() -> key.encrypt(1, NOTHING, NOTHING)).hasMessageContaining("limit of encryptions");
+      assertThatThrownBy(() -> key.encrypt(1, NOTHING, NOTHING, NOTHING)).hasMessageContaining("limit of encryptions");
     }
   }
 
@@ -348,7 +348,7 @@ class TransitIT {
     List<Integer> versions = new ArrayList<>();
     for (int hours : List.of(1, 3, 4)) {
       try (OpenKey key = open(cipher(Duration.ofHours(hours), Long.MAX_VALUE), tenant)) {
-        versions.add(key.encrypt(0, NOTHING, NOTHING).version());
+        versions.add(key.encrypt(0, NOTHING, NOTHING, NOTHING).version());
       }
     }
     assertThat(versions).containsExactly(1, 2, 2);
@@ -369,7 +369,7 @@ class TransitIT {
     assertThat(pilot.call(400, "POST keys/k/rotate", "").body()).contains("at most 1000 versions");
     try (OpenKey key = open(cipher(Duration.ofHours(2), 1), tenant)) {
       assertThat(key.warning().orElseThrow()).contains("due for rotation");
-      ciphertexts.add(key.encrypt(0, NOTHING, NOTHING).text());
+      ciphertexts.add(key.encrypt(0, NOTHING, NOTHING, NOTHING).text());
     }
     ciphertexts.add(pilot.encrypt("k", ""));
     assertThat(ciphertexts.getLast()).as("the nonce limit overrides the version limit").startsWith("vault:v1001:");

@@ -77,7 +77,7 @@ final class KeyWriter {
         long last = switch (edit.plan(slot.key())) {
           case Change.None _ -> 0;
           case Change.Delete _ -> submitter.submit(keys.list(tenant).remove(slot));
-          case Change.Put put -> put(tenant, slot, put, submitter);
+          case Change.Put put -> put(call, tenant, slot, put, submitter);
         };
         Await.on(store.log().await(last), call.deadline());
         return;
@@ -90,8 +90,14 @@ final class KeyWriter {
     }
   }
 
-  private long put(int tenant, Slot slot, Change.Put put, Submitter submitter) throws Exception {
+  /** Throws a 503 failure unless all nodes can use such a key. */
+  void requireSupported(Call call, TransitKey key) throws Exception {
+    writer.awaitFeatureLevel(key.minFeatureLevel(), call.deadline());
+  }
+
+  private long put(Call call, int tenant, Slot slot, Change.Put put, Submitter submitter) throws Exception {
     try (TransitKey next = put.next()) {
+      requireSupported(call, next);
       TransitKey current = slot.key();
       if (current != null) {
         return next.hasSameContentAs(current) ? 0 : submitter.submit(List.of(slot.replace(next, put.reason())));

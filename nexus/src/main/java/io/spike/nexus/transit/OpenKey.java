@@ -16,9 +16,10 @@ import java.util.Optional;
  */
 public final class OpenKey implements AutoCloseable {
 
-  /** With both at their limit, the request that decrypts still fits into {@link Limits#MAX_BODY_BYTES}. */
+  /** With all at their limit, the request that decrypts still fits into {@link Limits#MAX_BODY_BYTES}. */
   private static final int MAX_PLAINTEXT_BYTES = Limits.MAX_VALUE_BYTES;
   private static final int MAX_ASSOCIATED_DATA_BYTES = 64 * 1024;
+  private static final int MAX_CONTEXT_BYTES = 64 * 1024;
   private static final String PREFIX = "vault:v";
 
   private final TransitKey key;
@@ -43,6 +44,10 @@ public final class OpenKey implements AutoCloseable {
     return key;
   }
 
+  public boolean isDerived() {
+    return key.isDerived();
+  }
+
   void setWarning(String text) {
     warning = Optional.of(text);
   }
@@ -52,16 +57,26 @@ public final class OpenKey implements AutoCloseable {
   }
 
   /** @param requestedVersion 0 for the latest */
-  public Ciphertext encrypt(long requestedVersion, byte[] associatedData, byte[] plaintext) throws Exception {
+  public Ciphertext encrypt(long requestedVersion, byte[] context, byte[] associatedData, byte[] plaintext)
+      throws Exception {
     require(plaintext.length <= MAX_PLAINTEXT_BYTES,
         "plaintext is larger than 1 MiB: encrypt it yourself with a key from transit/datakey");
     require(associatedData.length <= MAX_ASSOCIATED_DATA_BYTES, "associated_data is larger than 64 KiB");
     int version = encryptionVersion(requestedVersion);
+    requireContext(context);
     counter.count(version);
     recordUse(version);
     return new Ciphertext(
-        PREFIX + version + ":" + Base64.getEncoder().encodeToString(key.encrypt(version, associatedData, plaintext)),
+        PREFIX + version + ":"
+            + Base64.getEncoder().encodeToString(key.encrypt(version, context, associatedData, plaintext)),
         version);
+  }
+
+  private void requireContext(byte[] context) throws Failure {
+    require(!isDerived() || context.length > 0,
+        "missing 'context' for key derivation; the key was created using a derived key, which means additional, "
+            + "per-request information must be included in order to perform operations with the key");
+    require(context.length <= MAX_CONTEXT_BYTES, "context is larger than 64 KiB");
   }
 
   private int encryptionVersion(long requested) throws Failure {
@@ -80,23 +95,25 @@ public final class OpenKey implements AutoCloseable {
   }
 
   /** The caller wipes the result. */
-  public byte[] decrypt(String ciphertext, byte[] associatedData) throws Failure {
+  public byte[] decrypt(String ciphertext, byte[] context, byte[] associatedData) throws Failure {
     require(ciphertext.startsWith(PREFIX), "invalid ciphertext: no prefix");
     int colon = ciphertext.indexOf(':', PREFIX.length());
     require(colon >= 0, "invalid ciphertext: wrong number of fields");
     int version = decryptionVersion(ciphertext.substring(PREFIX.length(), colon));
     byte[] encrypted = decodeBase64(ciphertext.substring(colon + 1));
+    requireContext(context);
     require(encrypted.length >= TransitKey.OVERHEAD_BYTES, "invalid ciphertext length");
     require(key.hasIdOf(version, encrypted), "cipher: message authentication failed: this key's version " + version
         + " did not create the ciphertext. It comes from another key, from a deleted key of the same name, or from a "
         + "version that was lost when a backup was restored");
     try {
-      byte[] plaintext = key.decrypt(version, associatedData, encrypted);
+      byte[] plaintext = key.decrypt(version, context, associatedData, encrypted);
       recordUse(version);
       return plaintext;
     } catch (DecryptionException _) {
       throw Failure.badRequest(
-          "cipher: message authentication failed: the ciphertext was changed, or associated_data differs");
+          "cipher: message authentication failed: the ciphertext was changed, or " + (isDerived() ? "context or " : "")
+              + "associated_data differs");
     }
   }
 

@@ -17,6 +17,7 @@ import io.spike.store.transit.TransitKey;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -85,13 +86,18 @@ public final class TransitCipher {
     return period != 0 && Clocks.nanos(clock) - key.created(key.latestVersion()) >= period;
   }
 
-  /** Creates a missing key if the caller may also manage it, as Vault does for a caller with {@code create}. */
-  public void createIfAllowed(Call call, String tenant, String name) throws Exception {
+  /**
+  * Creates a missing key if the caller may also manage it, as Vault does for a caller with {@code create}.
+  *
+  * @param shouldDerive called only for a new key; throws to reject the request
+  */
+  public void createIfAllowed(Call call, String tenant, String name, Callable<Boolean> shouldDerive) throws Exception {
     reader.catchUp(call.deadline());
     String path = TransitAction.MANAGE.fullPath(tenant, name);
     if (exists(tenant, name) || !call.permissions().allows(Operation.TRANSIT_KEY_CHANGE, path, store.state())) {
       return;
     }
+    boolean isDerived = shouldDerive.call();
     int number = tenants.getOrCreate(call, tenant);
     writer.change(call, number, name, writer.asSideEffect(call, UUID.randomUUID().toString(), view -> {
       Caller caller = call.permissions().authorize(view);
@@ -100,7 +106,7 @@ public final class TransitCipher {
       return new LogWriter.Authorized(number,
           new Caller(caller.spiffeId(), rule, caller.address(), caller.presenter(), caller.login()));
     }), key -> key == null
-        ? new Change.Put(TransitKey.generate(Clocks.nanos(clock), 0), "create on first use")
+        ? new Change.Put(TransitKey.generate(Clocks.nanos(clock), 0, isDerived), "create on first use")
         : Change.NONE);
   }
 

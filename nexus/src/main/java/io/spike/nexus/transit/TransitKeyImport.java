@@ -32,6 +32,13 @@ public final class TransitKeyImport {
    */
   public Optional<String> importKey(Call call, String requestId, Optional<Integer> tenant, MovedTransitKey moved,
       boolean dryRun) throws Exception {
+    try {
+      if (moved.key().isDerived()) {
+        writer.requireSupported(call, moved.key());
+      }
+    } catch (Failure e) {
+      return Optional.of("it is a derived key, and " + e.message() + "; then import again");
+    }
     String nameError = TransitRules.nameError(moved.name());
     if (nameError != null || tenant.isEmpty()) {
       return Optional.ofNullable(nameError);

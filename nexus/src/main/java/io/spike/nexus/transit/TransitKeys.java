@@ -47,14 +47,15 @@ public final class TransitKeys {
    * @param created when each version that can decrypt was created, in nanoseconds since 1970
    * @param minAvailableVersion 0 if the key was never trimmed
    */
-  public record Description(SortedMap<Integer, Long> created, int minAvailableVersion, TransitKey.Settings settings) {
+  public record Description(SortedMap<Integer, Long> created, int minAvailableVersion, TransitKey.Settings settings,
+      boolean isDerived) {
 
     private static Description of(TransitKey key) {
       SortedMap<Integer, Long> created = new TreeMap<>();
       for (int version = key.settings().minDecryptionVersion(); version <= key.latestVersion(); version++) {
         created.put(version, key.created(version));
       }
-      return new Description(created, key.minAvailableVersion(), key.settings());
+      return new Description(created, key.minAvailableVersion(), key.settings(), key.isDerived());
     }
   }
 
@@ -87,12 +88,17 @@ public final class TransitKeys {
    *
    * @param autoRotatePeriod nanoseconds; 0 for none
    */
-  public Result<Description> create(Call call, String tenant, String name, long autoRotatePeriod) throws Exception {
+  public Result<Description> create(Call call, String tenant, String name, long autoRotatePeriod, boolean isDerived)
+      throws Exception {
     TransitRules.requireValidPeriod(autoRotatePeriod);
     tenants.getOrCreate(call, tenant);
-    return changeAndDescribe(call, tenant, name, key -> key == null
-        ? new Change.Put(TransitKey.generate(Clocks.nanos(clock), autoRotatePeriod), "create")
-        : Change.NONE);
+    return changeAndDescribe(call, tenant, name, key -> {
+      TransitRules.require(key == null || key.isDerived() || !isDerived,
+          "the key already exists and is not derived, so it ignores context: create a key with another name");
+      return key == null
+          ? new Change.Put(TransitKey.generate(Clocks.nanos(clock), autoRotatePeriod, isDerived), "create")
+          : Change.NONE;
+    });
   }
 
   public Result<Description> rotate(Call call, String tenant, String name) throws Exception {

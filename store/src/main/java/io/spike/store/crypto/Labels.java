@@ -46,6 +46,8 @@ public enum Labels {
   SUMMARY("spike/v1/summary"),
   /** Signature prefix: a step of log compaction. */
   COMPACTION("spike/v1/compaction"),
+  /** HKDF, a version of a derived transit key, salted with the SHA-256 of a context: the key for that context. */
+  TRANSIT_CONTEXT("spike/v1/transit-context"),
   /** Start of a payload's AAD. */
   PAYLOAD("spike/v1/payload"),
   /** Start of a wrapped key's AAD. */

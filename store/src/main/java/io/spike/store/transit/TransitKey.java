@@ -1,9 +1,12 @@
 package io.spike.store.transit;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.proto.TransitKeyRecord;
 import java.io.IOException;
@@ -68,24 +71,40 @@ public final class TransitKey implements AutoCloseable {
     return minAvailableVersion() >= 0 && minAvailableVersion() <= MAX_FIRST_VERSION
         && hasVersion(settings.minDecryptionVersion) && settings.autoRotatePeriod >= 0
         && (settings.minEncryptionVersion == 0 || hasVersion(settings.minEncryptionVersion))
-        && record.getVersionsList().stream().allMatch(version -> version.getMaterial().size() == Crypto.KEY_BYTES);
+        && record.getVersionsList().stream().allMatch(version -> materialOf(version).size() == Crypto.KEY_BYTES
+            && (version.getMaterial().isEmpty() || version.getDerivationMaterial().isEmpty()));
+  }
+
+  /** Whether each context has its own key. Never changes. */
+  public boolean isDerived() {
+    return record.getVersions(0).getMaterial().isEmpty();
+  }
+
+  /** The feature level from which all nodes can use it. */
+  public int minFeatureLevel() {
+    return isDerived() ? FeatureLevel.DERIVED_KEYS : FeatureLevel.TRANSIT_KEYS;
   }
 
   /** A new key with one version. */
-  public static TransitKey generate(long now, long autoRotatePeriod) {
+  public static TransitKey generate(long now, long autoRotatePeriod, boolean isDerived) {
     return addVersion(TransitKeyRecord.newBuilder().setMinDecryptionVersion(1).setAutoRotatePeriod(autoRotatePeriod),
-        now);
+        now, isDerived);
   }
 
   public TransitKey rotated(long now) {
-    return addVersion(record.toBuilder(), now);
+    return addVersion(record.toBuilder(), now, isDerived());
   }
 
-  private static TransitKey addVersion(TransitKeyRecord.Builder key, long now) {
+  private static TransitKey addVersion(TransitKeyRecord.Builder key, long now, boolean isDerived) {
     byte[] material = Crypto.random(Crypto.KEY_BYTES);
     try {
-      key.addVersionsBuilder().setMaterial(UnsafeByteOperations.unsafeWrap(material))
+      TransitKeyRecord.Version.Builder version = key.addVersionsBuilder()
           .setId(ByteBuffer.wrap(Crypto.random(ID_BYTES)).getInt()).setCreated(now);
+      if (isDerived) {
+        version.setDerivationMaterial(UnsafeByteOperations.unsafeWrap(material));
+      } else {
+        version.setMaterial(UnsafeByteOperations.unsafeWrap(material));
+      }
       return of(key);
     } finally {
       Crypto.wipe(material);
@@ -96,7 +115,7 @@ public final class TransitKey implements AutoCloseable {
   public TransitKey withExhausted(int version, long now) {
     TransitKeyRecord.Builder next = record.toBuilder();
     next.getVersionsBuilder(version - firstVersion()).setExhausted(true);
-    return version == latestVersion() ? addVersion(next, now) : of(next);
+    return version == latestVersion() ? addVersion(next, now, isDerived()) : of(next);
   }
 
   public TransitKey with(Settings settings) {
@@ -115,7 +134,7 @@ public final class TransitKey implements AutoCloseable {
   public boolean sharesHistoryWith(TransitKey other) {
     int from = Math.max(firstVersion(), other.firstVersion());
     int to = Math.min(latestVersion(), other.latestVersion());
-    return from <= to && IntStream.rangeClosed(from, to).allMatch(number -> {
+    return isDerived() == other.isDerived() && from <= to && IntStream.rangeClosed(from, to).allMatch(number -> {
       try (SecretBytes mine = material(number); SecretBytes theirs = other.material(number)) {
         return theirs.use(mine::matches);
       }
@@ -178,8 +197,8 @@ public final class TransitKey implements AutoCloseable {
   }
 
   /** The version's ID, followed by AES-256-GCM under a random nonce: nonce, ciphertext, tag. */
-  public byte[] encrypt(int version, byte[] associatedData, byte[] plaintext) {
-    try (SecretBytes key = material(version)) {
+  public byte[] encrypt(int version, byte[] context, byte[] associatedData, byte[] plaintext) {
+    try (SecretBytes key = keyFor(version, context)) {
       return ByteBuffer.allocate(OVERHEAD_BYTES + plaintext.length).putInt(version(version).getId())
           .put(Crypto.encrypt(key, associatedData, plaintext)).array();
     }
@@ -191,14 +210,29 @@ public final class TransitKey implements AutoCloseable {
   }
 
   /** Reverses {@link #encrypt}; the caller wipes the result. */
-  public byte[] decrypt(int version, byte[] associatedData, byte[] encrypted) throws DecryptionException {
-    try (SecretBytes key = material(version)) {
+  public byte[] decrypt(int version, byte[] context, byte[] associatedData, byte[] encrypted)
+      throws DecryptionException {
+    try (SecretBytes key = keyFor(version, context)) {
       return Crypto.decrypt(key, associatedData, encrypted, ID_BYTES);
     }
   }
 
+  private SecretBytes keyFor(int version, byte[] context) {
+    if (!isDerived()) {
+      return material(version);
+    }
+    try (SecretBytes material = material(version)) {
+      // HKDF pads a salt with zeros, so two contexts could otherwise share a key.
+      return Crypto.derive(material, Crypto.sha256(context), Labels.TRANSIT_CONTEXT);
+    }
+  }
+
   private SecretBytes material(int version) {
-    return SecretBytes.copyAndWipe(version(version).getMaterial().toByteArray());
+    return SecretBytes.copyAndWipe(materialOf(version(version)).toByteArray());
+  }
+
+  private ByteString materialOf(TransitKeyRecord.Version version) {
+    return isDerived() ? version.getDerivationMaterial() : version.getMaterial();
   }
 
   private TransitKeyRecord.Version version(int number) {

@@ -84,7 +84,8 @@ class Level5GoldenFilesTest {
     assertThat(keys.list(acme).names()).containsExactly("orders");
     try (StoredTransitKeys.Slot slot = keys.find(acme, "orders")) {
       assertThat(
-          Objects.requireNonNull(slot.key()).decrypt(1, "row".getBytes(UTF_8), golden("level-5-transit-ciphertext")))
+          Objects.requireNonNull(slot.key()).decrypt(1, new byte[0], "row".getBytes(UTF_8),
+              golden("level-5-transit-ciphertext")))
           .asString(UTF_8).isEqualTo("hello");
     }
 

@@ -56,7 +56,7 @@ class TenantExportFormatTest {
   @Test
   void transitKeysAreNeverDroppedSilently() throws Exception {
     TenantChunk base = part(2, 10);
-    try (TransitKey key = TransitKey.generate(9, 0)) {
+    try (TransitKey key = TransitKey.generate(9, 0, false)) {
       byte[] encoded = new TenantChunk(base.source(), 3, true, base.description(), new byte[0], base.secrets(),
           List.of(), base.settings(), base.scopes(), new byte[0], MovedControls.NONE,
           List.of(new MovedTransitKey("k", key))).encode();

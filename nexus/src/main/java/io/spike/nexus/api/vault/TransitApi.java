@@ -35,7 +35,7 @@ public final class TransitApi {
   }
 
   Map<String, Map<String, Route<?>>> routes() {
-    Map<String, Map<String, Route<?>>> all = new HashMap<>();
+    Map<String, Map<String, Route<?>>> all = new HashMap<>(TransitRandomRoute.of());
     TransitKeyRoutes.of(keys).forEach((path, route) -> all.put(MOUNT + path, route));
     TransitCipherRoutes.of(cipher).forEach((path, route) -> all.put(MOUNT + path, route));
     return all;
@@ -48,7 +48,7 @@ public final class TransitApi {
 
   /** Whether a path without its namespace is that of a supported operation. */
   static boolean handlesPath(String path) {
-    return path.startsWith(MOUNT) && PATH.matcher(path).matches();
+    return path.startsWith(MOUNT) && (PATH.matcher(path).matches() || TransitRandomRoute.handlesPath(path));
   }
 
   /** A route whose path variable, if it has one, is the key's name. */
@@ -62,7 +62,7 @@ public final class TransitApi {
   static List<String> capabilities(Call call, String namespace, String path, LogState state) {
     Matcher parts = PATH.matcher(path);
     if (!parts.matches()) {
-      return List.of("deny");
+      return List.of(TransitRandomRoute.handlesPath(path) ? "update" : "deny");
     }
     String key = parts.group("use") != null ? parts.group("used") : String.valueOf(parts.group("managed"));
     Map<String, TransitAction> required;

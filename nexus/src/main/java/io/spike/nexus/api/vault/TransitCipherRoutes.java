@@ -28,7 +28,7 @@ final class TransitCipherRoutes {
   private static final int MAX_BATCH_ITEMS = 1000;
   private static final Set<Long> DATA_KEY_BITS = Set.of(128L, 256L, 512L);
   private static final Set<String> ITEM_FIELDS = Set.of("plaintext", "ciphertext", "associated_data", "key_version",
-      "nonce", "reference");
+      "context", "nonce", "reference");
   /** The audit outcome of a batch that has an error status although it returned results. */
   private static final String PARTIAL_FAILURE = "batch_partly_served";
 
@@ -70,6 +70,16 @@ final class TransitCipherRoutes {
       this(items, isBatch, partialFailureStatus, failureStatus, _ -> {});
     }
 
+    boolean hasContext() {
+      return items.stream().anyMatch(TransitItem::hasContext);
+    }
+
+    void requireContextInAllOrNone() throws Failure {
+      if (hasContext() && !items.stream().allMatch(TransitItem::hasContext)) {
+        throw Failure.badRequest("context should be set either in all the request blocks or in none");
+      }
+    }
+
     Input withFailedItem(FieldWriter fields) {
       return new Input(items, isBatch, partialFailureStatus, failureStatus, fields);
     }
@@ -77,11 +87,19 @@ final class TransitCipherRoutes {
 
   private HttpResponse encrypt(Call call, VaultRequest request) throws Exception {
     TransitKeyRoutes.requireSupportedKind(request);
+    if (request.booleanField("derived").orElse(false)) {
+      throw Failure
+          .badRequest("derived is not supported here: send a context, or create the key at transit/keys first");
+    }
     Input input = input(request, "plaintext", "encrypt", partialFailureStatus(request), 400);
-    cipher.createIfAllowed(call, request.namespace(), request.path());
+    cipher.createIfAllowed(call, request.namespace(), request.path(), () -> {
+      input.requireContextInAllOrNone();
+      return input.hasContext();
+    });
     return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
         (key, item, plaintexts) -> ciphertext(
-            key.encrypt(item.keyVersion(), item.associatedData(), keep(item.base64("plaintext"), plaintexts))));
+            key.encrypt(item.keyVersion(), item.contextFor(key), item.associatedData(),
+                keep(item.base64("plaintext"), plaintexts))));
   }
 
   private HttpResponse decrypt(Call call, VaultRequest request) throws Exception {
@@ -89,7 +107,8 @@ final class TransitCipherRoutes {
         .withFailedItem(out -> out.name("plaintext").string(""));
     return run(call, request, input, cipher.open(call, request.namespace(), request.path()),
         (key, item, plaintexts) -> plaintext(
-            keep(key.decrypt(item.text("ciphertext"), item.associatedData()), plaintexts), plaintexts));
+            keep(key.decrypt(item.text("ciphertext"), item.contextFor(key), item.associatedData()), plaintexts),
+            plaintexts));
   }
 
   /** As in Vault, a batch has status 200 whatever happens to its items. */
@@ -98,8 +117,8 @@ final class TransitCipherRoutes {
     return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
         (key, item, plaintexts) -> {
           byte[] associatedData = item.associatedData();
-          return ciphertext(key.encrypt(item.keyVersion(), associatedData,
-              keep(key.decrypt(item.text("ciphertext"), associatedData), plaintexts)));
+          return ciphertext(key.encrypt(item.keyVersion(), item.contextFor(key), associatedData,
+              keep(key.decrypt(item.text("ciphertext"), item.contextFor(key), associatedData), plaintexts)));
         });
   }
 
@@ -112,7 +131,7 @@ final class TransitCipherRoutes {
     return run(call, request, input, cipher.openForEncryption(call, request.namespace(), request.path()),
         (key, item, plaintexts) -> {
           byte[] dataKey = keep(Crypto.random((int) bits / Byte.SIZE), plaintexts);
-          FieldWriter wrapped = ciphertext(key.encrypt(item.keyVersion(), new byte[0], dataKey));
+          FieldWriter wrapped = ciphertext(key.encrypt(item.keyVersion(), item.contextFor(key), new byte[0], dataKey));
           return withPlaintext ? wrapped.andThen(plaintext(dataKey, plaintexts))::accept : wrapped;
         });
   }
@@ -185,6 +204,12 @@ final class TransitCipherRoutes {
     List<byte[]> plaintexts = new ArrayList<>();
     try (OpenKey key = opened.value()) {
       key.warning().ifPresent(request::warn);
+      if (key.isDerived()) {
+        input.requireContextInAllOrNone();
+      } else if (input.hasContext()) {
+        request.warn(
+            "context is ignored, because the key is not derived: use associated_data, or a key with derived=true");
+      }
       List<FieldWriter> results = new ArrayList<>();
       int failed = 0;
       for (TransitItem item : input.items) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.api.wire.RawJson;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.transit.OpenKey;
 import io.spike.store.crypto.Crypto;
 import java.util.Arrays;
 import java.util.Base64;
@@ -32,6 +33,15 @@ record TransitItem(Function<String, Optional<RawJson>> fields) {
     if (!text("nonce").isEmpty()) {
       throw Failure.badRequest("provided nonce not allowed for this key");
     }
+  }
+
+  boolean hasContext() {
+    return fields.apply("context").filter(sent -> !sent.isString() || !sent.text().isEmpty()).isPresent();
+  }
+
+  /** A key that is not derived accepts any context, even a malformed one, as released versions do. */
+  byte[] contextFor(OpenKey key) throws Failure {
+    return key.isDerived() ? base64("context") : new byte[0];
   }
 
   byte[] associatedData() throws Failure {

@@ -62,7 +62,8 @@ final class TransitKeyRoutes {
   private HttpResponse create(Call call, VaultRequest request) throws Exception {
     requireSupportedKind(request);
     OptionalLong period = request.duration("auto_rotate_period");
-    Result<Description> key = keys.create(call, request.namespace(), request.path(), period.orElse(0));
+    Result<Description> key = keys.create(call, request.namespace(), request.path(), period.orElse(0),
+        request.booleanField("derived").orElse(false));
     if (period.isPresent() && period.getAsLong() != key.value().settings().autoRotatePeriod()) {
       request.warn("the key already exists and is unchanged: set auto_rotate_period in its config");
     }
@@ -74,10 +75,9 @@ final class TransitKeyRoutes {
     if (!request.text("type").orElse(KEY_TYPE).equals(KEY_TYPE) || request.number("key_size").orElse(0) != 0) {
       throw Failure.badRequest("unknown key type: only " + KEY_TYPE + " is supported");
     }
-    for (String flag : List.of("derived", "convergent_encryption")) {
-      if (request.booleanField(flag).orElse(false)) {
-        throw Failure.badRequest(flag + " is not supported: bind a ciphertext to its context with associated_data");
-      }
+    if (request.booleanField("convergent_encryption").orElse(false)) {
+      throw Failure
+          .badRequest("convergent_encryption is not supported: omit it, and expect a different ciphertext each time");
     }
     requireNotExportable(request);
   }
@@ -125,8 +125,12 @@ final class TransitKeyRoutes {
           .name("min_encryption_version").number(settings.minEncryptionVersion())
           .name("deletion_allowed").bool(settings.deletionAllowed())
           .name("auto_rotate_period").number(seconds(settings.autoRotatePeriod()))
-          .name("supports_encryption").bool(true).name("supports_decryption").bool(true);
-      List.of("supports_derivation", "supports_signing", "derived", "exportable", "allow_plaintext_backup",
+          .name("supports_encryption").bool(true).name("supports_decryption").bool(true)
+          .name("supports_derivation").bool(true).name("derived").bool(key.isDerived());
+      if (key.isDerived()) {
+        out.name("kdf").string("hkdf_sha256").name("convergent_encryption").bool(false);
+      }
+      List.of("supports_signing", "exportable", "allow_plaintext_backup",
           "imported_key").forEach(flag -> out.name(flag).bool(false));
     });
   }

@@ -32,7 +32,7 @@ enum UnsupportedRoutes {
   SYSTEM("sys", "manage the cluster with the 'spike' command"),
   /** Signing, HMACs, key export and the other transit operations. */
   TRANSIT("transit", "this transit operation is not supported: use encrypt/KEY, decrypt/KEY, rewrap/KEY, "
-      + "datakey/plaintext/KEY, datakey/wrapped/KEY, keys, keys/KEY, or keys/KEY/rotate, /config or /trim"),
+      + "datakey/plaintext/KEY, datakey/wrapped/KEY, random, keys, keys/KEY, or keys/KEY/rotate, /config or /trim"),
   /** Other secrets engines. */
   ENGINES("", "the only secrets engines are transit at transit/, and KV version 2 at secret/ and at the aliases that "
       + "'spike mount list' shows");

@@ -29,7 +29,8 @@ final class VaultEnvelope {
     return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());
   }
 
-  static HttpResponse transitData(int status, Call call, VaultRequest request, LogPosition position, FieldWriter data) {
+  static HttpResponse transitData(int status, Call call, VaultRequest request, @Nullable LogPosition position,
+      FieldWriter data) {
     JsonOutput out = begin(call).name("data").beginObject();
     data.accept(out);
     return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue(), "transit");
