@@ -11,6 +11,7 @@ import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.policy.ReservedPaths;
+import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,6 +38,10 @@ record UpgradeRules(String tenant, int level, Consumer<UpgradeFinding> findings)
     } else if (writerScope.isEmpty() && !tenant.isEmpty() && MISREAD_SYNTAX.matcher(text.pathPattern()).find()) {
       add("policy-outside-scope", policy.name(), "its path pattern has syntax with which a scope's pilot could reach"
           + " outside that scope, and its author is unknown after an import; the tenant's pilot should review and rewrite it");
+    }
+    if (level >= LEVEL_OF_0_2 && text.losesReservedAccess()) {
+      add("policy-loses-access", policy.name(), "in 0.2.0, the alternatives of its path pattern that do not spell out "
+          + TransitAction.PREFIX + " also granted transit keys; name each key that is needed in a separate policy");
     }
     if (level < LEVEL_OF_0_2) {
       checkGainedAccess(policy);

@@ -35,6 +35,7 @@ class UpgradeRulesTest {
       5; role superuser;    READ;    (^tenants/t/a/[+-[:x]|secret|:]);              policy-outside-scope
       5; role superuser;    READ;    ^tenants/t/[a-z]+-[0-9]{0,10}$;                ''
       5; scope tenants/t;   EXECUTE; ^tenants/t/spike/system/transit/decrypt/k$;    ''
+      5; scope tenants/t;   EXECUTE; ^tenants/t/(.*|spike/system/transit/read/k)$;  policy-loses-access
       4; scope tenants/t;   EXECUTE; ^tenants/t/spike/system/transit/decrypt/k$;    policy-gains-access
       4; scope tenants/t;   WRITE;   ^tenants/t/secret-id:.*$;                      policy-gains-access
       4; scope tenants/t;   SUPER;   ^tenants/t/.*$;                                policy-gains-access
