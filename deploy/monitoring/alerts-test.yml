@@ -408,6 +408,39 @@ tests:
             exp_annotations:
               summary: "2 Kubernetes Secrets are not being updated: VersionDeleted"
               description: "See the Events in their namespace, and the sync controller's log."
+  - name: a restored copy and a rehearsal run beside the original
+    interval: 1m
+    input_series:
+      - {series: 'spike_backup_missing{instance="a"}', values: '2x14 0x5'}
+      - {series: 'spike_backup_concurrent_histories{instance="a"}', values: '1x14 0x5'}
+      - {series: 'spike_rotator_rules{instance="b", state="waiting"}', values: '3x14 0x5'}
+      - {series: 'spike_sync_failing_secrets{instance="c", reason="Rehearsal"}', values: '4x20'}
+    alert_rule_test:
+      - {eval_time: 12m, alertname: SpikeSyncFailing}
+      - eval_time: 12m
+        alertname: SpikeBackupMissing
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Verified backups have disappeared from the backup target"
+              description: "See the Backup line of 'spike status', and find out what else deletes files there."
+      - {eval_time: 18m, alertname: SpikeBackupMissing}
+      - eval_time: 12m
+        alertname: SpikeBackupTargetShared
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Another copy of this cluster has written to the backup target"
+              description: "Stop the copy that should not run, then run 'spike operator backup delete' for its history."
+      - {eval_time: 18m, alertname: SpikeBackupTargetShared}
+      - eval_time: 12m
+        alertname: SpikeRotationWaiting
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Rotation rules have been waiting since a restore"
+              description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
+      - {eval_time: 18m, alertname: SpikeRotationWaiting}
   - name: rotations fail, and then the controller stops
     interval: 1m
     input_series:

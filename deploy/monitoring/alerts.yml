@@ -220,6 +220,20 @@ groups:
         annotations:
           summary: "No backup from the last two days has been verified by a test restore"
           description: "The Backup line of 'spike status' shows the error from the backup target or from verification."
+      - alert: SpikeBackupMissing
+        expr: max by (cluster, namespace) (spike_backup_missing) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Verified backups have disappeared from the backup target"
+          description: "See the Backup line of 'spike status', and find out what else deletes files there."
+      - alert: SpikeBackupTargetShared
+        expr: max by (cluster, namespace) (spike_backup_concurrent_histories) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Another copy of this cluster has written to the backup target"
+          description: "Stop the copy that should not run, then run 'spike operator backup delete' for its history."
       - alert: SpikeLoginsRejected
         expr: sum by (cluster, namespace) (increase(spike_request_duration_seconds_count{operation="login", outcome="denied"}[15m])) > 5
         for: 20m
@@ -228,7 +242,7 @@ groups:
           summary: "Logins are being rejected"
           description: "Run 'spike audit query --operation login --outcome denied --since 1h' for the issuer and the reason. Static keys fail when the provider rotates its own."
       - alert: SpikeSyncFailing
-        expr: max without (instance, pod) (spike_sync_failing_secrets) > 0
+        expr: max without (instance, pod) (spike_sync_failing_secrets{reason!="Rehearsal"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -241,6 +255,13 @@ groups:
         annotations:
           summary: "Rotation rules in the state {{ $labels.state }}: {{ $value }}"
           description: "Run 'spike secret rotation list' for the paths and causes."
+      - alert: SpikeRotationWaiting
+        expr: max by (cluster, namespace) (spike_rotator_rules{state="waiting"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rotation rules have been waiting since a restore"
+          description: "Once the original cluster has stopped, run 'spike secret rotate' for each, or 'spike secret rotation resume'."
       - alert: SpikeRotatorDown
         expr: max by (cluster, namespace) (up{job="spike-rotator"}) == 0 or time() - max by (cluster, namespace) (spike_rotator_last_listing_timestamp_seconds) > 900
         for: 10m

@@ -16,24 +16,26 @@ import org.jspecify.annotations.Nullable;
  * @param rootKey the root key's status; null before initialization
  * @param backup the backup status as a clause; null if the responding node has no scheduled backups
  * @param store the store's size, growth rate and time until the fullest disk is full, as a clause; null if unknown
+ * @param history identifies the bootstrap or restore that the cluster began with; null before initialization
+ * @param rehearsal whether the cluster is a restore rehearsal
  * @param upgrade the feature level and the progress of an upgrade; null before initialization, and from release 0.2.0
  */
 @Json
 public record ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
     @Nullable Position position, @Nullable String leader, long term, @OmitEmpty @Nullable RootKeyStatus rootKey,
     @OmitEmpty @Nullable String backup, @OmitEmpty @Nullable String store,
-    @OmitEmpty @Nullable UpgradeStatus upgrade) {
+    @OmitEmpty @Nullable String history, @OmitEmpty boolean rehearsal, @OmitEmpty @Nullable UpgradeStatus upgrade) {
 
   public ClusterAnswer {
     nodes = List.copyOf(nodes);
     keepers = List.copyOf(keepers);
   }
 
-  /** Without the upgrade status. */
+  /** Without the history and the upgrade status. */
   public ClusterAnswer(String clusterId, boolean initialized, List<ClusterNode> nodes, List<ClusterKeeper> keepers,
       @Nullable Position position, @Nullable String leader, long term, @Nullable RootKeyStatus rootKey,
       @Nullable String backup, @Nullable String store) {
-    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null);
+    this(clusterId, initialized, nodes, keepers, position, leader, term, rootKey, backup, store, null, false, null);
   }
 
   /** Without backup and store status. */

@@ -12,10 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param err null on success
  * @param clusterId lower-case hex; the same after a restore from a backup
  * @param rotation its rotation rule and status; null if it has none
+ * @param rehearsal whether the cluster is a restore rehearsal, whose secrets must not be copied to other systems
  */
 @Json
 public record ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings,
-    SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String clusterId, @OmitEmpty @Nullable Rotation rotation) {
+    SecretInfo secret, @Nullable ErrorCode err, @OmitEmpty String clusterId, @OmitEmpty @Nullable Rotation rotation,
+    @OmitEmpty boolean rehearsal) {
+
+  /** A response of a cluster that is not a rehearsal. */
+  public ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings, SecretInfo secret,
+      @Nullable ErrorCode err, String clusterId, @Nullable Rotation rotation) {
+    this(currentVersion, newestVersion, settings, secret, err, clusterId, rotation, false);
+  }
 
   /** A response without the cluster ID. */
   public ReadMetadataResponse(long currentVersion, long newestVersion, SecretSettings settings, SecretInfo secret,

@@ -21,13 +21,32 @@ import org.jspecify.annotations.Nullable;
  * @param revoke whether an open request is for a leak, so that no earlier credential may stay valid
  * @param id identifies the rotation that is in progress; empty if there is none
  * @param failures the number of consecutive failed attempts
- * @param error why the last of them failed
+ * @param error why the last of them failed, or why the rule may not run
+ * @param waiting whether the rule has been stopped since a restore, until it is resumed or a rotation is requested; its
+ *     state is then {@code overdue}, or {@code paused} without a current version
  */
 @Json
 public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK") State state,
     @OmitEmpty @Nullable Instant rotatedAt, long version, long oldestValidVersion, @OmitEmpty @Nullable Instant dueAt,
     @OmitEmpty @Nullable Instant nextAttempt, long requested, long completed, @OmitEmpty boolean revoke,
-    @OmitEmpty String id, long failures, @OmitEmpty String error) {
+    @OmitEmpty String id, long failures, @OmitEmpty String error, @OmitEmpty boolean waiting) {
+
+  /** The {@link #displayState} of a rule that is overdue because it is waiting. */
+  public static final String WAITING = "waiting";
+
+  /** A rule that is not waiting. */
+  public Rotation(String path, RotationRule rule, State state, @Nullable Instant rotatedAt, long version,
+      long oldestValidVersion, @Nullable Instant dueAt, @Nullable Instant nextAttempt, long requested, long completed,
+      boolean revoke, String id, long failures, String error) {
+    this(path, rule, state, rotatedAt, version, oldestValidVersion, dueAt, nextAttempt, requested, completed, revoke,
+        id,
+        failures, error, false);
+  }
+
+  /** The state for tables and metrics. Waiting is no {@link State}, because released clients reject unknown ones. */
+  public String displayState() {
+    return waiting && state == State.OVERDUE ? WAITING : state.wire();
+  }
 
   /** The summary of a rule's status. */
   public enum State {
@@ -41,9 +60,9 @@ public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK")
     RUNNING,
     /** The last attempt failed, and will be retried. */
     FAILED,
-    /** No controller has done or reported anything in time. */
+    /** No controller has done or reported anything in time, or the rule is waiting after a restore. */
     OVERDUE,
-    /** The secret has no current version. */
+    /** The secret has no current version, or the rule has a target and the cluster is a rehearsal. */
     PAUSED;
 
     /** The string used in responses. */

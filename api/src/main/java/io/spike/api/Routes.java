@@ -87,6 +87,10 @@ public final class Routes {
   public static final String BACKUP_SAVE = "/v1/operator/backup/save";
   /** {@code POST}, extension: restores the next chunk of a backup into an empty cluster. Requires the restore role. */
   public static final String BACKUP_RESTORE = "/v1/operator/backup/restore";
+  /** {@code POST}, extension: like {@link #BACKUP_RESTORE}, and makes the cluster a rehearsal. */
+  public static final String BACKUP_REHEARSE = "/v1/operator/backup/rehearse";
+  /** {@code POST}, extension: deletes another history's scheduled backups. For superuser pilots. */
+  public static final String BACKUP_DELETE = "/v1/operator/backup/delete";
   /** {@code POST}, extension: imports a secret version from another deployment. For superuser pilots. */
   public static final String OPERATOR_IMPORT = "/v1/operator/import";
   /** {@code GET}, extension: the status of nodes and Keepers. For superuser pilots and auditors. */

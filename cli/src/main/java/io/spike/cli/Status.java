@@ -80,6 +80,10 @@ final class Status extends ClusterVerb {
 
   private static void printTable(PrintStream out, ClusterAnswer cluster) {
     out.print("Cluster   " + orDash(cluster.clusterId()) + initializationSuffix(cluster) + "\n");
+    if (cluster.history() != null)
+      out.println("History   " + cluster.history() + (cluster.rehearsal()
+          ? " (REHEARSAL: changes no rotation target, backup target, audit archive or Kubernetes Secret)"
+          : ""));
     out.print("Leader    " + orDash(cluster.leader()) + "\n");
     out.print("Term      " + cluster.term() + "\n");
     out.print("Position  " + orDash(Renderer.text(cluster.position())) + "\n");

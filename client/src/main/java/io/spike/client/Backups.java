@@ -1,5 +1,7 @@
 package io.spike.client;
 
+import io.spike.api.DeleteBackupsRequest;
+import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.endpoint.OperatorEndpoints;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,5 +35,15 @@ public final class Backups {
    */
   public void restore(byte[] part) {
     client.call(OperatorEndpoints.RESTORE_BACKUP, part);
+  }
+
+  /** Like {@link #restore}, for a copy that runs beside the original and changes nothing outside itself. */
+  public void rehearse(byte[] chunk) {
+    client.call(OperatorEndpoints.REHEARSE_BACKUP, chunk);
+  }
+
+  /** Deletes another history's scheduled backups. Requires the superuser role. */
+  public DeleteBackupsResponse delete(DeleteBackupsRequest request) {
+    return client.call(OperatorEndpoints.DELETE_BACKUPS, request);
   }
 }

@@ -43,6 +43,12 @@ public final class Rotations {
         .requireNonNull(client.call(RotationEndpoints.ROTATE_SECRET, new RotateSecretRequest(path, revoke)).rotation());
   }
 
+  /** Lets a rule continue that has been {@linkplain Rotation#waiting waiting} since a restore. */
+  public Rotation resume(String path) {
+    return Objects
+        .requireNonNull(client.call(RotationEndpoints.RESUME_ROTATION, new ReadMetadataRequest(path)).rotation());
+  }
+
   /** Returns all pages of the rules under a prefix as one. */
   public ListRotationsResponse list(String prefix) {
     List<Rotation> all = new ArrayList<>();

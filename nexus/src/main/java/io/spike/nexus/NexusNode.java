@@ -23,6 +23,7 @@ import io.spike.nexus.audit.Audit;
 import io.spike.nexus.audit.CheckpointTask;
 import io.spike.nexus.audit.DenialRecorder;
 import io.spike.nexus.backup.AuditArchives;
+import io.spike.nexus.backup.BackupDeletion;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.backup.BackupSpool;
 import io.spike.nexus.backup.BackupTask;
@@ -288,7 +289,8 @@ public final class NexusNode implements AutoCloseable {
 
     BackupSpool backups = BackupSpool.open(directory(config, "backup"), store,
         Math.max(settings.freeSpaceMin(), reserve.bytes()));
-    BackupTask backupTask = components.add(new BackupTask(store, raft, backups, config.backups()));
+    BackupTask backupTask = components
+        .add(new BackupTask(store, raft, backups, config.backups(), directory(config, "known-backups")));
 
     // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
@@ -308,7 +310,8 @@ public final class NexusNode implements AutoCloseable {
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(accessRules, tenants),
         tenants.routes(secrets, policies, grants, scopeUsage, identity),
-        KeyFeature.routes(node, collector, unsealing, restorer, rotations, tenantRotations, tenants, initialStorage,
+        KeyFeature.routes(node, keepers, collector, unsealing, restorer, rotations, tenantRotations, tenants,
+            initialStorage,
             maxFeatureLevel),
         UpgradeRoutes.of(upgrades, new UpgradeChecks(store, reader, upgrades, auth.issuers())),
         AuditStorageRoutes.of(new AuditStorage(store.log(), reader, writer, archive, storage)),
@@ -316,7 +319,9 @@ public final class NexusNode implements AutoCloseable {
             new ClusterStatusCollector(state, raft, keepers, comparisons::describeDivergence, backupTask::status,
                 store.log(), upgrades::localStatus),
             membership),
-        BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
+        BackupRoutes.of(new BackupRequests(store, raft, reader, backups),
+            new BackupDeletion(store, reader, backupTask)))
+        .flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.registerZones(zones::warning);
     metrics.registerStorage(new StorageMetrics(state, store.log(), reserve, storage));
@@ -327,7 +332,7 @@ public final class NexusNode implements AutoCloseable {
     RunningTask expiryScan = expiry.task().start();
     components.<AutoCloseable>add(expiryScan::stop);
     if (!config.backups().target().isEmpty()) {
-      metrics.registerBackups(backupTask::lastVerifiedTime);
+      metrics.registerBackups(backupTask::health);
     }
     certificate.ifPresent(served -> {
       metrics.registerServerCertificate(served);

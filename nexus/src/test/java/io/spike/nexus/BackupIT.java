@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.api.RestoreRequest;
+import io.spike.api.RotationRule;
 import io.spike.api.Routes;
+import io.spike.api.SetRotationRequest;
+import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.SurvivingLog;
+import io.spike.store.cluster.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,15 +24,18 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,6 +49,7 @@ class BackupIT {
   private static final String RECOVERER = "spiffe://spike.ist/spike/pilot/role/recover";
   private static final String RESTORER = "spiffe://spike.ist/spike/pilot/role/restore";
   private static final String SECRETS = "/v1/store/secrets";
+  private static final String RULE_PATH = "{\"path\":\"backup/db\"}";
 
   @TempDir
   Path data;
@@ -135,6 +144,118 @@ class BackupIT {
             .isGreaterThan(cluster.node(0).store().state().requireCluster().root().startSequence());
       }
     }
+  }
+
+  @Test
+  void restoredCopyIsIsolatedWhileHeldAtLevelFive() throws Exception {
+    Path target = Files.createDirectory(data.resolve("target"));
+    try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);
+        TestCluster copy = TestCluster.uninitialized(data.resolve("copy"), 1, Map.of("SPIKE_UPGRADE_HOLD", "true",
+            "SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "1s",
+            "SPIKE_NEXUS_BACKUP_KEEP", "100"))) {
+      List<byte[]> chunks = backUpWithRule(old);
+      String cluster = HexFormat.of().formatHex(old.leaderStore().state().requireCluster().clusterId(), 0, 4);
+      Path predecessor = Files.createFile(target.resolve(cluster + "-20200101T000000Z-1.5.backup"));
+      Path sibling = Files.createFile(target.resolve(cluster + ".0123456789abcdef-29990101T000000Z-2.50.backup"));
+      copy.stopKeeper(0);
+      copy.stopKeeper(1);
+      assertThat(restore(copy, Routes.BACKUP_RESTORE, chunks, shards(old))).contains("\"needsKeepers\":true");
+
+      TestCluster.await("a backup is verified", () -> status(copy).contains("\"backup\":\"verified 2"));
+      assertThat(status(copy)).contains("backup delete epoch-1", "WARNING: another copy", "0123456789abcdef");
+      assertThat(deleteBackups(copy, copy.leaderStore().log().shortHistoryId().orElseThrow(), true)).isEqualTo(400);
+      assertThat(deleteBackups(copy, "0123456789abcdef", false)).isEqualTo(409);
+      assertThat(deleteBackups(copy, "epoch-1", false)).isEqualTo(200);
+      assertThat(deleteBackups(copy, "epoch-1", false)).isEqualTo(404);
+      assertThat(predecessor).doesNotExist();
+      assertThat(sibling).exists();
+      assertThat(deleteBackups(copy, "0123456789abcdef", true)).isEqualTo(200);
+      assertThat(status(copy)).doesNotContain("WARNING: another copy");
+      try (Stream<Path> files = Files.list(target)) {
+        Files.delete(files.min(Comparator.naturalOrder()).orElseThrow());
+      }
+      TestCluster.await("the loss is reported", () -> status(copy).contains("have disappeared"));
+
+      assertThat(rotation(copy, "list", "{}").body()).contains("\"waiting\":true").doesNotContain("nextAttempt");
+      assertThat(rotation(copy, "resume", RULE_PATH).body()).contains("nextAttempt").doesNotContain("waiting");
+      assertThat(copy.leaderStore().state().requireCluster().featureLevel()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void rehearsalNeedsNewNodesAndSurvivesRestart() throws Exception {
+    Path target = Files.createDirectory(data.resolve("target"));
+    try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);
+        TestCluster copy = TestCluster.uninitialized(data.resolve("copy"), 2, Map.of("SPIKE_UPGRADE_HOLD", "true",
+            "SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_AUDIT_ARCHIVE", target.toString()))) {
+      List<byte[]> chunks = backUpWithRule(old);
+      restartAndUpload(copy, 5, chunks.getFirst(), 400);
+      restartAndUpload(copy, FeatureLevel.NEWEST, chunks.getFirst(), 200);
+      assertThat(copy.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(1)).status())
+          .as("resumed without the flag").isEqualTo(409);
+      assertThat(restore(copy, Routes.BACKUP_REHEARSE, chunks, shards(old))).doesNotContain("needsKeepers");
+      copy.awaitFeatureLevel(FeatureLevel.NEWEST);
+
+      copy.stop(0);
+      copy.restart(0);
+      copy.awaitServing();
+
+      assertThat(copy.node(1).store().log().origin().isRehearsal()).isTrue();
+      assertThat(status(copy)).contains("\"rehearsal\":true");
+      assertThat(rotation(copy, "resume", RULE_PATH).header("X-Spike-Message")).contains("rehearsal");
+      assertThat(
+          copy.client(0, TestCluster.SUPERUSER).post(AuditEndpoints.SET_AUDIT_STORAGE.target(), "{\"archive\":true}")
+              .header("X-Spike-Message"))
+          .contains("rehearsal");
+      assertThat(deleteBackups(copy, "epoch-1", true)).isEqualTo(400);
+      assertThat(target).isEmptyDirectory();
+    }
+  }
+
+  /** Repeats the upload until the nodes have found each other. */
+  private static void restartAndUpload(TestCluster cluster, int maxFeatureLevel, byte[] chunk, int expectedStatus)
+      throws IOException {
+    cluster.setMaxFeatureLevel(maxFeatureLevel);
+    cluster.stop(1);
+    cluster.restart(1);
+    Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(
+        () -> assertThat(cluster.client(0, RESTORER).octets(Routes.BACKUP_REHEARSE, chunk).status())
+            .isEqualTo(expectedStatus));
+  }
+
+  private static List<byte[]> backUpWithRule(TestCluster cluster) throws Exception {
+    write(cluster, "backup/db", "before");
+    RotationRule rule = new RotationRule("db", List.of("v"), "username", 32, 60, 60);
+    assertThat(cluster.client(0, TestCluster.SUPERUSER).post(Routes.SECRETS_ROTATION, new String(
+        RotationEndpoints.SET_ROTATION.requestCodec().encode(new SetRotationRequest("backup/db", rule, false)), UTF_8))
+        .status()).isEqualTo(200);
+    List<byte[]> chunks = new ArrayList<>();
+    BackupFile.read(
+        new ByteArrayInputStream(
+            cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]).bytes()),
+        (_, chunk) -> chunks.add(chunk));
+    return chunks;
+  }
+
+  /** Returns the response to the last shard. */
+  private static String restore(TestCluster empty, String route, List<byte[]> chunks, List<byte[]> shards)
+      throws Exception {
+    for (byte[] chunk : chunks) {
+      assertThat(empty.client(0, RESTORER).octets(route, chunk).status()).isEqualTo(200);
+    }
+    submitShard(empty, 1, shards.get(0));
+    String response = submitShard(empty, 2, shards.get(1)).body();
+    empty.awaitServing();
+    return response;
+  }
+
+  private static Response rotation(TestCluster cluster, String action, String body) throws IOException {
+    return cluster.client(0, TestCluster.SUPERUSER).post(Routes.withAction(Routes.SECRETS_ROTATION, action), body);
+  }
+
+  private static int deleteBackups(TestCluster cluster, String history, boolean force) throws IOException {
+    return cluster.client(0, TestCluster.SUPERUSER)
+        .post(Routes.BACKUP_DELETE, "{\"history\":\"" + history + "\",\"force\":" + force + "}").status();
   }
 
   @Test

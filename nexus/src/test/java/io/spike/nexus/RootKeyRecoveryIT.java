@@ -99,7 +99,7 @@ class RootKeyRecoveryIT {
       assertThat(restore(cluster, 0, 3, shards.get(2)).body()).as("a shard given before the unseal does not count")
           .isEqualTo("{\"collected\":1,\"remaining\":1,\"restored\":false}");
       Response last = restore(cluster, 0, 1, shards.get(0));
-      assertThat(last.body()).isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
+      assertThat(last.body()).contains("\"restored\":true", "\"needsKeepers\":true");
       cluster.awaitServing();
       assertThat(restore(cluster, 0, 2, shards.get(1)).body())
           .as("later calls report success and do nothing").isEqualTo(last.body());

@@ -186,6 +186,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     return cluster;
   }
 
+  /** For nodes that start from now on. */
+  void setMaxFeatureLevel(int level) {
+    maxFeatureLevel = level;
+  }
+
   /** Restarts a node of {@link #atFeatureLevel} with support for the newest level. */
   void upgrade(int index, boolean hold) throws IOException {
     maxFeatureLevel = FeatureLevel.NEWEST;

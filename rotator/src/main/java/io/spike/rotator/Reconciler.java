@@ -40,7 +40,7 @@ final class Reconciler {
   Optional<Instant> reconcile(String path) throws InterruptedException {
     try {
       Rotation rotation = spike.rotations().get(path).orElse(null);
-      metrics.setState(path, rotation == null ? null : rotation.state());
+      metrics.setState(path, rotation == null ? null : rotation.displayState());
       Instant next = rotation == null ? null : rotation.nextAttempt();
       if (rotation == null || next == null || next.isAfter(clock.instant())) {
         return Optional.ofNullable(next);
@@ -112,7 +112,7 @@ final class Reconciler {
   private Duration reportFailure(Rotation seen, String error) {
     LOG.warn("cannot rotate {}: {}", Printable.line(seen.path()), Printable.line(error));
     metrics.attempts.labelValues("failed").inc();
-    metrics.setState(seen.path(), Rotation.State.FAILED);
+    metrics.setState(seen.path(), Rotation.State.FAILED.wire());
     // The attempt may have started the rotation, which gave it an ID.
     spike.rotations().get(seen.path()).filter(now -> now.version() == seen.version())
         .ifPresent(now -> spike.rotations().report(RotationReportRequest.fail(now, error)));

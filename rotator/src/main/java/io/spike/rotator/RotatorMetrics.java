@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RotatorMetrics {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final Map<String, Rotation.State> states = new ConcurrentHashMap<>();
+  private final Map<String, String> states = new ConcurrentHashMap<>();
   private final Gauge lastListing = Gauge.builder().name("spike_rotator_last_listing_timestamp_seconds")
       .help("Time of the last successful listing of rules, in Unix seconds; 0 before the first.").withoutExemplars()
       .register(registry);
@@ -36,20 +36,21 @@ final class RotatorMetrics {
     GaugeWithCallback.builder().name("spike_rotator_rules").help("Rotation rules that the controller sees.")
         .labelNames("state").callback(gauge -> {
           for (Rotation.State state : Rotation.State.values()) {
-            gauge.call(Collections.frequency(states.values(), state), state.wire());
+            gauge.call(Collections.frequency(states.values(), state.wire()), state.wire());
           }
+          gauge.call(Collections.frequency(states.values(), Rotation.WAITING), Rotation.WAITING);
         }).register(registry);
   }
 
   void setStates(List<Rotation> all) {
-    Map<String, Rotation.State> listed = all.stream().collect(Collectors.toMap(Rotation::path, Rotation::state));
+    Map<String, String> listed = all.stream().collect(Collectors.toMap(Rotation::path, Rotation::displayState));
     states.keySet().retainAll(listed.keySet());
     states.putAll(listed);
     lastListing.set((double) Instant.now().getEpochSecond());
   }
 
   /** @param state null if the secret has no rule */
-  void setState(String path, Rotation.@Nullable State state) {
+  void setState(String path, @Nullable String state) {
     states.compute(path, (_, _) -> state);
   }
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A one-node cluster with a controller's identity and policy, and a file of targets. */
@@ -45,16 +46,31 @@ final class RotatorFixture implements AutoCloseable {
     private static final long serialVersionUID = 1L;
   }
 
-  RotatorFixture(Path directory) throws IOException, InterruptedException {
+  /** @param options of {@code spike dev}; with {@code --empty}, the policy must come from a backup */
+  RotatorFixture(Path directory, String... options) throws IOException, InterruptedException {
     targets = directory.resolve("targets.yaml");
     Files.writeString(targets, "targets: {}");
-    cluster = ProcessCluster.start(directory.resolve("cluster"), "--nodes", "1", "--keepers", "1");
+    cluster = ProcessCluster.start(directory.resolve("cluster"),
+        Stream.concat(Stream.of("--nodes", "1", "--keepers", "1"), Stream.of(options)).toArray(String[]::new));
     cleanUps.add(cluster::close);
     ProcessCluster.Client client = cluster.client();
     cleanUps.add(client::close);
     admin = client.spike();
     controller = clientOf(ID);
-    allow("rotator", ID, "^tenants/.*$", "read", "write", "execute");
+    if (!List.of(options).contains("--empty")) {
+      allow("rotator", ID, "^tenants/.*$", "read", "write", "execute");
+    }
+  }
+
+  /** Runs {@code spike rotator} until this fixture is closed. */
+  void startController() throws IOException {
+    Process process = Spike.command("dev", "as", "--data", cluster.directory().toString(), ID, "--",
+        Spike.root().resolve("spike").toString(), "rotator", "--targets", targets.toString())
+        .redirectErrorStream(true).redirectOutput(targets.resolveSibling("rotator.log").toFile()).start();
+    cleanUps.add(() -> {
+      process.descendants().forEach(ProcessHandle::destroy);
+      process.onExit().join();
+    });
   }
 
   SpikeClient clientOf(String id) throws IOException {

@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,9 @@ import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogCopy;
+import io.spike.store.log.Origin;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.log.RestoreMode;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
@@ -27,6 +30,8 @@ import io.spike.store.tenant.TenantEvent;
 import io.spike.store.testing.StoreFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,6 +169,45 @@ class BackupsTest {
       assertThat(List.of(original, first.store.replica().historyId().orElseThrow(),
           second.store.replica().historyId().orElseThrow())).doesNotHaveDuplicates();
     }
+  }
+
+  @Test
+  void restoreModeIsRecordedAndRehearsalIsInherited() throws Exception {
+    try (StoreFixture live = ready(directory.resolve("live"));
+        StoreFixture released = StoreFixture.uninitialized(directory.resolve("released"));
+        StoreFixture rehearsal = StoreFixture.uninitialized(directory.resolve("rehearsal"));
+        StoreFixture recovered = StoreFixture.uninitialized(directory.resolve("recovered"));
+        StoreFixture earlier = StoreFixture.uninitialized(directory.resolve("earlier"))) {
+      chunks(backup(live)).forEach(released::accept);
+      assertThat(released.store.log().origin()).as("restored by 0.2.0").isEqualTo(Origin.BOOTSTRAP);
+      long end = released.store.state().sequence();
+
+      restoreUpTo(released, end, RestoreMode.REHEARSAL, rehearsal);
+      assertThat(restoreUpTo(rehearsal, end + 1, RestoreMode.REPLACEMENT, recovered))
+          .isEqualTo(rehearsal.store.log().origin());
+      restoreUpTo(recovered, end, RestoreMode.REPLACEMENT, earlier);
+
+      assertThat(recovered.store.log().origin())
+          .isEqualTo(new Origin(end + 2, recovered.store.state().logTime(), end + 1));
+      assertThat(earlier.store.log().origin()).isEqualTo(new Origin(end + 1, earlier.store.state().logTime(), 0));
+      // These bytes are stored, and must never change.
+      assertThat(recovered.store.log().requireEntry(end + 1).header().request().bytes())
+          .startsWith("rehearse".getBytes(UTF_8));
+      assertThat(recovered.store.log().requireEntry(end + 2).header().request().bytes())
+          .startsWith("restored".getBytes(UTF_8));
+    }
+  }
+
+  /** Returns the origin that the backup file shows. */
+  private Origin restoreUpTo(StoreFixture source, long sequence, RestoreMode mode, StoreFixture empty)
+      throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (LogCopy copy = LogCopy.asOf(source.store.log(), sequence, Files.createTempDirectory(directory, "replay"))) {
+      BackupFile.write(copy, Optional.empty(), file);
+    }
+    return BackupFile
+        .read(new ByteArrayInputStream(file.toByteArray()), (chunk, _) -> empty.accept(mode.mark(chunk).encode()))
+        .origin();
   }
 
   @Test

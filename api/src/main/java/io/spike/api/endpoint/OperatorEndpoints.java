@@ -1,6 +1,8 @@
 package io.spike.api.endpoint;
 
 import io.spike.api.ClusterAnswer;
+import io.spike.api.DeleteBackupsRequest;
+import io.spike.api.DeleteBackupsResponse;
 import io.spike.api.EmptyAnswer;
 import io.spike.api.EmptyRequest;
 import io.spike.api.HealthAnswer;
@@ -112,7 +114,7 @@ public final class OperatorEndpoints {
   /**
    * Submit one recovery shard. Any node accepts it, even if sealed, and the leader collects the shards. Returns 400 if
    * the shard is not from the current share set or the cluster already has its root key. Compatible with SPIKE, with
-   * the additional field {@code note}.
+   * the additional fields {@code note} and {@code needsKeepers}.
    */
   public static final Endpoint<RestoreRequest, RestoreAnswer> OPERATOR_RESTORE = Endpoint
       .write(Routes.OPERATOR_RESTORE, RestoreRequest.class, RestoreAnswer.class, "operator restore")
@@ -132,6 +134,20 @@ public final class OperatorEndpoints {
    */
   public static final Endpoint<byte[], EmptyAnswer> RESTORE_BACKUP = Endpoint
       .write(Routes.BACKUP_RESTORE, byte[].class, EmptyAnswer.class, "backup restore");
+
+  /**
+   * Upload the next chunk of a backup for a rehearsal. It works like a restore, but the cluster will contact no rotation
+   * target and write to no backup target, audit archive or Kubernetes Secret. Returns 400 if a node does not support that.
+   */
+  public static final Endpoint<byte[], EmptyAnswer> REHEARSE_BACKUP = Endpoint
+      .write(Routes.BACKUP_REHEARSE, byte[].class, EmptyAnswer.class, "backup restore");
+
+  /**
+   * Delete the scheduled backups of another history of this cluster, such as the one that it was restored from. Returns
+   * 409 until this history has a verified backup, and without {@code force} if the other one may still be running.
+   */
+  public static final Endpoint<DeleteBackupsRequest, DeleteBackupsResponse> DELETE_BACKUPS = Endpoint
+      .write(Routes.BACKUP_DELETE, DeleteBackupsRequest.class, DeleteBackupsResponse.class, "backup delete");
 
   private OperatorEndpoints() {}
 }

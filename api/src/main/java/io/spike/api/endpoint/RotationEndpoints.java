@@ -22,6 +22,11 @@ public final class RotationEndpoints {
       .write(Routes.SECRETS_ROTATION, RotateSecretRequest.class, RotationResponse.class, "secret terms")
       .withAction("rotate");
 
+  /** Let a rule that has been waiting since a restore continue, with its schedule and any unfinished rotation. */
+  public static final Endpoint<ReadMetadataRequest, RotationResponse> RESUME_ROTATION = Endpoint
+      .write(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationResponse.class, "secret terms")
+      .withAction("resume");
+
   /** List the rotation rules of secrets whose metadata the caller may read. A page can be empty even if more pages follow. */
   public static final Endpoint<ListRotationsRequest, ListRotationsResponse> LIST_ROTATIONS = Endpoint
       .read(Routes.SECRETS_ROTATION, ListRotationsRequest.class, ListRotationsResponse.class, "secret names")

@@ -82,6 +82,8 @@ final class BackupInspector {
     if (!backup.archivedSegments().isEmpty())
       lines.put("Archive", backup.archivedSegments().size()
           + " audit segments are only in the archive; 'spike operator backup inspect -f json' names them");
+    if (backup.origin().isRehearsal())
+      lines.put("Rehearsal", "after position " + positionBeforeRehearsal(backup));
     return lines;
   }
 
@@ -98,7 +100,15 @@ final class BackupInspector {
     fields.put("sha256", HexFormat.of().formatHex(backup.hash()));
     if (!backup.archivedSegments().isEmpty())
       fields.put("archivedSegments", backup.archivedSegments());
+    if (backup.origin().isRehearsal())
+      fields.put("rehearsalAfter", positionBeforeRehearsal(backup));
     return fields;
+  }
+
+  /** The last position of the original cluster in the backup of a rehearsal. */
+  static String positionBeforeRehearsal(Backup backup) {
+    long sequence = backup.origin().rehearsalSequence() - 1;
+    return (backup.cluster().epochEndSequences().indexOf(sequence) + 1) + "." + sequence;
   }
 
   static String time(Backup backup) {

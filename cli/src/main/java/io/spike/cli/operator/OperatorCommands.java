@@ -1,5 +1,6 @@
 package io.spike.cli.operator;
 
+import io.spike.cli.backup.BackupDelete;
 import io.spike.cli.backup.BackupInspect;
 import io.spike.cli.backup.BackupRestore;
 import io.spike.cli.backup.BackupSave;
@@ -48,7 +49,8 @@ public final class OperatorCommands {
     return new CommandTable()
         .add("save", () -> new BackupSave())
         .add("inspect", () -> new BackupInspect())
-        .add("restore", () -> new BackupRestore());
+        .add("restore", () -> new BackupRestore())
+        .add("delete", () -> new BackupDelete());
   }
 
   private static CommandTable raft() {

@@ -22,7 +22,8 @@ public final class OperatorRestore extends ClusterVerb {
     return Command.named("restore", "", "Submit one recovery shard to unseal the cluster. Requires the 'restore' role.",
         "Prompts for the shard without echoing it, or reads a recovery file from standard input. Repeat with",
         "other shards until the threshold is reached. Submit them in one sitting: a leader change "
-            + "resets progress." + "\n\nExample:" + "\n  spike operator restore < spike.recovery.1.txt");
+            + "resets progress.\nExits with 6 if the root key is restored but too few Keepers respond." + "\n\nExample:"
+            + "\n  spike operator restore < spike.recovery.1.txt");
   }
 
   @Override
@@ -35,6 +36,10 @@ public final class OperatorRestore extends ClusterVerb {
         String note = response.note();
         if (note != null)
           console.err().println("spike: " + note);
+        if (response.needsKeepers()) {
+          console.out().print("\n  The root key is restored, but SPIKE is not ready until its Keepers run.\n\n");
+          return ExitCode.NOT_READY;
+        }
         console.out().print(response.restored()
             ? "\n  SPIKE is now restored and ready to use.\n\n"
             : "\n  Shards collected:  " + response.collected() + "\n  Shards remaining:  " + response.remaining()

@@ -35,7 +35,7 @@ public final class RotationList extends ClusterVerb {
     return Format.addTo(Command
         .named("list", "[prefix]", "List rotation rules and their status.",
             "Exits with 9 if a sealed or suspended tenant's rules are missing.")
-        .with(Flag.toggle("exit with 10 if a rule has failed or is overdue", CHECK)));
+        .with(Flag.toggle("exit with 10 if a rule has failed, is overdue or is waiting after a restore", CHECK)));
   }
 
   @Override
@@ -45,7 +45,7 @@ public final class RotationList extends ClusterVerb {
     return client -> {
       ListRotationsResponse found = client.rotations().list(prefix);
       Table table = new Table("PATH", "STATE", "TARGET", "EVERY", "ROTATED", "NEXT", "ERROR");
-      found.rotations().forEach(each -> table.row(each.path(), each.state().wire(), target(each.rule()),
+      found.rotations().forEach(each -> table.row(each.path(), each.displayState(), target(each.rule()),
           interval(each.rule().everySeconds()), time(each.rotatedAt()), time(each.nextAttempt()), each.error()));
       new Renderer(console.out(), format).print(found.rotations().stream().map(RotationList::document).toList(),
           () -> table.print(console.out()));
@@ -66,7 +66,7 @@ public final class RotationList extends ClusterVerb {
         .add("everySeconds", rule.everySeconds()).add("maxWaitSeconds", rule.maxWaitSeconds())
         .add("rotatedAt", rotation.rotatedAt()).add("version", rotation.version())
         .add("oldestValidVersion", rotation.oldestValidVersion()).add("nextAttempt", rotation.nextAttempt())
-        .add("failures", rotation.failures()).add("error", rotation.error());
+        .add("failures", rotation.failures()).add("error", rotation.error()).add("waiting", rotation.waiting());
   }
 
   static String target(RotationRule rule) {

@@ -144,6 +144,8 @@ public enum Operation {
   UPGRADE_FINALIZE("feature level raised", role(Role.SUPERUSER), NOBODY),
   /** Download a full backup, which cannot be decrypted without the root key. */
   BACKUP_SAVE("backup save", role(Role.SUPERUSER), NOBODY),
+  /** Delete another history's scheduled backups. */
+  BACKUP_DELETE("backup delete", role(Role.SUPERUSER), NOBODY),
   /** Restore a backup into an empty cluster. */
   BACKUP_RESTORE("backup restore", role(Role.RESTORE), NOBODY),
   /** Make all nodes wipe a tenant's keys. Its own pilot may do this if it has a tenant-held key. */

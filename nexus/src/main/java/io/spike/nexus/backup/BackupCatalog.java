@@ -5,45 +5,61 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * One cluster's backups at their target (a directory or bucket), named by time and log position. A backup is valid once
- * an empty marker file next to it shows that it was verified. Only the latest unverified backup is kept, for diagnosis.
- * Backups are ordered by position, because clocks may have been wrong.
+ * One history's backups at their target (a directory or bucket), which restored copies of the cluster may share. A backup
+ * is valid once an empty marker file next to it shows that it was verified. Only the latest unverified backup is kept, for
+ * diagnosis.
  *
- * @param prefix the prefix of all their names
+ * @param cluster the start of the cluster ID, which a restore keeps
+ * @param history differs for every restore
+ * @param epoch the cluster epoch of that history
  * @param retainedCount how many verified backups to keep
  */
-record BackupCatalog(BackupTarget target, String prefix, int retainedCount) {
-
-  private static final String SUFFIX = ".backup";
-  private static final String VERIFIED_SUFFIX = ".proven";
-  private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
-      .withZone(ZoneOffset.UTC);
-  private static final Comparator<NamedBackup> BY_POSITION = Comparator
-      .comparingLong((NamedBackup backup) -> backup.position.clusterEpoch())
-      .thenComparingLong(backup -> backup.position.sequence());
+record BackupCatalog(BackupTarget target, String cluster, String history, long epoch, int retainedCount) {
 
   /** Verifies a backup read back from the target. */
   @FunctionalInterface
   interface Verifier {
-
     /** Closes {@code copy}; throws if it is not a valid backup. */
     void verify(InputStream copy) throws IOException;
   }
 
-  /** The verified backups that are not dated after {@code now}. */
-  VerifiedBackups list(Instant now) throws IOException, InterruptedException {
-    return new VerifiedBackups(verifiedNames(target.list(prefix)).stream()
-        .flatMap(name -> time(name).map(time -> new VerifiedBackups.Entry(time, position(name))).stream())
-        .filter(backup -> !backup.time().isAfter(now)).toList());
+  /** The cluster's files at one moment, newest first. */
+  record Listing(List<BackupName> own, List<OtherHistory> others) {
+
+    /** Ignores a marker whose backup another node has deleted. */
+    List<BackupName> verified() {
+      Set<String> files = own.stream().map(BackupName::file).collect(Collectors.toSet());
+      return own.stream().filter(name -> files.contains(name.marker())).toList();
+    }
+
+    /** The verified backups that are not dated after {@code now}. */
+    VerifiedBackups verifiedUpTo(Instant now) {
+      return new VerifiedBackups(verified().stream().filter(name -> !name.time().isAfter(now)).toList());
+    }
+  }
+
+  Listing list() throws IOException, InterruptedException {
+    List<BackupName> all = target.list(cluster).stream().flatMap(file -> BackupName.parse(file).stream())
+        .sorted(BackupName.NEWEST_FIRST).toList();
+    return new Listing(all.stream().filter(name -> isOwn(name.history())).toList(),
+        all.stream().filter(name -> !isOwn(name.history()))
+            .collect(Collectors.groupingBy(BackupName::history, TreeMap::new, Collectors.toList())).entrySet().stream()
+            .map(files -> new OtherHistory(files.getKey(), files.getValue(),
+                files.getKey().equals(BackupName.unnamedHistory(epoch))))
+            .toList());
+  }
+
+  /** Only the bootstrapped cluster has the first epoch. Two restores of one backup share any later one. */
+  boolean isOwn(String candidate) {
+    return candidate.equals(history) || (epoch == 1 && candidate.equals(BackupName.unnamedHistory(1)));
   }
 
   /**
@@ -54,61 +70,42 @@ record BackupCatalog(BackupTarget target, String prefix, int retainedCount) {
    */
   String add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
       throws IOException, InterruptedException {
-    String name = prefix + TIME_FORMAT.format(time) + "-" + position + SUFFIX;
-    List<String> all = target.list(prefix);
-    List<String> verified = verifiedNames(all);
-    List<String> unverified = all.stream()
-        .filter(other -> !other.equals(name) && !verified.contains(other) && !verified.contains(withoutMarker(other)))
-        .toList();
+    BackupName name = BackupName.of(cluster, history, time, position);
+    Listing before = list();
+    Set<String> verified = before.verified().stream().flatMap(backup -> Stream.of(backup.file(), backup.marker()))
+        .collect(Collectors.toSet());
+    List<BackupName> unverified = before.own().stream()
+        .filter(other -> !other.file().equals(name.file()) && !verified.contains(other.file())).toList();
     // Free space for the new backup. If none is verified, keep the last complete attempt until the new one is uploaded.
-    Predicate<String> keepUntilUploaded = other -> verified.isEmpty() && other.endsWith(SUFFIX);
-    delete(unverified.stream().filter(keepUntilUploaded.negate()).toList());
-    target.put(name, file);
-    delete(unverified.stream().filter(keepUntilUploaded).toList());
-    verifier.verify(target.get(name));
-    target.put(name + VERIFIED_SUFFIX, marker);
+    Predicate<BackupName> keepUntilUploaded = other -> verified.isEmpty() && other.isBackup();
+    deleteFiles(unverified.stream().filter(keepUntilUploaded.negate()).toList());
+    target.put(name.file(), file);
+    deleteFiles(unverified.stream().filter(keepUntilUploaded).toList());
+    verifier.verify(target.get(name.file()));
+    target.put(name.marker(), marker);
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
-    List<String> others = verifiedNames(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
-    for (String old : others.stream().skip(retainedCount - 1L).toList()) {
-      delete(List.of(old, old + VERIFIED_SUFFIX));
+    for (BackupName old : list().verified().stream().filter(other -> !other.file().equals(name.file()))
+        .skip(retainedCount - 1L).toList()) {
+      target.delete(old.file());
+      target.delete(old.marker());
     }
-    target.purge(prefix);
-    return name;
+    purge(this::isOwn);
+    return name.file();
   }
 
-  private void delete(List<String> names) throws IOException, InterruptedException {
-    for (String name : names) {
-      target.delete(name);
-    }
+  /** Returns false if the target retains versions of the deleted files. */
+  boolean delete(OtherHistory other) throws IOException, InterruptedException {
+    deleteFiles(other.files());
+    return purge(other.id()::equals);
   }
 
-  /** Newest first. Ignores a marker whose backup another node has deleted. */
-  private List<String> verifiedNames(List<String> all) {
-    return all.stream().filter(name -> all.contains(name + VERIFIED_SUFFIX))
-        .map(name -> new NamedBackup(name, position(name)))
-        .sorted(BY_POSITION.thenComparing(NamedBackup::name).reversed()).map(NamedBackup::name).toList();
-  }
-
-  private static String withoutMarker(String name) {
-    return name.endsWith(VERIFIED_SUFFIX) ? name.substring(0, name.length() - VERIFIED_SUFFIX.length()) : name;
-  }
-
-  private record NamedBackup(String name, LogPosition position) {}
-
-  /** Zero for a name that is not in our format. */
-  private LogPosition position(String name) {
-    try {
-      return LogPosition.parse(name.substring(name.indexOf('-', prefix.length()) + 1).replace(SUFFIX, ""));
-    } catch (IllegalArgumentException _) {
-      return new LogPosition(0, 0);
+  private void deleteFiles(List<BackupName> names) throws IOException, InterruptedException {
+    for (BackupName name : names) {
+      target.delete(name.file());
     }
   }
 
-  private Optional<Instant> time(String name) {
-    try {
-      return Optional.of(Instant.from(TIME_FORMAT.parse(name.substring(prefix.length()).split("-", 2)[0])));
-    } catch (DateTimeParseException _) {
-      return Optional.empty();
-    }
+  private boolean purge(Predicate<String> histories) throws InterruptedException {
+    return target.purge(cluster, file -> BackupName.parse(file).map(BackupName::history).filter(histories).isPresent());
   }
 }

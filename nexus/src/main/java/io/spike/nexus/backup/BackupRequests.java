@@ -14,6 +14,7 @@ import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.RestoreMode;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
 import java.io.IOException;
@@ -79,22 +80,27 @@ public final class BackupRequests {
   /**
    * Restores the next chunk of a backup into an empty cluster, which resumes from the backup after the last chunk.
    *
-   * @param proposal the output of {@link LogChunk#encode}
+   * @param bytes the output of {@link LogChunk#encode}
    * @throws Failure if the chunk is invalid or the cluster cannot accept it
    */
-  public LogPosition restoreChunk(Call call, byte[] proposal) throws Exception {
-    LogChunk chunk = LogChunk.decode(proposal)
+  public LogPosition restoreChunk(Call call, byte[] bytes, RestoreMode mode) throws Exception {
+    LogChunk chunk = LogChunk.decode(bytes)
         .orElseThrow(() -> Failure.badRequest("the request body is not a backup chunk"));
+    // A node can be replaced during a long upload, and a rehearsal depends on every one.
+    if (chunk.number() == 0 || (chunk.isLast() && mode == RestoreMode.REHEARSAL)) {
+      requireAllNodesSupport(mode, call.deadline());
+    }
     if (chunk.number() == 0) {
-      requireAllNodesSupportRestore(call.deadline());
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
+    byte[] proposal = mode.mark(chunk).encode();
     switch (Outcome.decode(Await.on(raft.submit(proposal, call.deadline()), call.deadline()))) {
       case Outcome.Accepted accepted -> Await.on(store.log().await(accepted.sequence()), call.deadline());
       case Outcome.Refused(Refusal.NothingNew _, long _, long _) ->
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + chunk.number() + " is out of order");
       case Outcome.Refused _ -> throw Failure.of(ErrorCode.ENTITY_EXISTS, store.state().cluster() == null
-          ? "the cluster contains a partial restore of a different backup; resume that restore, or start "
+          ? "the cluster contains a partial restore of a different backup, or one that differs in --rehearsal or "
+              + "was begun by an earlier version; resume that restore, or start "
               + "again with empty data directories"
           : "the cluster is not empty; restore the backup into a new cluster that has not been bootstrapped");
     }
@@ -105,7 +111,7 @@ public final class BackupRequests {
   }
 
   /** A node on an older version would reject what the others accept, and diverge. */
-  private void requireAllNodesSupportRestore(Instant deadline) throws Exception {
+  private void requireAllNodesSupport(RestoreMode mode, Instant deadline) throws Exception {
     List<PeerReport> reports = Await.on(raft.collectPeerReports(PEER_TIMEOUT), deadline);
     boolean allSupportRestore = reports.stream().map(PeerReport::id).collect(Collectors.toSet())
         .containsAll(raft.members())
@@ -115,6 +121,12 @@ public final class BackupRequests {
     if (!allSupportRestore) {
       throw Failure.notReady(Reason.UNINITIALIZED,
           "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.CLUSTER_EPOCHS);
+    }
+    for (PeerReport peer : reports) {
+      if (mode == RestoreMode.REHEARSAL
+          && NodeStatus.decode(peer.status()).maxFeatureLevel() < FeatureLevel.REHEARSALS) {
+        throw Failure.badRequest("node " + peer.id() + " does not support rehearsals; upgrade all nodes first");
+      }
     }
   }
 }

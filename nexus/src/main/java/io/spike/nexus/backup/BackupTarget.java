@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Storage for scheduled backups, by name. Thread-safe; calls may block in proportion to file size. */
 interface BackupTarget {
@@ -19,6 +20,11 @@ interface BackupTarget {
   /** Does nothing if the name does not exist. */
   void delete(String name) throws IOException, InterruptedException;
 
-  /** Removes what the target still retains of deleted names that begin with {@code prefix}, as far as it allows. */
-  default void purge(String prefix) throws InterruptedException {}
+  /**
+   * Removes what the target still retains of the selected deleted names that begin with {@code prefix}. Returns false if
+   * the target does not allow that for all.
+   */
+  default boolean purge(String prefix, Predicate<String> isSelected) throws InterruptedException {
+    return true;
+  }
 }

@@ -5,6 +5,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
@@ -12,11 +13,13 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.Cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,12 +53,23 @@ public final class BackupTask implements AutoCloseable {
   private final Duration listingInterval;
   private final RetrySchedule retries;
   private final RunningTask running;
-  private volatile VerifiedBackups backups = VerifiedBackups.NONE;
+  private final KnownBackups known;
+  private volatile Report report = new Report(VerifiedBackups.NONE, List.of(), List.of(), Instant.EPOCH);
+  private volatile boolean isRehearsal;
   private long nextListingNanos = System.nanoTime();
   private volatile String lastError = "";
 
-  /** Starts immediately; does nothing if no target is configured. */
-  public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings) {
+  /** The last listing, and when this cluster's history began. */
+  private record Report(VerifiedBackups verified, List<BackupName> missing, List<OtherHistory> others, Instant start) {}
+
+  /**
+   * Starts immediately; does nothing in a rehearsal, or if no target is configured.
+   *
+   * @param knownBackups the file in which this node remembers the backups that it has seen
+   */
+  public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings,
+      Path knownBackups) {
+    this.known = new KnownBackups(knownBackups, settings.target());
     this.store = store;
     this.raft = raft;
     this.spool = spool;
@@ -84,29 +98,63 @@ public final class BackupTask implements AutoCloseable {
         : new BucketTarget(settings));
   }
 
-  /**
-   * The time of the newest verified backup that valid recovery shards can decrypt; empty if there is none or no target
-   * is configured. Never blocks.
-   */
-  public Optional<Instant> lastVerifiedTime() {
-    return backups.newestRestorableTime(store.state().cluster());
+  private Optional<Instant> lastVerifiedTime() {
+    return report.verified.newestRestorableTime(store.state().cluster());
+  }
+
+  /** Empty in a rehearsal, which is not expected to have backups. Never blocks. */
+  public Optional<BackupHealth> health() {
+    Report last = report;
+    return isRehearsal
+        ? Optional.empty()
+        : Optional.of(new BackupHealth(lastVerifiedTime(), last.missing.size(),
+            last.others.stream().filter(other -> other.isConcurrent(last.start)).count()));
   }
 
   /** The backup status as a clause; empty if no target is configured. Never blocks. */
   public Optional<String> status() {
-    String error = lastError;
-    return target.map(_ -> backups.describe(store.state().cluster())
-        + (error.isEmpty() ? "" : "; " + error));
+    Report last = report;
+    List<String> clauses = new ArrayList<>();
+    clauses.add(
+        isRehearsal ? "none, because this cluster is a rehearsal" : last.verified.describe(store.state().cluster()));
+    if (!last.missing.isEmpty()) {
+      clauses.add("WARNING: verified backups have disappeared from the target (missing: " + last.missing.size()
+          + ", newest " + last.missing.getFirst().file() + ")");
+    }
+    last.others.forEach(other -> clauses.add(other.describe(last.start)));
+    clauses.add(lastError);
+    clauses.removeIf(String::isEmpty);
+    return target.map(_ -> String.join("; ", clauses));
+  }
+
+  /** The only way to the target; empty if there is none, and in a rehearsal. The cluster must be initialized. */
+  Optional<BackupCatalog> catalog() {
+    Cluster cluster = store.state().requireCluster();
+    isRehearsal = store.log().origin().isRehearsal();
+    return target.filter(_ -> !isRehearsal).map(location -> new BackupCatalog(location,
+        HexFormat.of().formatHex(cluster.clusterId(), 0, 4), store.log().shortHistoryId().orElseThrow(),
+        cluster.clusterEpoch(), settings.keep()));
+  }
+
+  /** Lists the target for status and metrics. */
+  synchronized void refresh(BackupCatalog catalog) throws IOException, InterruptedException {
+    BackupCatalog.Listing listing = catalog.list();
+    List<BackupName> missing = known.findMissing(catalog, listing.verified());
+    missing.stream().filter(name -> !report.missing.contains(name))
+        .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
+    report = new Report(listing.verifiedUpTo(Instant.now()), missing, listing.others(),
+        Clocks.instant(store.log().historyStartTime()));
   }
 
   private Duration tick() throws Exception {
-    if (target.isEmpty()) {
+    Optional<BackupCatalog> catalog = catalog();
+    if (catalog.isEmpty()) {
       return PeriodicTask.FOREVER;
     }
     try {
       if (lastVerifiedTime().isEmpty() || System.nanoTime() - nextListingNanos >= 0) {
         nextListingNanos = System.nanoTime() + listingInterval.toNanos();
-        tick(target.get());
+        tick(catalog.get());
         lastError = "";
       }
       return atMost(POLL_INTERVAL, listingInterval);
@@ -116,16 +164,14 @@ public final class BackupTask implements AutoCloseable {
     }
   }
 
-  private void tick(BackupTarget location) throws Exception {
-    String prefix = HexFormat.of().formatHex(store.state().requireCluster().clusterId()).substring(0, 8) + "-";
-    BackupCatalog catalog = new BackupCatalog(location, prefix, settings.keep());
-    backups = catalog.list(Instant.now());
+  private void tick(BackupCatalog catalog) throws Exception {
+    refresh(catalog);
     Instant due = lastVerifiedTime().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
     if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isBackupNode()) {
       return;
     }
     retries.run(() -> createBackup(catalog));
-    backups = catalog.list(Instant.now());
+    refresh(catalog);
   }
 
   private void createBackup(BackupCatalog catalog) throws Exception {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,15 +177,18 @@ final class BucketTarget implements BackupTarget {
 
   /** In a versioned bucket a deleted backup, with the destroyed values in it, is only hidden behind a delete marker. */
   @Override
-  public void purge(String prefix) throws InterruptedException {
+  public boolean purge(String prefix, Predicate<String> isSelected) throws InterruptedException {
     if (!versioned) {
-      return;
+      return true;
     }
     List<String> failures = new ArrayList<>();
     try {
       for (Map.Entry<String, List<String>> object : client
           .call("list versions", s3 -> listVersionsOfDeleted(s3, prefix))
           .entrySet()) {
+        if (!isSelected.test(object.getKey().substring(folder.length()))) {
+          continue;
+        }
         try {
           for (String version : object.getValue()) {
             client.call("delete a version of " + object.getKey(),
@@ -199,10 +203,11 @@ final class BucketTarget implements BackupTarget {
     }
     if (!failures.isEmpty()) {
       LOG.warn(
-          "cannot remove old object versions of deleted backups; will retry after the next backup ({} "
+          "cannot remove old object versions of deleted backups; will retry this history's after the next backup ({} "
               + "failures, the first: {})",
           failures.size(), failures.getFirst());
     }
+    return failures.isEmpty();
   }
 
   /** The version ids of each deleted object. The marker that hides it comes last: without that a locked version would reappear. */

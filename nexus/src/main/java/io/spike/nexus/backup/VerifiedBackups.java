@@ -3,24 +3,21 @@ package io.spike.nexus.backup;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.cluster.Rotation;
-import io.spike.store.log.LogPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified backups at the target, and which of them the current recovery shards (the operators' Shamir shards of
+ * This history's verified backups at the target, and which of them the current recovery shards (the operators' Shamir shards of
  * the root key) can decrypt. A backup holds keys wrapped by the root key of its time, so after a rotation older backups
  * need the old shards.
  *
  * @param entries newest first
  */
-record VerifiedBackups(List<Entry> entries) {
+record VerifiedBackups(List<BackupName> entries) {
 
   static final VerifiedBackups NONE = new VerifiedBackups(List.of());
-
-  record Entry(Instant time, LogPosition position) {}
 
   /**
    * The time of the newest backup that valid recovery shards can decrypt. The old shards stay valid until a rotation
@@ -31,7 +28,7 @@ record VerifiedBackups(List<Entry> entries) {
       return Optional.empty();
     }
     Rotation rotation = cluster.rotation();
-    return takenSince(cluster, rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(Entry::time)
+    return takenSince(rotation == null ? cluster.root() : rotation.previousEpoch()).stream().map(BackupName::time)
         .findFirst();
   }
 
@@ -40,26 +37,23 @@ record VerifiedBackups(List<Entry> entries) {
     if (cluster == null || entries.isEmpty()) {
       return "no verified backup";
     }
-    long olderKeyCount = entries.stream().filter(backup -> backup.position.sequence() < cluster.root().startSequence())
+    long olderKeyCount = entries.stream()
+        .filter(backup -> backup.position().sequence() < cluster.root().startSequence())
         .count();
-    List<Entry> currentKeyBackups = takenSince(cluster, cluster.root());
+    List<BackupName> currentKeyBackups = takenSince(cluster.root());
     if (currentKeyBackups.isEmpty()) {
-      return olderKeyCount == 0
-          ? "no verified backup since the restore"
-          : "WARNING: no backup can be restored with the new root key yet; keep the old recovery shards "
-              + "for the backup of "
-              + entries.getFirst().time;
+      return "WARNING: no backup can be restored with the new root key yet; keep the old recovery shards "
+          + "for the backup of "
+          + entries.getFirst().time();
     }
-    String verified = "verified " + currentKeyBackups.getFirst().time;
+    String verified = "verified " + currentKeyBackups.getFirst().time();
     return olderKeyCount == 0
         ? verified
         : verified + "; " + olderKeyCount + (olderKeyCount == 1 ? " older backup needs" : " older backups need")
             + " the recovery shards of an earlier root key";
   }
 
-  /** After a restore, positions beyond the restored one belong to another history and say nothing about this root key. */
-  private List<Entry> takenSince(Cluster cluster, RootEpoch key) {
-    return entries.stream().filter(backup -> backup.position.sequence() >= key.startSequence()
-        && cluster.containsPosition(backup.position.clusterEpoch(), backup.position.sequence())).toList();
+  private List<BackupName> takenSince(RootEpoch key) {
+    return entries.stream().filter(backup -> backup.position().sequence() >= key.startSequence()).toList();
   }
 }

@@ -85,11 +85,24 @@ public final class ClusterStatusCollector {
         : IntStream.rangeClosed(1, keepers.size()).mapToObj(keepers::storage).toList();
     String advice = BootstrapAdvice.of(initialized, history, keeperStates);
     List<ClusterNode> nodes = peers.stream().map(peer -> describeNode(peer, leaderReport, median, advice)).toList();
+    Optional<HistoryOrigin> origin = readOrigin();
     return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
         nodes, keepers(keeperStates, keeperStorage), Health.position(node.logState()),
         leaderReport.map(PeerReport::id).or(() -> leader).orElse(null), highestTerm, RootKeyReport.status(cluster),
-        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null),
+        backupStatus.get().orElse(null), describeGrowth(peers).orElse(null), origin.map(HistoryOrigin::id).orElse(null),
+        origin.filter(HistoryOrigin::isRehearsal).isPresent(),
         cluster == null ? null : upgradeStatus.apply(peers));
+  }
+
+  private record HistoryOrigin(String id, boolean isRehearsal) {}
+
+  private Optional<HistoryOrigin> readOrigin() {
+    try {
+      return log.shortHistoryId().map(id -> new HistoryOrigin(id, log.origin().isRehearsal()));
+    } catch (IllegalStateException _) {
+      // The files are being replaced by those of another node.
+      return Optional.empty();
+    }
   }
 
   private Optional<String> describeGrowth(List<PeerReport> peers) {

@@ -1,5 +1,6 @@
 package io.spike.nexus.feature;
 
+import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.api.spike.OperatorRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
@@ -26,7 +27,8 @@ public final class KeyFeature {
 
   private KeyFeature() {}
 
-  public static List<SpikeRoute<?>> routes(NodeContext node, ShardCollector collector, UnsealLoop unsealing,
+  public static List<SpikeRoute<?>> routes(NodeContext node, KeeperClient keepers, ShardCollector collector,
+      UnsealLoop unsealing,
       RootKeyRestorer restorer, RootRotations rootRotations, TenantRotations tenantRotations,
       TenantFeature tenants, InitialStorageTask initialStorage, int maxFeatureLevel) {
     EventStore store = node.store();
@@ -35,7 +37,7 @@ public final class KeyFeature {
     NexusConfig config = node.config();
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(OperatorRoutes.of(new ClusterSealer(store, reader, writer, collector),
-        new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex()),
+        new RecoveryShards(store, reader, writer, restorer, config.maxShardIndex(), keepers, config.threshold()),
         new KeyRotations(store, reader, rootRotations, tenantRotations),
         new BootstrapVerifier(store, node.raft(), reader, collector, unsealing, config.threshold(), config.shares(),
             node.id(), maxFeatureLevel, initialStorage::markNewCluster)));

@@ -2,17 +2,27 @@ package io.spike.nexus.metrics;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.spike.nexus.backup.BackupHealth;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The age of the newest verified backup, for alerts. Thread-safe. */
-record BackupMetrics(Supplier<Optional<Instant>> lastVerified) implements MultiCollector {
+/** The state of scheduled backups, for alerts. Thread-safe. */
+record BackupMetrics(Supplier<Optional<BackupHealth>> health) implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
+    return health.get().map(BackupMetrics::gauges).orElseGet(MetricSnapshots::of);
+  }
+
+  private static MetricSnapshots gauges(BackupHealth backups) {
     return new MetricSnapshots(StateMetrics.gauge("spike_backup_proven_time_seconds",
         "Creation time of the latest backup verified by a test restore, in Unix seconds; 0 if there is none.",
-        lastVerified.get().map(Instant::getEpochSecond).orElse(0L)));
+        backups.lastVerified().map(Instant::getEpochSecond).orElse(0L)),
+        StateMetrics.gauge("spike_backup_missing",
+            "Verified backups that disappeared before retention would have deleted them.", backups.missingBackups()),
+        StateMetrics.gauge("spike_backup_concurrent_histories",
+            "Other copies of the cluster that have written to the backup target since this one began.",
+            backups.concurrentHistories()));
   }
 }

@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.api.AuditLine;
 import io.spike.identity.ServerCertificate;
 import io.spike.identity.SvidSource;
+import io.spike.nexus.backup.BackupHealth;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.store.EventStore;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -48,8 +48,8 @@ public final class Metrics {
     registry.register(metrics);
   }
 
-  public void registerBackups(Supplier<Optional<Instant>> lastVerified) {
-    registry.register(new BackupMetrics(lastVerified));
+  public void registerBackups(Supplier<Optional<BackupHealth>> health) {
+    registry.register(new BackupMetrics(health));
   }
 
   /** Reports whether the cluster can survive the loss of a zone; {@code warning} says why not. */

@@ -1,6 +1,8 @@
 package io.spike.nexus.seal;
 
+import io.spike.api.KeeperState;
 import io.spike.api.Reason;
+import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shard;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -34,18 +36,23 @@ public final class RecoveryShards {
   private final LogWriter writer;
   private final RootKeyRestorer restorer;
   private final int maxIndex;
+  private final KeeperClient keepers;
+  private final int threshold;
 
   /**
    * @param restorer still owned by the caller
    * @param maxIndex the largest accepted shard index, at most 65535
+   * @param threshold the configured number of Keepers that unseal a node
    */
   public RecoveryShards(EventStore store, LogReader reader, LogWriter writer, RootKeyRestorer restorer,
-      int maxIndex) {
+      int maxIndex, KeeperClient keepers, int threshold) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
     this.restorer = restorer;
     this.maxIndex = maxIndex;
+    this.keepers = keepers;
+    this.threshold = threshold;
   }
 
   /** The largest accepted shard index; indexes start at 1. */
@@ -115,5 +122,10 @@ public final class RecoveryShards {
         case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.message());
       };
     }
+  }
+
+  /** Whether enough Keepers respond to unseal a restarted node. The leader sends an empty one its shard. */
+  public boolean hasEnoughKeepers() throws InterruptedException {
+    return keepers.fetchStates().stream().filter(state -> state != KeeperState.UNREACHABLE).count() >= threshold;
   }
 }

@@ -131,7 +131,7 @@ public final class MetadataReader {
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {
       return new SecretState(stored, sequence, metadataAt(sequence), defaultsSequence(tenant), defaults(tenant),
-          past == null ? now() : pastTime);
+          past == null ? now() : pastTime, store.log().origin());
     }
 
     private long metadataSequence(int tenant, String name) {

@@ -1,6 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationResponse;
@@ -79,7 +80,21 @@ public final class RotationService {
   public Result<RotationResponse> request(Call call, RotateSecretRequest request) throws Exception {
     SecretState secret = find(call, request.path());
     requireLive(secret);
-    return change(call, request.path(), request, old -> old.requested(secret.time(), request.revoke()));
+    return change(call, request.path(), request,
+        old -> unblock(old, secret).requested(secret.time(), request.revoke()));
+  }
+
+  public Result<RotationResponse> resume(Call call, ReadMetadataRequest request) throws Exception {
+    SecretState secret = find(call, request.path());
+    return change(call, request.path(), request, old -> unblock(old, secret));
+  }
+
+  private StoredRotation unblock(StoredRotation stored, SecretState secret) throws Failure {
+    return switch (RotationBlock.of(stored, secret)) {
+      case NONE -> stored;
+      case RESTORE -> stored.resumed(secret.time());
+      case REHEARSAL -> throw Failure.badRequest(RotationBlock.REHEARSAL.message + "; use the original cluster");
+    };
   }
 
   public Result<RotationResponse> report(Call call, RotationReportRequest report) throws Exception {
@@ -90,7 +105,7 @@ public final class RotationService {
     }
     long now = secret.time();
     return change(call, report.path(), report, old -> {
-      requireCurrent(old.id().equals(report.id()));
+      requireCurrent(old.id().equals(report.id()) && RotationBlock.of(old, secret) == RotationBlock.NONE);
       return switch (report.event()) {
         case START -> {
           requireCurrent(old.canStart(now) && report.version() == secret.currentVersionNumber());

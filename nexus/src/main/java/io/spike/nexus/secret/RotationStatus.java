@@ -17,11 +17,19 @@ final class RotationStatus {
   private RotationStatus() {}
 
   /** @param isLive whether the secret has a current version */
-  static Rotation of(String path, StoredRotation stored, boolean isLive, long now) {
-    return new Rotation(path, stored.rule(), isLive ? state(stored, now) : Rotation.State.PAUSED,
+  static Rotation of(String path, StoredRotation stored, boolean isLive, RotationBlock block, long now) {
+    boolean isBlocked = block != RotationBlock.NONE;
+    Rotation.State state = switch (block) {
+      case NONE -> state(stored, now);
+      case RESTORE -> Rotation.State.OVERDUE;
+      case REHEARSAL -> Rotation.State.PAUSED;
+    };
+    // Without a next attempt, no version of the controller opens the target.
+    return new Rotation(path, stored.rule(), isLive ? state : Rotation.State.PAUSED,
         time(stored.rotatedAt()), stored.publishedVersion(), stored.oldestValidVersion(), time(stored.dueAt()),
-        time(isLive ? stored.nextAttempt() : 0), stored.lastRequest(), stored.completedRequest(),
-        stored.isRevocationRequested(), stored.id(), stored.failures(), stored.error());
+        time(isLive && !isBlocked ? stored.nextAttempt() : 0), stored.lastRequest(), stored.completedRequest(),
+        stored.isRevocationRequested(), stored.id(), stored.failures(), isBlocked ? block.message : stored.error(),
+        block == RotationBlock.RESTORE);
   }
 
   private static Rotation.State state(StoredRotation stored, long now) {

@@ -6,6 +6,7 @@ import io.spike.api.SecretInfo;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
+import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -26,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param defaultsSequence likewise for {@code defaults}
  * @param defaults the tenant's settings for all its secrets
  * @param time the moment at which expiry is evaluated
+ * @param origin the restores that the cluster has been through
  */
 public record SecretState(@Nullable Secret stored, long metadataSequence, MetadataFields metadata,
-    long defaultsSequence, MetadataFields defaults, long time) {
+    long defaultsSequence, MetadataFields defaults, long time, Origin origin) {
 
   /**
    * One version.
@@ -67,7 +69,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The same state with expiry evaluated at another time. */
   SecretState withTime(long moment) {
-    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment);
+    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment, origin);
   }
 
   /** {@link #time} as an instant. */
@@ -109,7 +111,8 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */
   public @Nullable Rotation rotation(String path) {
-    return metadata.rotation().map(stored -> RotationStatus.of(path, stored, currentVersionNumber() != 0, time))
+    return metadata.rotation().map(
+        stored -> RotationStatus.of(path, stored, currentVersionNumber() != 0, RotationBlock.of(stored, this), time))
         .orElse(null);
   }
 

@@ -61,6 +61,10 @@ public final class AuditStorage {
   }
 
   private void requireRoundTrip() throws Failure {
+    if (log.origin().isRehearsal()) {
+      throw Failure
+          .badRequest("this cluster is a rehearsal, which never writes to the audit archive; omit the archive");
+    }
     SegmentArchive target = archive.orElseThrow(() -> Failure.badRequest(StorageMonitor.NO_ARCHIVE));
     String name = "probe-" + UUID.randomUUID();
     byte[] content = name.getBytes(UTF_8);

@@ -139,7 +139,18 @@ public final class Upgrades {
       nodes.put(peer.id(),
           describe(peer.id(), peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN));
     }
-    return new UpgradeProgress(level(), BootstrapLevel.read(store), List.copyOf(nodes.values()));
+    return new UpgradeProgress(level(), Math.max(BootstrapLevel.read(store), rehearsalLevel()),
+        List.copyOf(nodes.values()));
+  }
+
+  /** A rehearsal is not held below this level, because a rollback would connect it to production's systems. */
+  private int rehearsalLevel() {
+    try {
+      return store.log().origin().isRehearsal() ? FeatureLevel.REHEARSALS : 0;
+    } catch (IllegalStateException _) {
+      // The files are being replaced by those of another node.
+      return 0;
+    }
   }
 
   private static UpgradeNode describe(String name, NodeStatus status) {

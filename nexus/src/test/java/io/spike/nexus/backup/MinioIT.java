@@ -101,7 +101,7 @@ class MinioIT {
   private static String add(BucketTarget target, int sequence, int bytes) throws Exception {
     byte[] content = new byte[bytes];
     new Random(sequence).nextBytes(content);
-    return new BackupCatalog(target, "c-", 1).add(Instant.EPOCH, new LogPosition(1, sequence),
+    return new BackupCatalog(target, "c", "01", 1, 1).add(Instant.EPOCH, new LogPosition(1, sequence),
         Files.write(directory.resolve("backup"), content), Files.write(directory.resolve("mark"), new byte[0]),
         kept -> {
           try (InputStream in = kept) {
@@ -145,11 +145,14 @@ class MinioIT {
     BucketTarget target = target("versioned");
     target.put("other", keys);
     target.delete("other");
+    String foreign = "c.02-20260101T000000Z-2.9.backup";
+    target.put(foreign, keys);
+    target.delete(foreign);
     add(target, 1, 10);
     String newest = "spike/" + add(target, 2, 10);
     assertThat(versions("versioned")).map(ObjectVersion::key).containsExactlyInAnyOrder(newest, newest + ".proven",
-        "spike/other");
-    assertThat(s3.listObjectVersions(request -> request.bucket("versioned")).deleteMarkers()).hasSize(1);
+        "spike/other", "spike/" + foreign);
+    assertThat(s3.listObjectVersions(request -> request.bucket("versioned")).deleteMarkers()).hasSize(2);
   }
 
   @Test

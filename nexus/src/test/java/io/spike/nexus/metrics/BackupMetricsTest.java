@@ -3,19 +3,22 @@ package io.spike.nexus.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.spike.nexus.backup.BackupHealth;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BackupMetricsTest {
 
-  /** alerts.yml depends on this metric. */
+  /** alerts.yml depends on these metrics. */
   @Test
-  void gaugeIsTimeOfNewestVerifiedBackup() {
-    assertThat(new BackupMetrics(() -> Optional.of(Instant.ofEpochSecond(7))).collect()).singleElement()
-        .isInstanceOfSatisfying(GaugeSnapshot.class, gauge -> {
-          assertThat(gauge.getMetadata().getPrometheusName()).isEqualTo("spike_backup_proven_time_seconds");
-          assertThat(gauge.getDataPoints()).singleElement().returns(7.0, point -> point.getValue());
-        });
+  void gaugesShowBackupHealth() {
+    BackupHealth health = new BackupHealth(Optional.of(Instant.ofEpochSecond(7)), 2, 1);
+    assertThat(new BackupMetrics(() -> Optional.of(health)).collect())
+        .map(gauge -> gauge.getMetadata().getPrometheusName() + " "
+            + ((GaugeSnapshot) gauge).getDataPoints().getFirst().getValue())
+        .containsExactlyInAnyOrder("spike_backup_proven_time_seconds 7.0", "spike_backup_missing 2.0",
+            "spike_backup_concurrent_histories 1.0");
+    assertThat(new BackupMetrics(Optional::empty).collect()).isEmpty();
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
+import io.spike.store.log.Origin;
+import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredRotation;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +20,8 @@ class RotationStatusTest {
       .of(new RotationRule("db", List.of("password"), "user", 32, 36_000, 7200), HOUR);
 
   private static List<String> statesAt(StoredRotation stored, long... hours) {
-    return LongStream.of(hours).mapToObj(hour -> RotationStatus.of("a", stored, true, hour * HOUR).state().wire())
+    return LongStream.of(hours)
+        .mapToObj(hour -> RotationStatus.of("a", stored, true, RotationBlock.NONE, hour * HOUR).state().wire())
         .toList();
   }
 
@@ -34,13 +37,32 @@ class RotationStatusTest {
   }
 
   @Test
+  void dueRuleWaitsAfterEachRestoreUntilResumed() {
+    Origin restored = new Origin(100, 20 * HOUR, 0);
+    assertThat(describe(RULE, 99, restored).nextAttempt()).isNull();
+    assertThat(describe(RULE, 101, restored).waiting()).as("other metadata changed").isTrue();
+    assertThat(describe(RULE.requested(25 * HOUR, false), 99, restored).waiting()).as("a clock was ahead").isTrue();
+
+    StoredRotation resumed = RULE.resumed(21 * HOUR);
+    assertThat(describe(resumed, 101, restored)).isEqualTo(describe(RULE, 99, Origin.BOOTSTRAP));
+    assertThat(describe(resumed, 101, new Origin(200, 22 * HOUR, 0)).waiting()).isTrue();
+  }
+
+  private static Rotation describe(StoredRotation stored, long sequence, Origin origin) {
+    SecretState secret = new SecretState(null, sequence, MetadataFields.NONE, 0, MetadataFields.NONE, 30 * HOUR,
+        origin);
+    return RotationStatus.of("a", stored, true, RotationBlock.of(stored, secret), secret.time());
+  }
+
+  @Test
   void failuresBackOffUntilNextRequest() {
     StoredRotation failing = RULE.requested(HOUR, false);
     for (int i = 0; i < 20; i++) {
       failing = failing.failed(2 * HOUR, "down");
     }
 
-    assertThat(RotationStatus.of("a", failing, true, 2 * HOUR).state()).isEqualTo(Rotation.State.FAILED);
+    assertThat(RotationStatus.of("a", failing, true, RotationBlock.NONE, 2 * HOUR).state())
+        .isEqualTo(Rotation.State.FAILED);
     assertThat(failing.nextAttempt()).isBetween(2 * HOUR + HOUR / 4, 4 * HOUR);
     assertThat(failing.requested(2 * HOUR, false).canStart(2 * HOUR)).isTrue();
   }

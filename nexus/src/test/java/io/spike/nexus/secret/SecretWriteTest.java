@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Command;
@@ -53,7 +54,7 @@ class SecretWriteTest {
 
   private WritePlan plan(VersionSelection selection, SecretWrite write) throws Exception {
     return write.plan(new WriteContext("db", selection,
-        new SecretState(stored, METADATA_SEQUENCE, metadata, 5, defaults, NOW), 10, ValuesJson::names,
+        new SecretState(stored, METADATA_SEQUENCE, metadata, 5, defaults, NOW, Origin.BOOTSTRAP), 10, ValuesJson::names,
         version -> Optional.of(new SecretValue(version, ("{\"n\":\"" + version.number() + "\"}").getBytes(UTF_8))),
         () -> NO_SECRET));
   }

@@ -4,6 +4,7 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.Origin;
 import java.util.List;
 
 /**
@@ -19,7 +20,7 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Backup(Cluster cluster, LogPosition position, long time, boolean signed, long signedUpTo, byte[] hash,
-    List<String> archivedSegments) {
+    List<String> archivedSegments, Origin origin) {
 
   /** The public key that signed it, as {@code spike audit key} prints it. */
   public String key() {

@@ -178,6 +178,6 @@ public final class BackupFile {
     LogState state = verifier.state();
     Cluster cluster = state.requireCluster();
     return new Backup(cluster, state.position(), state.logTime(), signed, verifier.signedUpTo(), hash,
-        verifier.archivedSegments());
+        verifier.archivedSegments(), verifier.origin());
   }
 }

@@ -49,6 +49,8 @@ public final class FeatureLevel {
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */
   public static final int CLUSTER_EPOCHS = 3;
+  /** A node that supports this level keeps a rehearsal away from other systems, whatever the level of its log. */
+  public static final int REHEARSALS = 6;
   /** The highest level that this version reads and writes. */
   public static final int NEWEST = 6;
 

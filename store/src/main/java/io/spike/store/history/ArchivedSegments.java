@@ -45,6 +45,9 @@ public final class ArchivedSegments {
 
   /** Stores a segment's rows and reads them back. A retry writes the same object. */
   public ArchiveObject upload(SegmentInfo segment, ArchivedRows rows) {
+    if (log.origin().isRehearsal()) {
+      throw new ArchiveUnavailableException("a rehearsal never writes to the audit archive, so it keeps its records");
+    }
     byte[] content = cipher(segment).encryptDeterministically(rows.toByteArray());
     byte[] hash = Crypto.sha256(content);
     String name = String.format(Locale.ROOT, "%s%016d-%s.segment", namePrefix(), segment.getFirst(),
@@ -62,7 +65,7 @@ public final class ArchivedSegments {
 
   /** Differs between a cluster and each restored copy of it. */
   private String namePrefix() {
-    return "audit-" + log.historyId().orElseThrow().substring(0, 16) + "-";
+    return "audit-" + log.shortHistoryId().orElseThrow() + "-";
   }
 
   /** Leaves an object from before a restore, because the original cluster may still use it. */

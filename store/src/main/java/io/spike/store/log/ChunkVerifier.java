@@ -4,6 +4,7 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Subject;
 import io.spike.store.files.DamagedException;
@@ -46,6 +47,7 @@ public final class ChunkVerifier {
   private @Nullable Tile tile;
   private long chunkCount;
   private long entryCount;
+  private Origin origin = Origin.BOOTSTRAP;
   private @Nullable Cluster cluster;
   private CheckpointState checkpointState = CheckpointState.EMPTY;
   private @Nullable LogState state;
@@ -97,6 +99,9 @@ public final class ChunkVerifier {
       } else if (!Arrays.equals(tile.hash(0, sequence - 1), TreeHash.leaf(value))) {
         throw new IllegalArgumentException("entry " + sequence + " does not match its hash");
       }
+      if (cluster != null && cluster.epochEndSequences().contains(sequence - 1)) {
+        origin = origin.after(EntryCodec.header(value));
+      }
     }
   }
 
@@ -115,6 +120,10 @@ public final class ChunkVerifier {
     if (entryCount == checkpointState.treeSize()) {
       requireSigned();
     }
+  }
+
+  public Origin origin() {
+    return origin;
   }
 
   /** The names of the archive objects that the backup refers to. */

@@ -70,6 +70,7 @@ public final class LogStore extends LogReads implements Replica {
   /** Valid for the currently open database. */
   private volatile EntryTimeIndex entryTimes = new EntryTimeIndex();
   private volatile LogState state = LogState.EMPTY;
+  private volatile CachedOrigin cachedOrigin = new CachedOrigin(List.of(), Origin.BOOTSTRAP);
   /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
   private volatile LogState pendingState = LogState.EMPTY;
   private volatile long lastRemovalIndex = -1;
@@ -233,6 +234,36 @@ public final class LogStore extends LogReads implements Replica {
     }
     return Optional.of(HexFormat.of().formatHex(TreeHash.leaf(bytesAtOrAfter(first))));
   }
+
+  /** The start of {@link #historyId}, as status shows it and the names of backups and archive objects contain it. */
+  public Optional<String> shortHistoryId() {
+    return historyId().map(id -> id.substring(0, 16));
+  }
+
+  /** The log time of the bootstrap or restore that began the history of this initialized log. */
+  public long historyStartTime() {
+    List<Long> ends = state.requireCluster().epochEndSequences();
+    return latestTimeOf(ends.isEmpty() ? 1 : ends.getLast() + 1);
+  }
+
+  /** Cached, because every read of a secret needs it. */
+  public Origin origin() {
+    Cluster cluster = state.cluster();
+    List<Long> ends = cluster == null ? List.of() : cluster.epochEndSequences();
+    CachedOrigin cached = cachedOrigin;
+    if (cached.epochEndSequences.equals(ends)) {
+      return cached.origin;
+    }
+    Origin origin = Origin.BOOTSTRAP;
+    for (long end : ends) {
+      origin = origin.after(requireEntry(end + 1).header());
+    }
+    cachedOrigin = new CachedOrigin(ends, origin);
+    return origin;
+  }
+
+  /** The key is enough, because a store with data is never replaced by one of another history. */
+  private record CachedOrigin(List<Long> epochEndSequences, Origin origin) {}
 
   @Override
   public boolean allMembersSendHistory() {

@@ -51,6 +51,16 @@ public final class StoredRotation {
         .setLastRevocationRequest(revoke ? number : message.getLastRevocationRequest()));
   }
 
+  /** Advances {@link #activatedAt} without requesting a rotation. */
+  public StoredRotation resumed(long now) {
+    return new StoredRotation(message.toBuilder().setRequested(now));
+  }
+
+  /** When the rule was last created, requested, resumed or carried out. */
+  public long activatedAt() {
+    return Math.max(message.getCreated(), message.getRequested());
+  }
+
   /** From here on, the target may accept more credentials than the current one. */
   public StoredRotation started(long now, Duration lease) {
     SecretTerms.Rotation.Builder next = message.toBuilder().setLeasedUntil(lease.isZero() ? 0 : now + lease.toNanos());

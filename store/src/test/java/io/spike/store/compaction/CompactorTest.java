@@ -1,6 +1,7 @@
 package io.spike.store.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.AccessRecordCrypto;
 import io.spike.store.Backups;
@@ -8,16 +9,20 @@ import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.backup.BackupFile;
+import io.spike.store.history.ArchivedSegments;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogCopy;
+import io.spike.store.log.RestoreMode;
 import io.spike.store.log.RewriteRunner;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.proto.ArchivedRows;
 import io.spike.store.proto.CompactLog;
+import io.spike.store.proto.SegmentInfo;
 import io.spike.store.segment.SegmentCatalog;
 import io.spike.store.segment.SegmentKeys;
 import io.spike.store.tenant.TenantEvent;
@@ -41,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactorTest {
@@ -175,6 +181,35 @@ class CompactorTest {
     c.archiveIsDown = false;
     c.compact();
     assertThat(c.objects.keySet()).doesNotContainAnyElementsOf(old);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void restoredCopyKeepsOriginalsArchiveObjects(RestoreMode mode) throws Exception {
+    c.configure(1, true);
+    c.read("ann");
+    c.compact();
+    Set<String> original = Set.copyOf(c.objects.keySet());
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    c.store.backups().write(file);
+    try (StoreFixture copy = StoreFixture.uninitialized(directory.resolve("copy"))) {
+      BackupFile.read(new ByteArrayInputStream(file.toByteArray()),
+          (chunk, _) -> copy.accept(mode.mark(chunk).encode()));
+      copy.store.auditLog().useArchive(c);
+      ArchivedSegments archive = copy.store.auditLog().archive();
+      SegmentInfo segment = copy.store.log().segments().findSegment(0, SegmentInfo::hasArchived).orElseThrow();
+
+      archive.delete(segment.getArchived());
+      if (mode == RestoreMode.REHEARSAL) {
+        assertThatThrownBy(() -> archive.upload(segment, ArchivedRows.getDefaultInstance()))
+            .hasMessageContaining("rehearsal");
+      } else {
+        archive.delete(archive.upload(segment, ArchivedRows.getDefaultInstance()));
+      }
+
+      assertThat(c.objects).containsOnlyKeys(original);
+      copy.store.auditLog().checkArchive();
+    }
   }
 
   @Test

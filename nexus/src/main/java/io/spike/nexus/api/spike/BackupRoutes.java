@@ -2,11 +2,15 @@ package io.spike.nexus.api.spike;
 
 import static io.spike.nexus.api.spike.SpikeRoute.rawRoute;
 
+import io.spike.api.EmptyAnswer;
 import io.spike.api.Routes;
+import io.spike.api.endpoint.Endpoint;
 import io.spike.api.endpoint.OperatorEndpoints;
+import io.spike.nexus.backup.BackupDeletion;
 import io.spike.nexus.backup.BackupRequests;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
+import io.spike.store.log.RestoreMode;
 import java.util.List;
 
 /** HTTP routes for backup and restore, with binary bodies. */
@@ -14,15 +18,22 @@ public final class BackupRoutes {
 
   private BackupRoutes() {}
 
-  public static List<SpikeRoute<?>> of(BackupRequests backups) {
+  public static List<SpikeRoute<?>> of(BackupRequests backups, BackupDeletion deletion) {
     return List.of(
         SpikeRoute.streamingRoute(OperatorEndpoints.SAVE_BACKUP, Routes.BACKUP_SAVE, (call, _) -> {
           Result<BackupRequests.BackupStream> saved = backups.save(call);
           return Responses.octets(new HttpResponse.StreamedBody(saved.value().length(), saved.value().bytes()),
               saved.position());
         }),
-        rawRoute(OperatorEndpoints.RESTORE_BACKUP,
-            (call, chunk) -> Responses.emptySuccess(backups.restoreChunk(call, chunk)))
-            .authorizedBeforeBodyOn(Routes.BACKUP_RESTORE).servedEvenIfNotReady());
+        restoreRoute(OperatorEndpoints.RESTORE_BACKUP, backups, RestoreMode.REPLACEMENT),
+        restoreRoute(OperatorEndpoints.REHEARSE_BACKUP, backups, RestoreMode.REHEARSAL),
+        SpikeRoute.route(OperatorEndpoints.DELETE_BACKUPS, deletion::delete).authorizedOn(Routes.BACKUP_DELETE)
+            .validatedBy(BackupDeletion::validationError));
+  }
+
+  private static SpikeRoute<?> restoreRoute(Endpoint<byte[], EmptyAnswer> endpoint, BackupRequests backups,
+      RestoreMode mode) {
+    return rawRoute(endpoint, (call, chunk) -> Responses.emptySuccess(backups.restoreChunk(call, chunk, mode)))
+        .authorizedBeforeBodyOn(endpoint.path()).servedEvenIfNotReady();
   }
 }

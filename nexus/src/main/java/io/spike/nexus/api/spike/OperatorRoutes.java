@@ -15,11 +15,11 @@ import io.spike.api.wire.OperatorCodecs;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
+import io.spike.nexus.seal.BootstrapVerifier;
+import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
-import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.ShardReceipt;
-import io.spike.nexus.seal.BootstrapVerifier;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.tenant.TenantPath;
 import java.nio.ByteBuffer;
@@ -90,8 +90,14 @@ public final class OperatorRoutes {
 
   private Result<RestoreAnswer> restore(Call call, RestoreRequest request) throws Exception {
     byte[] shard = request.shard();
-    return recovery.submitShard(call, Math.toIntExact(request.id()), shard == null ? NO_BYTES : shard)
-        .map(OperatorRoutes::toRestoreResponse);
+    Result<ShardReceipt> submitted = recovery.submitShard(call, Math.toIntExact(request.id()),
+        shard == null ? NO_BYTES : shard);
+    if (submitted.value().restored() && !recovery.hasEnoughKeepers()) {
+      return submitted.map(receipt -> new RestoreAnswer(receipt.collected(), 0, true,
+          "too few Keepers respond, so a restarted node would stay sealed; start the Keepers, and check them with 'spike status'",
+          null, true));
+    }
+    return submitted.map(OperatorRoutes::toRestoreResponse);
   }
 
   static RestoreAnswer toRestoreResponse(ShardReceipt receipt) {

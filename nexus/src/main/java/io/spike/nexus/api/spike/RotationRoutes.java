@@ -28,6 +28,8 @@ public final class RotationRoutes {
             .validatedBy(RotationRoutes::validationError),
         SpikeRoute.route(RotationEndpoints.ROTATE_SECRET, rotations::request).authorizedOn(RotateSecretRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
+        SpikeRoute.route(RotationEndpoints.RESUME_ROTATION, rotations::resume).authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.REPORT_ROTATION, rotations::report).authorizedOn(RotationReportRequest::path)
             .validatedBy(report -> report.leaseSeconds() < 0 || report.leaseSeconds() > MAX_LEASE_SECONDS
                 ? "leaseSeconds must be 0 to " + MAX_LEASE_SECONDS

@@ -1,0 +1,32 @@
+package io.spike.nexus.backup;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The files at the backup target that a predecessor or a restored copy of this cluster has written.
+ *
+ * @param files never empty
+ * @param mayBeOwn whether their names have this cluster's epoch and no history, so that either may have written them
+ */
+record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn) {
+
+  Instant newestTime() {
+    return files.stream().map(BackupName::time).max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** Whether it has certainly run beside the history that began at {@code start}. */
+  boolean isConcurrent(Instant start) {
+    return !mayBeOwn && newestTime().isAfter(start);
+  }
+
+  /** The clause for {@code spike status}. */
+  String describe(Instant start) {
+    String summary = id + " (backups: " + files.stream().filter(BackupName::isBackup).count() + ", newest "
+        + newestTime() + ")";
+    return isConcurrent(start)
+        ? "WARNING: another copy of this cluster has written to the target, as history " + summary
+        : "the target keeps history " + summary + " until you run 'spike operator backup delete " + id + "'";
+  }
+}
