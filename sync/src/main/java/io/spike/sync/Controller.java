@@ -73,7 +73,7 @@ final class Controller implements AutoCloseable {
   }
 
   private void startInformer(String namespace) {
-    CopyInformer informer = new CopyInformer(kubernetes, namespace, format.ownerLabels(), metrics, this::onCopyChanged);
+    CopyInformer informer = new CopyInformer(kubernetes, namespace, format, metrics, this::onCopyChanged);
     informers.put(namespace, informer);
     // A namespace or its Role can be created after the controller has started.
     informer.start(() -> retryNow(namespace));

@@ -32,6 +32,8 @@ final class CopyFormat {
 
   private static final String PREFIX = "spike.ist/";
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+  /** Differs from that of copies, so that versions that know no markers ignore them. */
+  private static final String MARKER = FIELD_MANAGER + "-marker";
   private static final String OWNER = PREFIX + "owner";
   private static final String SOURCE = PREFIX + "source";
   private static final String REVISION = PREFIX + "revision";
@@ -42,6 +44,7 @@ final class CopyFormat {
   /** Outside {@link #PREFIX}: see {@link #withClaim}. */
   private static final String CLAIM = "sync.spike.ist/claim";
 
+  private final String installation;
   private final Map<String, String> ownerLabels;
   private final MetadataAllowlist metadataKeys;
 
@@ -49,22 +52,55 @@ final class CopyFormat {
   CopyFormat(String namespace, String lease, MetadataAllowlist metadataKeys) {
     this.metadataKeys = metadataKeys;
     String owner = namespace + "." + lease;
-    ownerLabels = Map.of(MANAGED_BY, FIELD_MANAGER, OWNER,
-        KubernetesNames.isLabelValue(owner) ? owner : UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)).toString());
+    installation = KubernetesNames.isLabelValue(owner)
+        ? owner
+        : UUID.nameUUIDFromBytes(owner.getBytes(UTF_8)).toString();
+    ownerLabels = Map.of(MANAGED_BY, FIELD_MANAGER, OWNER, installation);
   }
 
   Map<String, String> ownerLabels() {
     return ownerLabels;
   }
 
+  /** Selects this installation's copies and markers. */
+  String ownSelector() {
+    return selector(OWNER + "=" + installation);
+  }
+
+  /** Selects the copies and markers of other installations. */
+  String foreignSelector() {
+    return selector(OWNER + "," + OWNER + "!=" + installation);
+  }
+
+  private static String selector(String owner) {
+    return MANAGED_BY + " in (" + FIELD_MANAGER + "," + MARKER + ")," + owner;
+  }
+
+  String markerName() {
+    return MARKER + "-" + UUID.nameUUIDFromBytes(installation.getBytes(UTF_8)).toString().substring(0, 8);
+  }
+
+  /** An empty Secret that takes the place of a namespace's last copy, for {@link OtherInstallations} to find. */
+  Secret buildMarker(Secret lastCopy) {
+    return new SecretBuilder().withNewMetadata().withNamespace(lastCopy.getMetadata().getNamespace())
+        .withName(markerName())
+        .addToLabels(ownerLabels).addToLabels(MANAGED_BY, MARKER)
+        .addToAnnotations(SOURCE, revision(lastCopy).path()).addToAnnotations(STORE, store(lastCopy)).endMetadata()
+        .build();
+  }
+
+  static boolean isMarker(Secret secret) {
+    return MARKER.equals(secret.getMetadata().getLabels().get(MANAGED_BY));
+  }
+
   boolean isOwned(Secret secret) {
     return secret.getMetadata().getLabels().entrySet().containsAll(ownerLabels.entrySet());
   }
 
-  /** The installation that owns a copy; empty if the Secret is not a copy. */
+  /** The installation that owns a copy or marker; empty for any other Secret. */
   static String owner(Secret secret) {
     Map<String, String> labels = secret.getMetadata().getLabels();
-    return FIELD_MANAGER.equals(labels.get(MANAGED_BY)) ? labels.getOrDefault(OWNER, "") : "";
+    return FIELD_MANAGER.equals(labels.get(MANAGED_BY)) || isMarker(secret) ? labels.getOrDefault(OWNER, "") : "";
   }
 
   /** The cluster ID of the store that a copy came from; empty if an earlier version made the copy. */

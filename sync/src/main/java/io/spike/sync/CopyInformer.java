@@ -23,7 +23,7 @@ final class CopyInformer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CopyInformer.class);
   /** A page contains values, up to 1 MiB per Secret. */
-  private static final long PAGE_SIZE = 10;
+  static final long PAGE_SIZE = 10;
 
   private final String namespace;
   private final SyncMetrics metrics;
@@ -31,18 +31,19 @@ final class CopyInformer implements AutoCloseable {
   private final SharedIndexInformer<Secret> informer;
   private volatile String lastError = "";
 
-  CopyInformer(KubernetesClient kubernetes, String namespace, Map<String, String> labels, SyncMetrics metrics,
+  CopyInformer(KubernetesClient kubernetes, String namespace, CopyFormat format, SyncMetrics metrics,
       Consumer<SecretRef> onChange) {
     this.namespace = namespace;
     this.metrics = metrics;
     GaugeDataPoint count = metrics.secrets.labelValues(namespace);
-    informer = kubernetes.secrets().inNamespace(namespace).withLabels(labels).withLimit(PAGE_SIZE).runnableInformer(0)
+    informer = kubernetes.secrets().inNamespace(namespace).withLabelSelector(format.ownSelector()).withLimit(PAGE_SIZE)
+        .runnableInformer(0)
         .itemStore(store)
         .exceptionHandler((_, error) -> logAndRetry(error));
     informer.addEventHandler(new ResourceEventHandler<>() {
       @Override
       public void onAdd(Secret secret) {
-        count.set(store.size());
+        count.set(store.size() - (resourceVersion(format.markerName()) == null ? 0 : 1));
         onChange.accept(target(secret));
       }
 

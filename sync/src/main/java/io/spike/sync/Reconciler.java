@@ -37,6 +37,7 @@ final class Reconciler {
   private final @Nullable Rollouts rollouts;
   private final ProblemReporter problems;
   private final Takeovers takeovers;
+  private final OtherInstallations others;
   private final Fingerprints fingerprints = new Fingerprints();
   private final Map<SecretRef, VerifiedCopy> verifiedCopies = new ConcurrentHashMap<>();
   private final Map<SecretRef, Rejection> rejections = new ConcurrentHashMap<>();
@@ -48,6 +49,7 @@ final class Reconciler {
   Reconciler(SourceReader sources, SecretCopies copies, CopyFormat format, @Nullable Rollouts rollouts,
       ProblemReporter problems, Duration takeoverDelay) {
     this.takeovers = new Takeovers(copies, format, problems, takeoverDelay);
+    this.others = new OtherInstallations(copies, format, takeoverDelay);
     this.sources = sources;
     this.copies = copies;
     this.format = format;
@@ -112,9 +114,13 @@ final class Reconciler {
 
     void run() {
       Secret existing = copies.get(target);
+      if (existing != null && CopyFormat.isMarker(existing) && target.name().equals(format.markerName())) {
+        refuseClaim(existing);
+        return;
+      }
       if (existing != null && format.isOwned(existing)) {
         // Before any request to the store, so that a sealed store does not lose its copies.
-        copy = takeovers.refuseClaim(target, existing);
+        copy = refuseClaim(existing);
       } else if (existing != null && mayTakeOver(existing)) {
         copy = takeovers.takeOver(target, existing, this::recheckNoLaterThan);
       } else {
@@ -127,6 +133,10 @@ final class Reconciler {
         // A restart that an earlier attempt or leader left pending does not depend on the store.
         restartConsumers();
       }
+    }
+
+    private Secret refuseClaim(Secret own) {
+      return sources.isRehearsal() ? own : takeovers.refuseClaim(target, own);
     }
 
     /** Whether another installation has copied this Secret from a path that is bound here, and not from another store. */
@@ -224,6 +234,7 @@ final class Reconciler {
     private void delete() {
       if (copy != null) {
         copies.delete(copy);
+        others.leaveMarkerIfLast(copy);
         copy = null;
       }
       verifiedCopies.remove(target);
@@ -301,6 +312,9 @@ final class Reconciler {
                 + source.path());
       }
       requireNoStepBack(described);
+      if (copy == null && sources.isRestored()) {
+        others.requireStopped(target, bindings, described.store(), this::recheckNoLaterThan);
+      }
       Revision revision = Revision.of(source);
       Rejection rejection = rejections.get(target);
       if (rejection != null && rejection.revision.equals(revision) && now.isBefore(rejection.until)) {
@@ -366,7 +380,7 @@ final class Reconciler {
     }
 
     private void restartConsumers() {
-      if (copy == null || rollouts == null) {
+      if (copy == null || rollouts == null || sources.isRehearsal()) {
         return;
       }
       String change = copy.getMetadata().getAnnotations().remove(CopyFormat.RESTART_PENDING);

@@ -1,12 +1,15 @@
 package io.spike.sync;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.SecretList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,24 @@ final class SecretCopies {
   @Nullable
   Secret get(SecretRef target) {
     return kubernetes.secrets().inNamespace(target.namespace()).withName(target.name()).get();
+  }
+
+  /** Reads one page at a time, because Secrets can be large. */
+  void forEach(String namespace, String selector, Consumer<Secret> action) {
+    String next = null;
+    do {
+      SecretList page = kubernetes.secrets().inNamespace(namespace).withLabelSelector(selector)
+          .list(new ListOptionsBuilder().withLimit(CopyInformer.PAGE_SIZE).withContinue(next).build());
+      page.getItems().forEach(action);
+      next = page.getMetadata().getContinue();
+    } while (next != null && !next.isEmpty());
+  }
+
+  /** Whether the selector matches another Secret in the namespace of this one. */
+  boolean hasOther(Secret secret, String selector) {
+    return kubernetes.secrets().inNamespace(secret.getMetadata().getNamespace()).withLabelSelector(selector)
+        .list(new ListOptionsBuilder().withLimit(2L).build()).getItems().stream()
+        .anyMatch(other -> !other.getMetadata().getName().equals(secret.getMetadata().getName()));
   }
 
   /** Makes {@code existing} equal to {@code desired}, and returns the stored Secret. */

@@ -1,6 +1,7 @@
 package io.spike.sync;
 
 import io.spike.api.ErrorCode;
+import io.spike.api.Position;
 import io.spike.api.ReadMetadataResponse;
 import io.spike.api.ReadTypedRequest;
 import io.spike.api.ReadTypedResponse;
@@ -10,13 +11,14 @@ import io.spike.client.SpikeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads of the SPIKE secrets that are synced to Kubernetes. Every failure throws
+ * Linearizable reads of the SPIKE secrets that are synced to Kubernetes. Every failed request throws
  * {@link SpikeException}.
  */
 final class SourceReader {
 
   private final SpikeClient spike;
   private final SyncMetrics metrics;
+  private volatile boolean isRehearsal;
 
   SourceReader(SpikeClient spike, SyncMetrics metrics) {
     this.spike = spike;
@@ -25,8 +27,32 @@ final class SourceReader {
 
   /** A deleted secret keeps its metadata, so 404 is no evidence of a deletion: the store may be new, or only partly restored. */
   Source describe(String path) {
-    ReadMetadataResponse metadata = spike.readMetadata(path);
-    return new Source(metadata.secret(), metadata.newestVersion(), metadata.clusterId());
+    try {
+      ReadMetadataResponse metadata = spike.readMetadata(path);
+      isRehearsal = metadata.rehearsal();
+      if (!metadata.rehearsal()) {
+        return new Source(metadata.secret(), metadata.newestVersion(), metadata.clusterId());
+      }
+    } catch (SpikeException e) {
+      // This is how a rehearsal stops a controller of any version, if it has the chart's SPIFFE ID.
+      if (e.code() != ErrorCode.ENTITY_EXISTS) {
+        throw e;
+      }
+      isRehearsal = true;
+    }
+    throw new SyncException(SyncException.Reason.REHEARSAL,
+        "SPIKE was restored as a rehearsal, so no Secret is changed");
+  }
+
+  /** Whether the last description came from a rehearsal. */
+  boolean isRehearsal() {
+    return isRehearsal;
+  }
+
+  /** Whether the store is a restored copy, whose original may still be running. Call it after a successful read. */
+  boolean isRestored() {
+    Position position = spike.position();
+    return position == null || position.epoch() > 1;
   }
 
   /** Null if the secret is outside its validity period by the store's clock. The caller closes the result. */

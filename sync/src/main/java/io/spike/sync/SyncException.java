@@ -16,7 +16,11 @@ final class SyncException extends RuntimeException {
     /** The source's newest version was deleted, and an older one has become current. */
     VERSION_DELETED("VersionDeleted"),
     /** The copy has a later version than the store, as after a restore from a backup. */
-    SOURCE_OLDER("SourceOlder"), SOURCE_UNAVAILABLE("SourceUnavailable"), KUBERNETES_ERROR("KubernetesError");
+    SOURCE_OLDER("SourceOlder"),
+    /** The store was restored, and the controller of another copy of it may be running. */
+    OTHER_INSTALLATION("OtherInstallation"),
+    /** The store is a restore rehearsal. */
+    REHEARSAL("Rehearsal"), SOURCE_UNAVAILABLE("SourceUnavailable"), KUBERNETES_ERROR("KubernetesError");
 
     final String label;
 

@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -153,7 +154,7 @@ class SyncLifecycleIT {
     assertThat(cli("secret", "delete", path)).contains("spike secret rollback " + path + " -v 1", path + " --all");
     awaitEvent("web", "rotated", "VersionDeleted", "is not set back to version 1");
     assertThat(controller.metric(failing("web", "VersionDeleted"))).isOne();
-    assertThat(Spike.root().resolve("deploy/monitoring/alerts.yml")).content().contains("(spike_sync_failing_secrets)");
+    assertThat(Spike.root().resolve("deploy/monitoring/alerts.yml")).content().contains("(spike_sync_failing_secrets{");
     assertThat(reconcile(reconciler(fixture.store, "old"), "rotated").retry()).as("a new leader").isTrue();
     awaitValue("web", "rotated", "current");
 
@@ -197,11 +198,16 @@ class SyncLifecycleIT {
   @Test
   @Order(Integer.MAX_VALUE)
   void restoredStoreTakesOverOnceOldControllerHasStopped() throws Exception {
-    for (String name : List.of("same", "legacy", "newer")) {
+    for (String name : List.of("same", "legacy", "newer", "retired")) {
       put(fixture.store, path("acme", "web", name), "backed-up");
       awaitValue("web", name, "backed-up");
     }
-    Store restored = restoreBackup();
+    put(fixture.store, path("acme", "single", "only"), "backed-up");
+    addSelectedNamespace("single", "acme");
+    awaitValue("single", "only", "backed-up");
+    Store restored = restoreBackup("restored");
+    assertDeletedSecretStaysDeleted(restored, "web", "retired");
+    assertDeletedSecretStaysDeleted(restored, "single", "only");
     put(fixture.store, path("acme", "web", "newer"), "after-backup");
     awaitValue("web", "newer", "after-backup");
     put(restored, path("acme", "web", "same"), "restored");
@@ -221,6 +227,12 @@ class SyncLifecycleIT {
     fixture.helm("install", "new", VALUES + ",sync.rbac=cluster", "--create-namespace");
     controller = fixture.startInstalled("new", restored, "--bindings", BINDINGS, "--takeover-delay", "1s");
     awaitValue("web", "same", "restored");
+    awaitValue("web", "retired", "backed-up");
+    Reconciler successor = reconciler(restored, "new");
+    await(() -> assertThat(
+        successor.reconcile(new SecretRef("single", "only"), NamespaceBindings.parse("prod", "single=acme")).retry())
+        .isFalse());
+    assertThat(secrets("single")).extracting(each -> each.getMetadata().getName()).containsExactly("only");
     awaitEvent("web", "legacy", "Adopted", "old.spike-sync");
     put(restored, path("acme", "web", "legacy"), "restored");
     assertThat(awaitValue("web", "legacy", "restored").getMetadata().getAnnotations())
@@ -237,19 +249,39 @@ class SyncLifecycleIT {
     assertThat(CopyFormat.owner(awaitValue("web", "same", "restored"))).isEqualTo("new.spike-sync");
   }
 
-  private static Store restoreBackup() throws Exception {
-    String backup = directory.resolve("spike.backup").toString();
-    Path shards = directory.resolve("shards");
+  private static void assertDeletedSecretStaysDeleted(Store restored, String namespace, String name) {
+    fixture.spike.delete(path("acme", namespace, name), List.of(1L));
+    await(
+        () -> assertThat(secrets(namespace)).isNotEmpty().noneMatch(each -> each.getMetadata().getName().equals(name)));
+    Reconciler rival = reconciler(restored, "new");
+    for (int attempt = 0; attempt < 3; attempt++) {
+      rival.reconcile(new SecretRef(namespace, name), NamespaceBindings.parse("prod", namespace + "=acme"));
+      assertThat(secret(namespace, name).get()).isNull();
+      await(() -> assertThat(secrets(namespace)).allMatch(each -> CopyFormat.claim(each) == null));
+    }
+    awaitEvent(namespace, name, "OtherInstallation", "old.spike-sync");
+  }
+
+  private static List<Secret> secrets(String namespace) {
+    return fixture.kubernetes.secrets().inNamespace(namespace).list().getItems();
+  }
+
+  private static Store restoreBackup(String name, String... flags) throws Exception {
+    String backup = directory.resolve(name + ".backup").toString();
+    Path shards = directory.resolve(name + "-shards");
     cli("operator", "backup", "save", backup);
     fixture.store.cluster().spikeAs(ROLE + "recover", "operator", "recover", "--dir", shards.toString()).orFail();
-    Store restored = fixture.startStore("restored", "--empty");
-    restored.cluster().spikeAs(ROLE + "restore", "operator", "backup", "restore", backup).orFail();
+    Store restored = fixture.startStore(name, "--empty");
+    restored.cluster()
+        .spikeAs(ROLE + "restore",
+            Stream.concat(Stream.of("operator", "backup", "restore", backup), Stream.of(flags)).toArray(String[]::new))
+        .orFail();
     Process restore = Spike.command("dev", "as", "--data", restored.cluster().directory().toString(), ROLE + "restore",
         "--", Spike.root().resolve("spike").toString(), "operator", "restore")
         .redirectInput(shards.resolve("spike.recovery.1.txt").toFile()).redirectErrorStream(true).start();
     String output = new String(restore.getInputStream().readAllBytes(), UTF_8);
     assertThat(restore.waitFor()).as(output).isZero();
-    await(() -> restored.spike().readMetadata(path("acme", "web", "same")));
+    await(() -> restored.spike().readMetadata(path("acme", "web", "initial")));
     return restored;
   }
 
