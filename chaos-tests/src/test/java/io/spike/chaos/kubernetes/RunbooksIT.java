@@ -214,6 +214,40 @@ class RunbooksIT {
   }
 
   @Test
+  void rehearsalWaitsForKeepersAndRecreatesNoSecret() throws Exception {
+    pods.run("""
+        kubectl create namespace web
+        kubectl create namespace spike
+        openssl rand -base64 32 > key
+        kubectl -n spike create secret generic spike-sealer --from-file=key
+        """);
+    install("keeper: {sealer: {keySecret: {name: spike-sealer}}}\n" + sync("web: acme"));
+    runbook("Save the recovery shards");
+    pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
+    runbook("Save a backup");
+    pods.run("spike secret delete " + DB + " --all");
+    String printSecrets = "kubectl -n web get secrets -o jsonpath='{..metadata.name} {..metadata.resourceVersion}'";
+    eventually().until(() -> pods.run(printSecrets).matches("spike-sync-marker-\\w+ \\d+\\s*"));
+    String secrets = pods.run(printSecrets);
+
+    List<String> steps = runbookCommands("Rehearse a restore").lines().toList();
+    assertThat(pods.run(steps.get(0))).contains("restore --rehearsal");
+    assertThat(pods.run("! " + steps.get(1).replace(" restore ", " --timeout 5 restore ") + " 2>&1"))
+        .contains("waiting for the Keeper pods").doesNotContain("restored");
+    pods.run("kubectl -n spike2 create secret generic spike-sealer --from-file=key");
+    assertThat(pods.run(steps.get(1))).contains("ready to use");
+    assertThat(pods.run(steps.get(2))).contains("REHEARSAL");
+
+    assertThat(pods.run("kubectl spike -n spike2 secret get " + DB)).contains("password");
+    eventually().untilAsserted(
+        () -> assertThat(pods.run("kubectl -n spike2 logs deployment/spike-sync")).contains("restored as a rehearsal"));
+    assertThat(pods.run(printSecrets)).isEqualTo(secrets);
+    runbook("End a rehearsal");
+    pods.run("spike secret put " + DB + " password=after-rehearsal");
+    pods.awaitPassword("after-rehearsal");
+  }
+
+  @Test
   void releaseWithoutPilotIsReinstalledOverKeptVolumes() throws Exception {
     install("pilot: {enabled: false, onDemand: true}");
     runbook("Save the recovery shards");
