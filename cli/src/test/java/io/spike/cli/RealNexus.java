@@ -1,0 +1,136 @@
+package io.spike.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.PutPolicyRequest;
+import io.spike.api.wire.AuditStream;
+import io.spike.client.ClientSettings;
+import io.spike.client.SpikeClient;
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.identity.SvidSource;
+import io.spike.identity.dev.HeldPorts;
+import io.spike.keeper.Bootstrap;
+import io.spike.keeper.KeeperServer;
+import io.spike.nexus.NexusNode;
+import io.spike.nexus.config.NexusConfig;
+import io.spike.testkit.InProcessCluster;
+import io.spike.testkit.SharedFixture;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** One unsealed node and its Keeper in this JVM, for commands whose output depends on what the server decides. */
+final class RealNexus implements AutoCloseable {
+
+  private final HeldPorts ports = new HeldPorts();
+  private final AuditStream audit = new AuditStream(_ -> {}, true);
+  private final List<SvidSource> identities = new ArrayList<>();
+  private final KeeperServer keeper;
+  private final NexusNode node;
+  private final URI address;
+  final SpikeClient admin;
+
+  /** Injects one node into all tests of a JVM. */
+  static final class Shared extends SharedFixture<RealNexus> {
+
+    Shared() {
+      super(RealNexus.class);
+    }
+
+    @Override
+    protected RealNexus start(Path directory) throws Exception {
+      return new RealNexus(directory);
+    }
+  }
+
+  RealNexus(Path data) throws Exception {
+    Roles roles = Roles.from(Map.of());
+    URI keeperAddress = URI.create("https://127.0.0.1:" + ports.next());
+    address = URI.create("https://127.0.0.1:" + ports.next());
+    keeper = KeeperServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), keeperAddress.getPort()), null,
+        identity("spike/keeper"), roles, audit);
+    node = NexusNode.start(NexusConfig.read(List.of(), Map.of(
+        "SPIKE_NEXUS_TLS_PORT", address.getAuthority(),
+        "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus").toString(),
+        "SPIKE_NEXUS_NODE", "nexus-1",
+        "SPIKE_NEXUS_MEMBERS", "nexus-1@127.0.0.1:" + ports.next() + "=" + address,
+        "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString(),
+        "SPIKE_NEXUS_SHAMIR_SHARES", "1",
+        "SPIKE_NEXUS_SHAMIR_THRESHOLD", "1",
+        "SPIKE_NEXUS_KEEPER_PEERS", keeperAddress.toString())), identity("spike/nexus"), audit);
+    new Bootstrap(identity("spike/bootstrap"), roles,
+        new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
+        _ -> {}).run();
+    InProcessCluster.await("the node serves", node.state()::isServing);
+    admin = client("spike/pilot/role/superuser");
+  }
+
+  private SvidSource identity(String path) {
+    identities.add(FakeNexus.AUTHORITY.svidSource(SpiffeId.parse("spiffe://spike.ist/" + path)));
+    return identities.getLast();
+  }
+
+  /** A client with this path in its SPIFFE ID, which the caller closes. */
+  SpikeClient client(String path) {
+    return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals));
+  }
+
+  /** A new shell of a superuser. */
+  Shell shell() {
+    return Shell.connectedTo(address);
+  }
+
+  /** Runs commands that must succeed, and returns the result of the last. */
+  Shell.Result run(String... commands) {
+    List<Shell.Result> results = new ArrayList<>();
+    for (String command : commands) {
+      results.add(shell().run(command));
+      assertThat(results.getLast().exitCode()).as("%s: %s", command, results.getLast()).isZero();
+    }
+    return results.getLast();
+  }
+
+  /** Lets {@code spiffe://spike.ist/<reader>} read these secrets of tenants, and then takes its access away. */
+  void expose(String reader, String... paths) {
+    admin.putPolicy(
+        new PutPolicyRequest(reader, "^spiffe://spike\\.ist/" + reader + "$", "^tenants/.*$", List.of("read"),
+            OptionalLong.empty()));
+    try (SpikeClient client = client(reader)) {
+      for (String path : paths) {
+        admin.audit().recording(path.split("/", -1)[1], "strict");
+        client.readJson(path, 0).close();
+      }
+    }
+    admin.deletePolicy(reader, OptionalLong.empty());
+  }
+
+  /** Many writes are much faster together, because they share a flush. */
+  static void forEachConcurrently(int from, int to, IntConsumer action) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(32)) {
+      IntStream.range(from, to).mapToObj(i -> CompletableFuture.runAsync(() -> action.accept(i), threads)).toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  @Override
+  public void close() {
+    admin.close();
+    node.close();
+    keeper.close();
+    audit.close();
+    identities.forEach(SvidSource::close);
+    ports.close();
+  }
+}
