@@ -20,18 +20,23 @@ public final class Validation {
   }
 
   /**
-   * The further rules for the path of a secret that does not exist yet. A single slash at either end stays valid,
-   * because Go SPIKE's clients may use one.
+   * The further rules for the path of a secret that does not exist yet. Leading, trailing and doubled slashes are
+   * valid, because Go SPIKE's clients may use them.
    */
   public static @Nullable String newSecretPath(String path) {
-    if (path.contains("//"))
-      return "the path of a new secret must not contain '//', which Vault clients cannot address; remove the extra slash";
     for (int i = 0; i < path.length(); i++) {
       if (isBlank(path.charAt(i))
           && (i == 0 || i == path.length() - 1 || path.charAt(i - 1) == '/' || path.charAt(i + 1) == '/'))
         return "the path of a new secret must not have white space at either end or next to a slash; remove it";
     }
     return null;
+  }
+
+  /** Like {@link #newSecretPath}, for a path that follows a slash in a URL of the Vault API. */
+  public static @Nullable String newVaultSecretPath(String path) {
+    return ("/" + path).contains("//")
+        ? "the path of a new secret must not contain '//', which Vault clients cannot address; remove the extra slash"
+        : newSecretPath(path);
   }
 
   /** Includes the zero-width characters that come with text copied from a web page, a chat or the start of a file. */

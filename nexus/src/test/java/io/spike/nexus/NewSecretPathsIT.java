@@ -43,15 +43,16 @@ class NewSecretPathsIT {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"' tenants/padded/x'|white space", "'padded/x '|white space",
       "tenants /padded/x|white space", "tenants/padded/ x|white space", "padded/x\u00a0|white space",
-      "\ufeffpadded/x|white space", "padded//x|//", "tenants/padded//x|//"})
-  void newPathWithPaddingOrDoubleSlashIsRejectedOnNativeApi(String path, String cause, TestCluster cluster)
+      "\ufeffpadded/x|white space", "tenants//padded/x|tenants/<name>", "//tenants/padded/x|tenants/<name>"})
+  void newPathWithPaddingOrAmbiguousTenantIsRejectedOnNativeApi(String path, String cause, TestCluster cluster)
       throws Exception {
     assertThat(nativeWrites(path)).allSatisfy(response -> {
       assertThat(response.status()).isEqualTo(400);
       assertThat(response.header(Headers.MESSAGE)).contains(cause);
     });
-    assertThat(post(WRITE, path, ",'patch':true,'values':{'k':'1'}").status()).isEqualTo(404);
-    assertThat(post("/v1/secrets/details", path, "").status()).isEqualTo(404);
+    assertThat(post(WRITE, path, ",'patch':true,'values':{'k':'1'}").status())
+        .isEqualTo(path.contains("//") ? 400 : 404);
+    assertThat(post("/v1/secrets/details", path, "").status()).isEqualTo(path.contains("//") ? 400 : 404);
     assertThat(cluster.node(cluster.leader()).store().tenants().number("padded")).isEmpty();
   }
 
@@ -92,5 +93,13 @@ class NewSecretPathsIT {
     }
     assertThat(post(WRITE, "slashed/inner space", ",'values':{}").body()).contains("\"version\":1")
         .doesNotContain("warning");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"doubled//x", "tenants/doubled//x", "doubled/https://example.org"})
+  void doubleSlashIsKeptOnSpikeAndNativeApis(String path) throws Exception {
+    assertThat(nativeWrites(path)).extracting(Response::status).containsOnly(200);
+    assertThat(post(PUT + "?action=get", path, "").body()).contains("\"k\":\"4\"");
+    assertThat(post(PUT + "?action=get", path.replace("//", "/"), "").status()).isEqualTo(404);
   }
 }

@@ -293,7 +293,7 @@ final class VaultImporter {
     Map<String, RawJson> targetMetadata = readTarget(METADATA_PREFIX + VaultApi.encodePath(targetPath));
     VaultMetadataDiff difference = VaultMetadataDiff.of(mount, metadata, targetMetadata);
     // Only an imported version can create a secret whose path is not valid for new ones.
-    boolean versionsFirst = Validation.newSecretPath(targetPath) != null;
+    boolean versionsFirst = Validation.newVaultSecretPath(targetPath) != null;
     if (!versionsFirst) {
       importMetadata(targetPath, difference);
     }

@@ -6,7 +6,6 @@ import static io.spike.nexus.secret.VersionSelection.NEWEST;
 import io.spike.api.AttributeRules;
 import io.spike.api.ErrorCode;
 import io.spike.api.SecretType;
-import io.spike.api.Validation;
 import io.spike.api.kubernetes.KubernetesContent;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
@@ -432,7 +431,7 @@ public final class SecretService {
   private Request creatingRequest(Call call, TenantPath path, VersionSelection selection, SecretWrite write)
       throws Exception {
     call.permissions().requireAuthorized(path);
-    String pathError = Validation.newSecretPath(selection.pathAsSent(path.fullPath()));
+    String pathError = selection.newPathError(path.fullPath());
     if (pathError != null && existingTenant(call, path)
         .filter(tenant -> metadata.latest().secret(tenant, path.path()).exists(NEWEST)).isEmpty()) {
       throw Failure.badRequest(pathError);

@@ -1,5 +1,6 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.Validation;
 import io.spike.nexus.secret.SecretState.Version;
 import io.spike.store.secret.Secret;
 import java.util.HashSet;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for choosing secret versions, in which the main API and Vault's KV version 2 API differ. */
 public enum VersionSelection {
@@ -76,8 +78,9 @@ public enum VersionSelection {
     }
 
     @Override
-    String pathAsSent(String path) {
-      return path;
+    @Nullable
+    String newPathError(String path) {
+      return Validation.newSecretPath(path);
     }
   },
 
@@ -144,10 +147,10 @@ public enum VersionSelection {
       return false;
     }
 
-    /** In a Vault URL, the path follows a slash. */
     @Override
-    String pathAsSent(String path) {
-      return "/" + path;
+    @Nullable
+    String newPathError(String path) {
+      return Validation.newVaultSecretPath(path);
     }
   };
 
@@ -185,6 +188,6 @@ public enum VersionSelection {
   /** Otherwise retries are recognized by {@link IdempotencyCache}. */
   abstract boolean clientsSendRequestIds();
 
-  /** A full path with the characters that precede it in a request. */
-  abstract String pathAsSent(String path);
+  /** Why no secret can be created at this full path; null if one can. */
+  abstract @Nullable String newPathError(String path);
 }

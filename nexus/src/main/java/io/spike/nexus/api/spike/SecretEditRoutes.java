@@ -145,10 +145,7 @@ public final class SecretEditRoutes {
       return "the secret has the type raw, so it is not copied to Kubernetes; to copy it, run 'spike secret metadata put' "
           + "with --type kubernetes";
     }
-    return path.path().startsWith("/") || path.path().endsWith("/")
-        ? "the path starts or ends with a slash, so Vault clients cannot read this secret; use 'spike secret move' to "
-            + "rename it"
-        : "";
+    return SecretPaths.slashWarning(path).orElse("");
   }
 
   /** Wipes {@code json}. */
