@@ -8,9 +8,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,11 +19,7 @@ import java.util.regex.Pattern;
 public final class PointInTimeParser {
 
   private static final Pattern POSITION = Pattern.compile("[0-9]+\\.[0-9]+");
-  private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
-  private static final Pattern TIME = Pattern
-      .compile("([0-9]{4}-[0-9]{2}-[0-9]{2})[Tt ]([0-9:]{8}(\\.[0-9]{1,9})?) ?(UTC|[Zz]|[+-][0-9]{2}:[0-9]{2})");
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})([smhd])");
-  private static final int MILLIS_FRACTION_LENGTH = ".123".length();
 
   private PointInTimeParser() {}
 
@@ -34,8 +27,16 @@ public final class PointInTimeParser {
   static AsOf parse(String text, InstantSource clock) {
     if (POSITION.matcher(text).matches())
       return new AsOf.At(Position.parse(text));
+    return new AsOf.When(lastInstantOf(text, clock.instant()));
+  }
+
+  private static Timestamp timestamp(String text) {
     try {
-      return new AsOf.When(lastInstantOf(text, clock.instant()));
+      Timestamp timestamp = Timestamp.parse(text);
+      // At a shell, it could as well mean local time as UTC.
+      if (timestamp.isLocalTime())
+        throw new DateTimeException("the time has no offset");
+      return timestamp;
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
           "'" + text + "' is not a log position or a time; use a form such as 1.42, 2026-01-02T03:04:05Z, "
@@ -46,10 +47,9 @@ public final class PointInTimeParser {
 
   /** The first instant of a time, a date, or how long ago; throws {@link IllegalArgumentException} as {@link #parse}. */
   static Instant parseStart(String text, InstantSource clock) {
-    Matcher time = TIME.matcher(text);
-    if (DATE.matcher(text).matches())
-      return LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
-    return time.matches() ? toInstant(time) : parseEnd(text, clock);
+    return POSITION.matcher(text).matches() || DURATION.matcher(text).matches()
+        ? parseEnd(text, clock)
+        : timestamp(text).start();
   }
 
   /** The last instant that the text covers, such as the end of a date's day. */
@@ -79,28 +79,14 @@ public final class PointInTimeParser {
     return Duration.of(Long.parseLong(duration.group(1)), unit(duration.group(2)));
   }
 
-  private static Instant toInstant(Matcher time) {
-    String offset = time.group(4).equals("UTC") ? "Z" : time.group(4);
-    return OffsetDateTime.parse(time.group(1) + "T" + time.group(2) + offset).toInstant();
-  }
-
   private static Instant lastInstantOf(String text, Instant now) {
     Matcher ago = DURATION.matcher(text);
     if (ago.matches())
       return now.minus(duration(ago));
-    if (DATE.matcher(text).matches()) {
-      Instant end = LocalDate.parse(text).plusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC).minusNanos(1);
-      // Today has not ended, and future times are rejected.
-      return end.isAfter(now) && end.minus(1, ChronoUnit.DAYS).isBefore(now) ? now : end;
-    }
-    Matcher time = TIME.matcher(text);
-    if (!time.matches())
-      throw new DateTimeException("unrecognized time format");
-    Instant instant = toInstant(time);
-    String fraction = time.group(3);
-    if (fraction == null)
-      return instant.plusSeconds(1).minusNanos(1);
-    return fraction.length() == MILLIS_FRACTION_LENGTH ? instant.plusMillis(1).minusNanos(1) : instant;
+    Timestamp time = timestamp(text);
+    // Today has not ended, and future times are rejected.
+    boolean isToday = time.precision() == ChronoUnit.DAYS && time.start().equals(now.truncatedTo(ChronoUnit.DAYS));
+    return isToday ? now : time.end();
   }
 
   private static ChronoUnit unit(String letter) {

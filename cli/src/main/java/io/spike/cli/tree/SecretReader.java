@@ -8,11 +8,11 @@ import io.spike.api.Validation;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
+import io.spike.cli.command.Timestamp;
 import io.spike.cli.tree.JsonWalker.Field;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -157,13 +157,12 @@ final class SecretReader {
     if (text == null)
       return;
     try {
-      // PyYAML puts a space before the time, and Python's utcnow().isoformat(), for one, leaves out the offset.
-      String iso = text.replaceFirst(" ", "T");
-      Instant time = OffsetDateTime.parse(iso.matches(".*T[0-9:.]+") ? iso + "Z" : iso).toInstant();
+      // As in YAML, a time without an offset is in UTC.
+      Instant time = Timestamp.parse(text).start();
       times.put(field.name(), time);
       reportError(AttributeRules.time(field.name(), time));
     } catch (DateTimeException _) {
-      json.error(field, "must be a timestamp such as 2026-01-02T03:04:05Z");
+      json.error(field, "must be a timestamp such as 2026-01-02T03:04:05Z, or a date such as 2026-01-02");
     }
   }
 

@@ -25,6 +25,7 @@ class PointInTimeParsingTest {
       // date --rfc-3339=seconds, and RFC 3339 with another offset
       "2026-12-23 10:12:15+01:00, 2026-12-23T09:12:15.999999999Z",
       "2026-12-22T20:12:15.5-05:00, 2026-12-23T01:12:15.500Z",
+      "2026-12-23T10:12+0100, 2026-12-23T09:12:00Z",
       "2026-12-22, 2026-12-22T23:59:59.999999999Z",
       "2026-12-23, 2026-12-23T12:00:00Z",
       "90s, 2026-12-23T11:58:30Z",
@@ -36,7 +37,7 @@ class PointInTimeParsingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "yesterday", "5", "2w", "-2h", "2026-13-01", "2026-12-23 10:12:15", "2026-12-23T10:12Z",
+  @ValueSource(strings = {"", "yesterday", "5", "2w", "-2h", "2026-13-01", "2026-12-23 10:12:15", "2026-12-23T10Z",
       "2026-12-23 10:12:61 UTC", "2026-12-23T10:12:15 CET"})
   void unsupportedFormatErrorListsFormats(String text) {
     assertThatThrownBy(() -> PointInTimeParser.parse(text, NOON)).isInstanceOf(IllegalArgumentException.class)
