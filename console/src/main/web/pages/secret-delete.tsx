@@ -1,6 +1,6 @@
 import { ActionDialog } from "../components/action-dialog";
 import { api, type Schema } from "../lib/api";
-import { RollbackExposure } from "./rollback-exposure";
+import { DeleteExposure, RollbackExposure } from "./rollback-exposure";
 import type { SecretDialogProps } from "./secret-context";
 
 /** The versions of the latest deletion, newest first. Those that were deleted before it were meant to be gone. */
@@ -19,6 +19,7 @@ export function DeleteSecret({ details, onChanged, onClose }: SecretDialogProps)
   return (
     <ActionDialog title="Delete this secret?" submit="Delete secret" danger run={run} onClose={onClose}>
       <p>Clients can no longer read any of its versions. You can undelete them for 30 days.</p>
+      <DeleteExposure path={details.path} />
     </ActionDialog>
   );
 }
@@ -39,6 +40,7 @@ export function DeleteVersion({ details, version, onChanged, onClose }: SecretDi
             : "The secret is left without a version that clients can read. ")}
         You can undelete it for 30 days.
       </p>
+      {version === currentVersion && <DeleteExposure path={path} />}
       {version === currentVersion && next && <RollbackExposure path={path} version={next} />}
     </ActionDialog>
   );

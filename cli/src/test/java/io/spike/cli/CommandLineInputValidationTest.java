@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -26,7 +27,7 @@ class CommandLineInputValidationTest {
   void repeatedVersionFlagsAreAllSent() throws Exception {
     nexus.respond("/v1/secrets/destroy", 200, "{'currentVersion':0}");
     assertThat(nexus.shell().run("secret destroy a -v 1 -v 2,3").out()).isEqualTo("OK\n");
-    assertThat(nexus.requests).containsExactly("/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
+    assertThat(nexus.requests).containsExactly(Routes.WHOAMI, "/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
   }
 
   @Test

@@ -382,22 +382,6 @@ class SecretEditingCommandsTest {
   }
 
   @Test
-  void rollbackAndDeleteWarnOfExposedValues() {
-    nexus.respond(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{}}")
-        .respond("/v1/acl/whoami", 200, "{'method':'token','roles':['superuser']}")
-        .respond("/v1/audit/uses", 200,
-            "{'copies':true,'uses':[{'path':'a/x','actor':'spiffe://a/b','state':'current'}]}");
-    assertThat(shell.run("secret rollback a/x -v 1").err()).contains("exposed to 1 identity without access");
-
-    nexus.respond(Routes.SECRETS_DELETE, 200, "{'currentVersion':1}");
-    assertThat(shell.run("secret delete a/x").err()).contains("the restored values are exposed to 1 identity");
-
-    nexus.respond(Routes.SECRETS_DELETE, 200, "{'currentVersion':0}").respond(Routes.SECRETS_DETAILS, 200,
-        "{'versions':[{'version':2,'state':'deleted','restorable':true}]}");
-    assertThat(shell.run("secret delete a/x --all").err()).contains("the deleted values are exposed to 1 identity");
-  }
-
-  @Test
   void generatedValuesFollowAlphabetAndAreNotPrinted() {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
 

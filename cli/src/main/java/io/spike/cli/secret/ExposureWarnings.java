@@ -1,17 +1,21 @@
 package io.spike.cli.secret;
 
-import io.spike.api.SecretDetails;
 import io.spike.api.SecretUse;
 import io.spike.api.SecretUsesRequest;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Warns if a command restores or hides values that are known to identities without access. Never fails the command. */
 final class ExposureWarnings {
+
+  private static final String REVOKE_ADVICE = "; they work until you revoke them where they were issued, and rotation-debt lists only current values";
 
   private ExposureWarnings() {}
 
@@ -33,38 +37,57 @@ final class ExposureWarnings {
 
   /** Call it after an earlier version has become current. */
   static Optional<String> ofRestoredValues(SpikeClient client, String path) {
-    return check(client, path, 0, "the restored values", "; rotate them, and see " + reportCommand(path));
+    return check(client, path, "the restored values", "; rotate them, and see " + reportCommand(path));
   }
 
-  /** Call it after the secret was deleted, which removes it from the rotation debt. */
+  /** Call it before the current version is deleted or destroyed, which removes it from the reports. */
   static Optional<String> ofDeletedValues(SpikeClient client, String path) {
+    return check(client, path, "the deleted values", REVOKE_ADVICE);
+  }
+
+  /** Call it before these secrets are deleted. One report covers them all. */
+  static List<String> ofDeletedSecrets(SpikeClient client, Set<String> paths) {
     try {
-      return client.details(path).versions().stream().filter(SecretDetails.Version::restorable).findFirst()
-          .flatMap(newest -> check(client, path, newest.number(), "the deleted values",
-              "; they work until you revoke them where they were issued, and rotation-debt no longer lists them"));
+      Set<String> gaps = new TreeSet<>();
+      List<String> warnings = new ArrayList<>();
+      client.audit().onGap(gap -> gaps.add(gap.reason())).rotationDebt().stream()
+          .filter(use -> paths.contains(use.path()))
+          .collect(Collectors.groupingBy(SecretUse::path, TreeMap::new,
+              Collectors.mapping(SecretUse::actor, Collectors.toSet())))
+          .forEach((path, actors) -> warnings.add(exposed("the values of " + path, actors.size()) + REVOKE_ADVICE));
+      if (!gaps.isEmpty())
+        warnings.add(incomplete(gaps, "'spike audit rotation-debt'"));
+      return warnings;
     } catch (SpikeException e) {
-      return Optional.of("the deleted values were not checked for exposure (" + e.getMessage() + ")");
+      return List.of("the values were not checked for exposure (" + e.getMessage() + ")");
     }
   }
 
-  private static Optional<String> check(SpikeClient client, String path, long version, String values, String advice) {
+  private static Optional<String> check(SpikeClient client, String path, String values, String advice) {
     try {
       Set<String> gaps = new TreeSet<>();
       long identities = client.audit().onGap(gap -> gaps.add(gap.reason()))
-          .uses(new SecretUsesRequest(path, "", null, null, "", List.of(), "", true, false, version)).stream()
+          .uses(new SecretUsesRequest(path, "", null, null, "", List.of(), "", true, false, 0)).stream()
           .filter(use -> use.path().equals(path) && use.state() == SecretUse.State.CURRENT && !use.allowed())
           .map(SecretUse::actor).distinct().count();
       if (identities > 0)
-        return Optional.of("warning: " + values + " are exposed to " + identities
-            + (identities == 1 ? " identity" : " identities") + " without access" + advice);
+        return Optional.of(exposed(values, identities) + advice);
       return gaps.isEmpty()
           ? Optional.empty()
-          : Optional.of("the check for exposed values is incomplete (" + String.join(", ", gaps) + "); see "
-              + reportCommand(path));
+          : Optional.of(incomplete(gaps, reportCommand(path)));
     } catch (SpikeException e) {
       return Optional
           .of(values + " were not checked for exposure (" + e.getMessage() + "); run " + reportCommand(path));
     }
+  }
+
+  private static String exposed(String values, long identities) {
+    return "warning: " + values + " are exposed to " + identities + (identities == 1 ? " identity" : " identities")
+        + " without access";
+  }
+
+  private static String incomplete(Set<String> gaps, String command) {
+    return "the check for exposed values is incomplete (" + String.join(", ", gaps) + "); see " + command;
   }
 
   private static String reportCommand(String path) {

@@ -12,6 +12,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Runs {@code spike secret delete --recursive}: soft-deletes all versions of every secret in a folder. */
 record FolderDelete(String prefix, ParsedArguments parsed, Console console) implements ClusterVerb.Call {
@@ -19,6 +20,8 @@ record FolderDelete(String prefix, ParsedArguments parsed, Console console) impl
   @Override
   public int run(SpikeClient client) throws CommandException {
     List<String> paths = FolderOperations.listSecrets(client, prefix, path -> hasReadableVersion(client, path));
+    if (ExposureWarnings.mayCheck(client))
+      ExposureWarnings.ofDeletedSecrets(client, Set.copyOf(paths)).forEach(console::notice);
     if (parsed.has(FolderOperations.DRY_RUN)) {
       paths.forEach(path -> console.out().println("would delete " + path));
       return ExitCode.OK;

@@ -15,6 +15,7 @@ import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
+import java.util.Optional;
 
 /**
  * The commands {@code spike secret delete}, {@code undelete} and {@code destroy}: soft-delete, restore or permanently
@@ -23,6 +24,7 @@ import io.spike.client.SpikeException;
 public final class SecretVersions extends ClusterVerb {
 
   private static final String ALL = "--all";
+  private static final long UNKNOWN_VERSION = -1;
 
   private enum Change {
     DELETE, UNDELETE, DESTROY
@@ -98,9 +100,16 @@ public final class SecretVersions extends ClusterVerb {
     RemoveVersionsRequest request = new RemoveVersionsRequest(path, SecretArguments.versions(parsed), all,
         SecretArguments.cas(parsed));
     return client -> {
+      boolean checksExposure = ExposureWarnings.mayCheck(client);
+      long previous = checksExposure ? currentVersion(client, path) : 0;
+      Optional<String> deletedValues = previous != 0 && removes(request, previous)
+          ? ExposureWarnings.ofDeletedValues(client, path)
+          : Optional.empty();
       long current = send(client, request);
       console.out().println("OK");
-      warnOfExposure(client, path, current, console);
+      deletedValues.ifPresent(console::notice);
+      if (checksExposure && current != 0 && current != previous)
+        ExposureWarnings.ofRestoredValues(client, path).ifPresent(console::notice);
       console.notice(current == 0
           ? "the secret now has no current version"
           : "the current version is now " + current);
@@ -126,11 +135,18 @@ public final class SecretVersions extends ClusterVerb {
     }
   }
 
-  private void warnOfExposure(SpikeClient client, String path, long current, Console console) {
-    if (change != Change.DESTROY && ExposureWarnings.mayCheck(client)) {
-      (current == 0 ? ExposureWarnings.ofDeletedValues(client, path) : ExposureWarnings.ofRestoredValues(client, path))
-          .ifPresent(console::notice);
+  private static long currentVersion(SpikeClient client, String path) {
+    try {
+      return client.readMetadata(path).currentVersion();
+    } catch (SpikeException _) {
+      // If the cause lasts, the change itself reports it.
+      return UNKNOWN_VERSION;
     }
+  }
+
+  private boolean removes(RemoveVersionsRequest request, long current) {
+    return change != Change.UNDELETE
+        && (request.versions().isEmpty() || request.versions().contains(0L) || request.versions().contains(current));
   }
 
   private long undelete(SpikeClient client, RemoveVersionsRequest request) throws CommandException {

@@ -49,7 +49,7 @@ final class ValueExposureCheck {
 
   /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
-    Optional<Secret> secret = secrets.find(path).filter(Secret::isLive);
+    Optional<Secret> secret = secrets.find(path).filter(each -> each.isLive() || secrets.current(each).isPresent());
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
@@ -126,7 +126,8 @@ final class ValueExposureCheck {
     }
 
     private VersionExposure assumeStillCurrent() {
-      return new VersionExposure(State.CURRENT, new Carried(secret.current(), 0, List.of(), true));
+      return new VersionExposure(State.CURRENT, new Carried(
+          secrets.current(secret).map(Secret.Version::number).orElse(secret.current()), 0, List.of(), true));
     }
   }
 
