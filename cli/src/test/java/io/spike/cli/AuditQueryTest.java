@@ -141,7 +141,8 @@ class AuditQueryTest {
     for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
         "/v1/acl/simulate")) {
       nexus.respond(route, 200,
-          "{'copies':true,'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
+          (route.equals(USES) ? "{'copies':true," : "{")
+              + "'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
     }
     nexus.respond("/v1/audit/why", 404, "{'err':'api_not_found'}");
     shell.terminal = true;

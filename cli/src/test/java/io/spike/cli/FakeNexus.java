@@ -133,6 +133,12 @@ final class FakeNexus
    * bodies, {@code '} stands for a double quote.
    */
   FakeNexus respond(String target, int status, String body, String... headers) {
+    StubContract.check(target, status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    return respondUnchecked(target, status, body, headers);
+  }
+
+  /** The same for a response that a node of this version never sends. */
+  FakeNexus respondUnchecked(String target, int status, String body, String... headers) {
     Map<String, String> map = headers.length == 0 ? Map.of() : Map.of(headers[0], headers[1]);
     stubs.put(target, new Stub(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
     return this;

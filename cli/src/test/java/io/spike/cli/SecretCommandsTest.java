@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
@@ -207,7 +208,7 @@ class SecretCommandsTest {
       500 | 2 | Error: Failed to connect to SPIKE Nexus: 127.0.0.1:PORT responded with status 500.
       """)
   void otherErrorsNameNodeAndStatus(int status, int exitCode, String message) {
-    nexus.respond(WRITE, status, "{'err':'x'}");
+    nexus.respondUnchecked(WRITE, status, "{'err':'x'}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(
         new Result(exitCode, "", message.replace("PORT", Integer.toString(nexus.address().getPort())) + "\n"));
   }
@@ -467,7 +468,7 @@ class SecretCommandsTest {
     nexus.respond(target, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "7");
     assertThat(shell.run(command))
         .isEqualTo(new Result(ExitCode.CONFLICT, "", "Error: Check-and-set failed: the current version is 7.\n"));
-    assertThat(nexus.requests).containsExactly(target + " " + body);
+    assertThat(nexus.requests).filteredOn(sent -> !sent.equals(Routes.WHOAMI)).containsExactly(target + " " + body);
   }
 
   @Test
