@@ -142,7 +142,7 @@ logs_in && echo "the same process has new connections, and the previous password
 echo "Ann leaves"
 spike policy delete demo-ann --yes > /dev/null
 spike audit rotation-debt
-spike audit rotation-debt --rotate > /dev/null && echo "the debt is empty"
+spike audit rotation-debt --rotate --yes > /dev/null && echo "the debt is empty"
 await uses_current_user
 logs_in || echo "the old password no longer works"
 curl -fsS "$url/actuator/health/spike"

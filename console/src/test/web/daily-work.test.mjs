@@ -300,6 +300,34 @@ test("a failed rotation is shown, and the rule keeps the secret from moving", as
   await button(page, "Cancel").click();
 });
 
+/** With the blast radius of a blocked reader of `shared` on the page. @param {Page} page */
+async function checkRotationPlan(page) {
+  const rule = { target: "db", keys: ["password"], userKey: "user", length: 32 };
+  const secrets = { managed: '{"password":"shared-1"}', bystander: '{"password":"unread","host":"shared-1"}' };
+  for (const [name, data] of Object.entries(secrets)) {
+    await put(FOLDER + name, data);
+    await call("secrets/rotation", { path: FOLDER + name, rule });
+  }
+  const incident = page.url();
+  await open("shared");
+  await button(page, "Delete").click();
+  await page.getByText("They work until you revoke them").waitFor();
+  await button(page, "Cancel").click();
+
+  await page.goto(incident);
+  await link(panel(page, "Left to rotate"), `${FOLDER}bystander`).waitFor();
+  await button(page, "Rotate exposed secrets").click();
+  await awaitRow(page, /managed rotate change password at target db/);
+  await awaitRow(page, /bystander skip .* exposed keys: host/);
+  await inspect(page, "rotation-plan");
+  // No controller runs, so a request that is sent must fail at once.
+  await call("secrets/rotation", { path: `${FOLDER}managed` });
+  await button(page.getByRole("dialog"), "Rotate").click();
+  await page.getByText(`Not rotated: ${FOLDER}managed: the secret has no rotation rule`).waitFor();
+  assert.match(await call("secrets/metadata/read", { path: `${FOLDER}bystander` }), /"requested":0/);
+  for (const name of Object.keys(secrets)) await call("secrets/delete", { path: FOLDER + name, all: true });
+}
+
 test("a reader is offered no changes, and can be blocked and unblocked", async () => {
   const { page: bob, problems } = await signIn("bob");
   await visit(bob, `secrets?prefix=${FOLDER}`);
@@ -326,14 +354,17 @@ test("a reader is offered no changes, and can be blocked and unblocked", async (
   await link(page, "What it knows (bob)").click();
   await link(panel(page, "Left to rotate"), `${FOLDER}shared`).waitFor();
   assert.equal(await page.getByRole("table").count(), 1);
-  await confirm(page, "Rotate exposed secrets", "Rotate");
+  await button(page, "Rotate exposed secrets").click();
+  await awaitRow(page, /shared skip .* needs a rule with a target/);
+  await button(page.getByRole("dialog"), "Rotate").click();
   await page.getByText(`Not rotated: ${FOLDER}shared: the secret has no rotation rule`).waitFor();
   await page.setViewportSize({ width: 375, height: 700 });
   await inspect(page, "incident-phone");
   const state = await page.getByText("still current").boundingBox();
   assert.ok(state && state.x + state.width <= 375);
   await page.setViewportSize({ width: 1360, height: 860 });
-  await page.goBack();
+  await checkRotationPlan(page);
+  await visit(page, "issuers?tenant=daily");
   await confirm(page, "Unblock bob", "Unblock");
   await page.getByText("No login is blocked").waitFor();
 

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { ActionDialog } from "../components/action-dialog";
 import { Badge, Panel } from "../components/layout";
-import { Failure, Notice } from "../components/states";
+import { Failure, Loading, Notice } from "../components/states";
 import { Table } from "../components/tables";
 import { SecretLink } from "../components/values";
 import { api, type Schema } from "../lib/api";
@@ -9,26 +9,69 @@ import { useCaller } from "../lib/caller";
 import { useLoad } from "../lib/load";
 import type { Use } from "../lib/reports";
 import { needsAttention, rotate } from "../lib/rotation";
+import { type PlannedRotation, planRotation } from "../lib/rotation-plan";
 import { count } from "../lib/text";
 
 const CONCURRENCY = 4;
 
-/** Rotates the exposed secrets that have a rule, except those whose new values the same identity could read. */
+async function forEachConcurrently<T>(items: T[], action: (item: T) => Promise<unknown>): Promise<void> {
+  const queue = [...items];
+  const work = async () => {
+    for (let item = queue.shift(); item; item = queue.shift()) await action(item);
+  };
+  await Promise.all(Array.from({ length: CONCURRENCY }, work));
+}
+
+function PlanDialog(props: { uses: Use[]; run(plan: PlannedRotation[]): Promise<void>; onClose(): void }) {
+  const { data: plan } = useLoad("plan", async (signal) => {
+    const planned: PlannedRotation[] = [];
+    await forEachConcurrently([...new Set(props.uses.map((use) => use.path))], async (path) => {
+      const uses = props.uses.filter((use) => use.path === path);
+      planned.push(await planRotation(path, uses, signal));
+    });
+    return planned.sort((a, b) => Number(b.rotates) - Number(a.rotates) || a.path.localeCompare(b.path));
+  });
+  const run = async () => {
+    if (!plan) throw new Error("nothing was rotated; review the plan first");
+    await props.run(plan);
+  };
+  return (
+    <ActionDialog title="Rotate exposed secrets?" submit="Rotate" danger run={run} onClose={props.onClose}>
+      {plan ? (
+        <>
+          <p>
+            This rotates {plan.filter((each) => each.rotates).length} of {count(plan.length, "exposed secret")}.
+          </p>
+          <Table
+            rows={plan}
+            empty=""
+            columns={{
+              Secret: ({ path }) => <SecretLink path={path} />,
+              Action: ({ rotates }) => (rotates ? <Badge tone="warning">rotate</Badge> : <Badge>skip</Badge>),
+              Detail: ({ detail }) => detail,
+            }}
+          />
+        </>
+      ) : (
+        <Loading>Reading the rotation rules…</Loading>
+      )}
+    </ActionDialog>
+  );
+}
+
+/** Rotates the secrets whose rule changes an exposed key, except those whose new values the same identity could read. */
 export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): void }) {
   const { isAdministrator } = useCaller();
   const [isOpen, setOpen] = useState(false);
   const [result, setResult] = useState<{ rotated: number; problems: string[] }>();
-  const paths = [...new Set(uses.filter((use) => use.state === "current" && !use.allowed).map((use) => use.path))];
-  const run = async () => {
-    const queue = [...paths];
+  const exposed = uses.filter((use) => use.state === "current" && !use.allowed);
+  const run = async (plan: PlannedRotation[]) => {
     const problems: string[] = [];
-    const work = async () => {
-      for (let path = queue.shift(); path; path = queue.shift()) {
-        await rotate(path, true).catch((error: Error) => problems.push(`${path}: ${error.message}`));
-      }
-    };
-    await Promise.all(Array.from({ length: CONCURRENCY }, work));
-    setResult({ rotated: paths.length - problems.length, problems: problems.sort() });
+    await forEachConcurrently(plan, async ({ path, rotates, detail }) => {
+      if (rotates) await rotate(path, true).catch((error: Error) => problems.push(`${path}: ${error.message}`));
+      else problems.push(`${path}: ${detail}`);
+    });
+    setResult({ rotated: plan.length - problems.length, problems: problems.sort() });
     reload();
   };
   return (
@@ -40,21 +83,14 @@ export function RotateExposed({ uses = [], reload }: { uses?: Use[]; reload(): v
           ))}
         </Notice>
       )}
-      {isAdministrator && paths.length > 0 && (
+      {isAdministrator && exposed.length > 0 && (
         <div class="row">
           <button type="button" onClick={() => setOpen(true)}>
             Rotate exposed secrets
           </button>
         </div>
       )}
-      {isOpen && (
-        <ActionDialog title="Rotate exposed secrets?" submit="Rotate" danger run={run} onClose={() => setOpen(false)}>
-          <p>
-            Each secret that has a rotation rule gets a new version, and its earlier credentials stop working. The
-            others stay in the list.
-          </p>
-        </ActionDialog>
-      )}
+      {isOpen && <PlanDialog uses={exposed} run={run} onClose={() => setOpen(false)} />}
     </>
   );
 }

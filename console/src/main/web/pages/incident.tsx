@@ -142,7 +142,7 @@ function BlastRadius({ request }: { request: Request }) {
         <Timeline query={{ actor: request.actor }} range={{ ...range, since }} params={{ actor: request.actor }} />
       )}
       <Panel title="Left to rotate">
-        <RotateExposed uses={current} reload={load.reload} />
+        <RotateExposed uses={all} reload={load.reload} />
         <Report
           load={load}
           select={() => current}

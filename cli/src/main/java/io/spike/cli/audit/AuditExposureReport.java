@@ -8,7 +8,6 @@ import io.spike.api.SecretUse.State;
 import io.spike.api.SecretUsesRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.command.TimeRangeFlags;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
@@ -24,7 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +40,6 @@ public final class AuditExposureReport extends ClusterVerb {
   private static final String ALL_KEYS = "--all-keys";
   private static final String COPIES = "--copies";
   private static final String NO_COPIES = "--no-copies";
-  private static final String ROTATE = "--rotate";
   private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
@@ -61,6 +59,11 @@ public final class AuditExposureReport extends ClusterVerb {
 
     List<SecretUse> fetchUses(String path, String actor) {
       return audit.uses(request(path, actor));
+    }
+
+    List<SecretUse> fetchUsesOfLogin(String login) {
+      return audit.uses(new SecretUsesRequest("", "", timeRange.since(), timeRange.until(), "", ignoredKeys, login,
+          copies, allKeys, 0));
     }
 
     SecretUsesRequest request(String path, String actor) {
@@ -101,12 +104,12 @@ public final class AuditExposureReport extends ClusterVerb {
 
   /** {@code rotation-debt}. */
   public static AuditExposureReport rotationDebt() {
-    return new AuditExposureReport(() -> RotationWaiter.addTo(TimeRangeFlags
+    return new AuditExposureReport(() -> DebtRotation.addTo(DebtFilter.addTo(TimeRangeFlags
         .addSinceTo(Command.named("rotation-debt", "",
             "List secrets to rotate because an identity that knows them has lost access.",
-            "A secret leaves the list once a new version changes all of the exposed values."))
-        .with(Flag.toggle("rotate the secrets that have a rule, revoke their old credentials, and list what is left; "
-            + "exits with 10 if anything is", ROTATE))),
+            "A secret leaves the list once a new version changes all of the exposed values.",
+            "On a terminal, --rotate prints its plan and prompts first.",
+            "\nExample:\n  spike audit rotation-debt --rotate --dry-run --path tenants/shop")))),
         0,
         "no secrets need rotation", context -> context.fetchUses("", ""));
   }
@@ -136,12 +139,14 @@ public final class AuditExposureReport extends ClusterVerb {
     }
   }
 
+  static boolean isLogin(String text) {
+    return text.matches("(?!(?i)spiffe:)[^:]+:.+");
+  }
+
   private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
     String target = context.arguments.getFirst();
-    if (target.matches("(?!(?i)spiffe:)[^:]+:.+")) {
-      return context.audit.uses(new SecretUsesRequest("", "", context.timeRange.since(),
-          context.timeRange.until(), "", context.ignoredKeys, target, context.copies, context.allKeys, 0));
-    }
+    if (isLogin(target))
+      return context.fetchUsesOfLogin(target);
     String id = requireSpiffeId(target);
     Console console = context.console;
     TimeRangeFlags timeRange = context.timeRange;
@@ -211,14 +216,14 @@ public final class AuditExposureReport extends ClusterVerb {
         .with(Flag.toggle("compare only versions of the same secret", NO_COPIES)));
   }
 
-  /** Only {@code rotation-debt}, which takes no argument, has the flag. */
-  private boolean rotates(ParsedArguments parsed) {
-    return argumentCount == 0 && parsed.has(ROTATE);
+  /** Only {@code rotation-debt} takes no argument. */
+  private boolean isDebt() {
+    return argumentCount == 0;
   }
 
   @Override
   protected boolean isLongRunning(ParsedArguments parsed) {
-    return rotates(parsed);
+    return isDebt() && parsed.has(DebtRotation.ROTATE);
   }
 
   @Override
@@ -229,18 +234,35 @@ public final class AuditExposureReport extends ClusterVerb {
     if (parsed.has(COPIES) && parsed.has(NO_COPIES))
       throw CommandException.usage("use either " + COPIES + " or " + NO_COPIES + ".");
     Boolean copies = parsed.has(COPIES) || parsed.has(NO_COPIES) ? Boolean.valueOf(parsed.has(COPIES)) : null;
-    if (argumentCount == 0)
-      parsed.rejectDependentsWithout(ROTATE, "--wait");
-    RotationWaiter waiter = rotates(parsed) ? RotationWaiter.of(parsed) : null;
+    BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts = (client, gaps) -> new QueryContext(
+        client.audit().onGap(gaps), gaps,
+        console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS));
+    if (isDebt())
+      return debtCall(contexts, DebtFilter.of(parsed), DebtRotation.of(parsed, console), format);
     return client -> {
-      Function<AuditGapCollector, QueryContext> context = gaps -> new QueryContext(client.audit().onGap(gaps), gaps,
-          console, given, timeRange, parsed.values(IGNORE_KEY), copies, parsed.has(ALL_KEYS));
-      if (waiter != null)
-        DebtRotation.run(client, query.run(context.apply(new AuditGapCollector())), waiter, console);
       AuditGapCollector gaps = new AuditGapCollector();
-      List<SecretUse> uses = query.run(context.apply(gaps));
-      int exitCode = print(console, format, uses, emptyMessage, gaps);
-      return exitCode == ExitCode.OK && waiter != null && !uses.isEmpty() ? ExitCode.CHANGES : exitCode;
+      return print(console, format, query.run(contexts.apply(client, gaps)), emptyMessage, gaps);
+    };
+  }
+
+  private Call debtCall(BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts, DebtFilter filter,
+      @Nullable DebtRotation rotation, Format format) {
+    return client -> {
+      if (rotation != null && !rotation.isDryRun()) {
+        QueryContext before = contexts.apply(client, new AuditGapCollector());
+        rotation.run(client, filter.select(query.run(before), before::fetchUsesOfLogin));
+      }
+      QueryContext context = contexts.apply(client, new AuditGapCollector());
+      List<SecretUse> all = query.run(context);
+      List<SecretUse> debt = filter.select(all, context::fetchUsesOfLogin);
+      String empty = all.isEmpty() ? emptyMessage : "no secrets match the filters";
+      int exitCode = rotation != null && rotation.isDryRun()
+          ? rotation.printPlan(client, debt, format, empty, context.gaps)
+          : print(context.console, format, debt, empty, context.gaps);
+      // A mistyped filter must not look like an empty debt.
+      if (debt.size() < all.size())
+        context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));
+      return exitCode == ExitCode.OK && rotation != null && !debt.isEmpty() ? ExitCode.CHANGES : exitCode;
     };
   }
 

@@ -2,28 +2,101 @@ package io.spike.cli.audit;
 
 import io.spike.api.Rotation;
 import io.spike.api.SecretUse;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationWaiter;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import io.spike.cli.output.Format;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Rotates the exposed secrets that have a rotation rule, for {@code rotation-debt --rotate}. */
-final class DebtRotation {
+/** Plans, confirms and requests the rotations of {@code rotation-debt --rotate}. */
+record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter waiter) {
 
-  private DebtRotation() {}
+  static final String ROTATE = "--rotate";
+  private static final String DRY_RUN = "--dry-run";
+
+  static Command addTo(Command command) {
+    return Confirmation.addTo(RotationWaiter.addTo(command
+        .with(Flag.toggle(
+            "rotate the secrets whose rule changes an exposed key, revoke their old credentials, and list what is left; "
+                + "exits with 10 if anything is",
+            ROTATE))
+        .with(
+            Flag.toggle("with --rotate, print the plan and change nothing; exits with 10 if there is debt", DRY_RUN))));
+  }
+
+  /** Null without {@code --rotate}. */
+  static @Nullable DebtRotation of(ParsedArguments parsed, Console console) throws CommandException {
+    parsed.rejectDependentsWithout(ROTATE, "--wait", DRY_RUN, "--yes");
+    return parsed.has(ROTATE) ? new DebtRotation(parsed, console, RotationWaiter.of(parsed)) : null;
+  }
+
+  boolean isDryRun() {
+    return parsed.has(DRY_RUN);
+  }
+
+  /** Returns the exit code of the report. */
+  int printPlan(SpikeClient client, List<SecretUse> debt, Format format, String emptyMessage, AuditGapCollector gaps) {
+    List<PlannedRotation> plan = plan(client, debt);
+    int exitCode = rows(console, format, plan).finish(console, emptyMessage, gaps);
+    printAdvice(plan);
+    return exitCode;
+  }
 
   /** Reports each secret as a notice. One that cannot be rotated does not stop the others. */
-  static void run(SpikeClient client, List<SecretUse> debt, RotationWaiter waiter, Console console) {
+  void run(SpikeClient client, List<SecretUse> debt) throws CommandException {
+    List<PlannedRotation> plan = plan(client, debt);
+    if (!confirm(plan))
+      return;
     List<Rotation> requested = new ArrayList<>();
-    for (String path : debt.stream().map(SecretUse::path).distinct().toList()) {
+    for (PlannedRotation each : plan) {
       try {
-        requested.add(client.rotations().rotate(path, true));
+        if (each.isRotation())
+          requested.add(client.rotations().rotate(each.path(), true));
+        else
+          console.notice("did not rotate " + each.path() + ": " + each.detail());
       } catch (SpikeException e) {
-        console.notice("did not rotate " + path + ": " + e.getMessage());
+        console.notice("did not rotate " + each.path() + ": " + e.getMessage());
       }
     }
+    printAdvice(plan);
     waiter.await(client, requested, console);
+  }
+
+  private static List<PlannedRotation> plan(SpikeClient client, List<SecretUse> debt) {
+    return debt.stream().collect(Collectors.groupingBy(SecretUse::path, TreeMap::new, Collectors.toList())).entrySet()
+        .stream()
+        .map(secret -> PlannedRotation.of(client, secret.getKey(), secret.getValue())).toList();
+  }
+
+  private boolean confirm(List<PlannedRotation> plan) throws CommandException {
+    long count = plan.stream().filter(PlannedRotation::isRotation).count();
+    if (count == 0 || !console.isInteractive() || parsed.has("--yes"))
+      return true;
+    // Standard output is for the report, and may be redirected.
+    Console screen = console.withOutputOnStderr();
+    rows(screen, Format.HUMAN, plan).finish(screen, "", new AuditGapCollector());
+    return Confirmation.confirm(parsed, screen, "Rotate " + count + (count == 1 ? " secret?" : " secrets?"));
+  }
+
+  private static RowPrinter rows(Console output, Format format, List<PlannedRotation> plan) {
+    RowPrinter rows = new RowPrinter(output.out(), format, 3, "path", "action", "detail");
+    plan.forEach(each -> rows.printRow(each.path(), each.isRotation() ? "rotate" : "skip", each.detail()));
+    return rows;
+  }
+
+  private void printAdvice(List<PlannedRotation> plan) {
+    if (plan.stream().anyMatch(each -> each.action() == PlannedRotation.Action.NO_RULE))
+      console.notice("a key from a provider or database must be replaced there, or needs a rule with a target; "
+          + "a rule without one only stores random text");
   }
 }

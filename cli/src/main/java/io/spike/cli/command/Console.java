@@ -64,6 +64,11 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return new Console(in, out, err, variables, directory, terminal, connector);
   }
 
+  /** For a dialog that must stay out of a command's data. */
+  public Console withOutputOnStderr() {
+    return new Console(in, err, err, environment, directory, terminal, connector);
+  }
+
   /** The variable's value; empty when it is not set. */
   public String variable(String name) {
     return environment.getOrDefault(name, "").strip();

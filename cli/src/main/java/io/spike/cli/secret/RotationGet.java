@@ -28,7 +28,7 @@ public final class RotationGet extends ClusterVerb {
 
   static Rotation require(SpikeClient client, String path) throws CommandException {
     return client.rotations().get(path).orElseThrow(() -> new CommandException(ExitCode.NOT_FOUND,
-        path + " has no rotation rule. Add one with 'spike secret rotation set'."));
+        path + " has no rotation rule. Add one with 'spike secret rotation set'; a key from a provider or database needs --target."));
   }
 
   @Override

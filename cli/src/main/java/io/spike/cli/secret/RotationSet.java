@@ -75,6 +75,10 @@ public final class RotationSet extends ClusterVerb {
       }
       client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE)));
       console.out().println("OK");
+      if (rule.target().isEmpty()
+          && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
+        console.notice(
+            "this rule only stores random text and revokes nothing; a key from a provider or database needs " + TARGET);
       List<String> others = keys.stream()
           .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
       if (!others.isEmpty())

@@ -1,0 +1,56 @@
+package io.spike.cli.audit;
+
+import io.spike.api.SecretUse;
+import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
+import io.spike.cli.line.Flag;
+import io.spike.cli.line.ParsedArguments;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Selects rows of the rotation debt. An empty criterion matches all rows. */
+record DebtFilter(List<String> paths, String actor, String login) {
+
+  private static final String PATH = "--path";
+  private static final String ACTOR = "--actor";
+  private static final String LOGIN = "--login";
+
+  static Command addTo(Command command) {
+    return command
+        .with(Flag.value("PATH", "only this secret, or the secrets in this folder; repeatable", PATH).repeatable())
+        .with(Flag.value("ID", "only what this SPIFFE ID knows", ACTOR))
+        .with(Flag.value("LOGIN", "only what this login knows, such as sso:ann@example.org", LOGIN));
+  }
+
+  static DebtFilter of(ParsedArguments parsed) throws CommandException {
+    String login = parsed.value(LOGIN, "");
+    if (parsed.has(LOGIN) && !AuditExposureReport.isLogin(login))
+      throw CommandException.usage(LOGIN + " must have the form ISSUER:SUBJECT, such as sso:ann@example.org.");
+    return new DebtFilter(parsed.values(PATH),
+        parsed.has(ACTOR) ? AuditExposureReport.requireSpiffeId(parsed.value(ACTOR, "")) : "", login);
+  }
+
+  /** @param usesOfLogin is needed because a row names only a SPIFFE ID, which several logins can share */
+  List<SecretUse> select(List<SecretUse> debt, Function<String, List<SecretUse>> usesOfLogin) {
+    Set<List<String>> known = login.isEmpty()
+        ? Set.of()
+        : usesOfLogin.apply(login).stream().filter(use -> use.state() == SecretUse.State.CURRENT).map(DebtFilter::key)
+            .collect(Collectors.toSet());
+    return debt.stream().filter(use -> actor.isEmpty() || use.actor().equals(actor))
+        .filter(use -> paths.isEmpty() || paths.stream().anyMatch(path -> isWithin(use.path(), path)))
+        .filter(use -> login.isEmpty() || known.contains(key(use))).toList();
+  }
+
+  /** A login's uses have one row for a whole exported tenant. */
+  private static List<String> key(SecretUse use) {
+    return use.exported() && use.source() == null
+        ? List.of(use.actor(), use.path().replaceFirst("^(tenants/[^/]+/).*", "$1"))
+        : List.of(use.actor(), use.path(), Long.toString(use.version()));
+  }
+
+  private static boolean isWithin(String path, String folder) {
+    return path.equals(folder) || path.startsWith(folder.endsWith("/") ? folder : folder + "/");
+  }
+}

@@ -1,0 +1,150 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Rotation;
+import io.spike.api.RotationReportRequest;
+import io.spike.cli.line.ExitCode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which rotations {@code rotation-debt --rotate} requests. The node is not shared, because the debt covers all secrets. */
+class DebtRotationIT {
+
+  private static final String ROTATE = "audit rotation-debt --rotate --wait 0";
+
+  private static RealNexus nexus;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    nexus = new RealNexus(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    nexus.close();
+  }
+
+  private static String create(String path, String values) {
+    nexus.run("secret put " + path + " " + values, "secret rotation set " + path + " --target db");
+    return path;
+  }
+
+  private static long requests(String path) {
+    return nexus.admin.rotations().get(path).orElseThrow().requested();
+  }
+
+  /** Takes a controller's steps. */
+  private static void complete(String path) {
+    long version = nexus.admin.readMetadata(path).currentVersion();
+    Rotation started = nexus.admin.rotations()
+        .report(RotationReportRequest.start(nexus.admin.rotations().get(path).orElseThrow(), version, Duration.ZERO));
+    nexus.run("secret patch " + path + " --generate password");
+    nexus.admin.rotations().report(RotationReportRequest.finish(started, version + 1, false));
+  }
+
+  @Test
+  void onlyExposedManagedKeysCauseRotation() {
+    String bystander = create("tenants/bank/db", "password=unread port=5432");
+    String copy = create("tenants/bank/copy", "password=sandbox port=5432");
+    nexus.run("secret put tenants/sandbox/db key=sandbox port=5432");
+    nexus.expose("intern", "tenants/sandbox/db");
+
+    Shell.Result result = nexus.shell().run(ROTATE);
+
+    assertThat(requests(bystander)).isZero();
+    assertThat(requests(copy)).isOne();
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(result.out()).contains(bystander);
+    assertThat(result.err()).contains(
+        "did not rotate " + bystander + ": its rule does not change the exposed keys: port",
+        "needs a rule with a target");
+  }
+
+  @Test
+  void laterRunsDoNotRevokeAgain() {
+    String path = create("tenants/again/db", "password=again username=again_a");
+    nexus.expose("again", path);
+    nexus.shell().run(ROTATE);
+    complete(path);
+
+    nexus.shell().run(ROTATE);
+    assertThat(requests(path)).isOne();
+
+    nexus.run("secret destroy " + path + " -v 1");
+    assertThat(nexus.shell().run(ROTATE).out()).containsPattern(path + ".*assumed");
+    assertThat(requests(path)).isOne();
+  }
+
+  @Test
+  void passwordThatCannotBeComparedIsRotated() {
+    String path = create("tenants/assumed/db", "password=assumed");
+    nexus.expose("assumed", path);
+    nexus.run("secret patch " + path + " host=h", "secret destroy " + path + " -v 1");
+
+    nexus.shell().run(ROTATE);
+
+    assertThat(requests(path)).isOne();
+  }
+
+  @Test
+  void planComesBeforeAnyRequest() {
+    String path = create("tenants/plan/db", "password=plan");
+    nexus.expose("plan", path);
+    String command = ROTATE + " --path tenants/plan -f json";
+    Shell shell = nexus.shell();
+    shell.terminal = true;
+
+    Shell.Result dryRun = shell.run(command + " --dry-run");
+    assertThat(dryRun.out()).contains(path, "\"rotate\"", "target db").hasLineCount(1);
+    assertThat(dryRun.exitCode()).isEqualTo(ExitCode.CHANGES);
+    shell.input = "n\n".getBytes(UTF_8);
+    Shell.Result declined = shell.run(command);
+    assertThat(declined.err()).containsSubsequence(path, "target db", "Rotate 1 secret?");
+    assertThat(declined.out()).startsWith("{").hasLineCount(1);
+    assertThat(declined.exitCode()).isEqualTo(ExitCode.CHANGES);
+    assertThat(requests(path)).isZero();
+
+    shell.run(command + " --yes");
+    shell.input = "y\n".getBytes(UTF_8);
+    shell.run(command);
+    assertThat(requests(path)).isEqualTo(2);
+  }
+
+  @Test
+  void filtersSelectWholeSegmentsAndReportTheRest() {
+    List<String> paths = List.of(create("tenants/shop/a", "password=f1"), create("tenants/shop2/a", "password=f2"),
+        create("tenants/shop/b", "password=f3"));
+    nexus.expose("ann", paths.get(0), paths.get(1));
+    nexus.expose("bob", paths.get(2));
+
+    Shell.Result result = nexus.shell().run(ROTATE + " --path tenants/shop --actor spiffe://spike.ist/ann");
+
+    assertThat(result.out()).contains(paths.getFirst()).hasLineCount(2);
+    assertThat(nexus.shell().run(ROTATE + " --path tenants/shpo").err()).contains("the filters hide");
+    assertThat(nexus.shell().run(ROTATE + " --login sso:nobody").out()).contains("INCOMPLETE");
+    assertThat(paths).map(DebtRotationIT::requests).containsExactly(1L, 0L, 0L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--dry-run", "--yes", "--rotate --actor ann", "--rotate --login ann", "--rotate --path=",
+      "--rotate --login="})
+  void invalidFlagsAreRejected(String flags) {
+    assertThat(nexus.shell().run("audit rotation-debt " + flags).exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void ruleWithoutTargetWarns() {
+    assertThat(nexus
+        .run("secret put tenants/advice/stripe key=sk", "secret rotation set tenants/advice/stripe --key key").err())
+        .contains("random text", "needs --target");
+  }
+}

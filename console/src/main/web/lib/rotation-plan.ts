@@ -1,0 +1,48 @@
+// Follows the CLI's PlannedRotation.
+import { api, type Schema } from "./api";
+import type { Use } from "./reports";
+
+export interface PlannedRotation {
+  path: string;
+  rotates: boolean;
+  /** The effect of the rotation, or why there is none. */
+  detail: string;
+}
+
+function exposesManagedKey({ carried, source }: Use, rotation: Schema["Rotation"]): boolean {
+  if (!carried) return true;
+  if (!carried.assumed) return (carried.keys ?? []).some((key) => rotation.rule.keys?.includes(key));
+  return carried.version !== rotation.version || Boolean(source && rotation.oldestValidVersion);
+}
+
+function skipReason(uses: Use[]): string {
+  if (uses.some(({ carried }) => carried?.keyCount && !carried.keys?.length)) {
+    return "you may not read which of its keys are exposed";
+  }
+  const keys = [...new Set(uses.flatMap((use) => use.carried?.keys ?? []))].sort().join(", ");
+  const reason = keys
+    ? `its rule does not change the exposed keys: ${keys}`
+    : "only keys that its rule does not change can still be exposed";
+  return `${reason}; replace them, or mark them as not secret`;
+}
+
+/** A rotation revokes a credential that applications use, so it is planned only if it replaces an exposed value. */
+export async function planRotation(path: string, uses: Use[], signal: AbortSignal): Promise<PlannedRotation> {
+  const skip = (detail: string) => ({ path, rotates: false, detail });
+  try {
+    const { rotation } = await api.metadata({ path }, { signal });
+    if (!rotation) {
+      return skip(
+        "the secret has no rotation rule; a key from a provider or database must be replaced there, or needs a rule with a target",
+      );
+    }
+    if (!uses.some((use) => exposesManagedKey(use, rotation))) return skip(skipReason(uses));
+    const { target, keys = [] } = rotation.rule;
+    const detail = target
+      ? `change ${keys.join(", ")} at target ${target}, and revoke the old credentials`
+      : `store random text in ${keys.join(", ")}; the rule has no target, so nothing is revoked`;
+    return { path, rotates: true, detail };
+  } catch (error) {
+    return skip(`cannot read its rule: ${(error as Error).message}`);
+  }
+}
