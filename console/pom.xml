@@ -11,7 +11,8 @@
   <description>The web console's files, and the rules for serving them</description>
   <properties>
     <esbuild.version>0.28.2</esbuild.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- The newest WebJar without CVE-2026-22028, which came with 10.26.5. Upgrade once there is one of 10.28.2 or later. -->
+    <preact.version>10.26.4</preact.version>
   </properties>
 
   <!-- Preact and esbuild come from Maven Central, so that a build needs no Node.js. -->

@@ -1,8 +1,8 @@
-import type { ComponentChildren, InputHTMLAttributes, SelectHTMLAttributes, TextareaHTMLAttributes } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { navigate, type Params, type Route } from "../lib/route";
 
-export function Input({ label, wide, ...input }: InputHTMLAttributes & { label: string; wide?: boolean }) {
+export function Input({ label, wide, ...input }: JSX.InputHTMLAttributes & { label: string; wide?: boolean }) {
   const id = useId();
   return (
     <div class={wide ? "field wide" : "field"}>
@@ -12,7 +12,7 @@ export function Input({ label, wide, ...input }: InputHTMLAttributes & { label: 
   );
 }
 
-export function TextArea({ label, ...area }: TextareaHTMLAttributes & { label: string }) {
+export function TextArea({ label, ...area }: JSX.TextareaHTMLAttributes & { label: string }) {
   const id = useId();
   return (
     <div class="field wide">
@@ -23,7 +23,7 @@ export function TextArea({ label, ...area }: TextareaHTMLAttributes & { label: s
 }
 
 /** `options` maps values to labels. */
-export function Select(props: SelectHTMLAttributes & { label: string; options: Record<string, string> }) {
+export function Select(props: JSX.SelectHTMLAttributes & { label: string; options: Record<string, string> }) {
   const { label, options, ...select } = props;
   const id = useId();
   return (
@@ -40,7 +40,7 @@ export function Select(props: SelectHTMLAttributes & { label: string; options: R
   );
 }
 
-export function Checkbox({ label, ...input }: InputHTMLAttributes & { label: string }) {
+export function Checkbox({ label, ...input }: JSX.InputHTMLAttributes & { label: string }) {
   return (
     <label class="check">
       <input type="checkbox" {...input} />
