@@ -333,7 +333,7 @@ for scenario in "$@"; do
   export WORK
   trap clean EXIT
   prepare "$scenario"
-  result=$(spike bench during --patience 300 -- "$self" --do "$scenario" "$nodes") || failed=1
+  result=$(spike bench during --yes --patience 300 -- "$self" --do "$scenario" "$nodes") || failed=1
   echo "$scenario: $result"
   clean
   trap - EXIT

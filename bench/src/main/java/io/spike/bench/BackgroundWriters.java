@@ -39,7 +39,8 @@ final class BackgroundWriters implements AutoCloseable {
    * @param writerCount the number of concurrent writers
    * @param writeInterval a writer's pause after each write
    */
-  BackgroundWriters(SpikeClient client, int writerCount, Duration writeInterval) {
+  BackgroundWriters(Cluster cluster, SpikeClient client, int writerCount, Duration writeInterval) {
+    cluster.removeOnClose(secrets);
     this.writerCount = writerCount;
     this.writeInterval = writeInterval;
     this.access = SecretAccess.viaJavaClient(() -> client);

@@ -73,7 +73,7 @@ public final class Bench {
     Command bench = withHelp(Command.named("spike bench", "",
         "Benchmark a cluster over HTTP with mTLS, or its components in isolation.",
         "The commands write, read, mix, connect, list and cipher put load on a running cluster, even a production one,",
-        "and can leave test secrets under bench/; pass --own to start a temporary cluster instead.",
+        "and then delete their test secrets under bench/; pass --own to start a temporary cluster instead.",
         "'during' always uses a running cluster. No other command uses the one configured in your environment.",
         "\nExample:\n  spike bench read --own --concurrency 64 --seconds 5"));
     Map<Command, BenchSubcommand> byCommand = new HashMap<>();

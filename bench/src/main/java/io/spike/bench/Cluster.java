@@ -24,6 +24,9 @@ interface Cluster extends AutoCloseable {
   /** Its current local processes; empty if unknown. */
   Stream<ProcessHandle> processes();
 
+  /** Has what this run writes removed on {@link #close} or exit. A cluster that is deleted as a whole ignores it. */
+  default void removeOnClose(BenchmarkSecrets secrets) {}
+
   /** Disconnects, and stops the cluster if we started it. */
   @Override
   void close() throws BenchException;

@@ -1,8 +1,9 @@
 package io.spike.bench;
 
 import io.spike.bench.command.BenchSubcommand;
-import io.spike.cli.line.CommandException;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.client.SpikeClient;
@@ -24,21 +25,23 @@ final class DuringCommand extends BenchSubcommand {
   private static final int MAX_SECONDS = 600;
   private List<String> command = List.of();
   private Duration timeout = Duration.ZERO;
+  private boolean isConfirmed;
 
   @Override
   public Command command() {
-    return Command
-        .named("during", "-- CMD...",
-            "Write secrets while CMD runs, and report failures and the longest write stall.",
-            "Uses the cluster configured in the environment, or else the development cluster in this directory.\n"
-                + "Exits with 2 if a write or CMD fails.")
+    return Confirmation.addTo(Command.named("during", "-- CMD...",
+        "Write secrets while CMD runs, and report failures and the longest write stall.",
+        "Uses the cluster configured in the environment, or else the development cluster in this directory.\n"
+            + "On a terminal, prompts before it uses the former. Deletes its test secrets afterwards.\n"
+            + "Exits with 2 if a write or CMD fails.")
         .with(Flag.value("SECONDS", "timeout for each write, including retries", "--patience")
-            .withDefault(10));
+            .withDefault(10)));
   }
 
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
     command = given.arguments(1, Integer.MAX_VALUE);
+    isConfirmed = given.has("--yes");
     int seconds = given.number("--patience");
     if (seconds <= 0 || seconds > MAX_SECONDS)
       throw CommandException.usage("--patience must be between 1 and " + MAX_SECONDS + ".");
@@ -46,12 +49,14 @@ final class DuringCommand extends BenchSubcommand {
   }
 
   @Override
-  public int call() throws BenchException, InterruptedException {
+  public int call() throws BenchException, CommandException, InterruptedException {
     try (Cluster cluster = RunningCluster.find(System.getenv(), Path.of(""), List.of())
         .orElseThrow(() -> new BenchException(
             "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent"));
         SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(timeout));
-        BackgroundWriters writers = new BackgroundWriters(client, WRITERS, WRITE_INTERVAL)) {
+        BackgroundWriters writers = new BackgroundWriters(cluster, client, WRITERS, WRITE_INTERVAL)) {
+      if (!isConfirmed)
+        LoadConfirmation.require(cluster);
       writers.start();
       writers.resume();
       writers.awaitMoreWrites();

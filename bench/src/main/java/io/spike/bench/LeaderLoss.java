@@ -30,7 +30,7 @@ record LeaderLoss(int failoverCount, boolean gracefulStop, Consumer<String> prog
     long begin = System.nanoTime();
     Map<String, Long> errors = new TreeMap<>();
     try (SpikeClient client = SpikeClient.open(cluster.settings())) {
-      BackgroundWriters writers = new BackgroundWriters(client, WRITERS, WRITE_INTERVAL);
+      BackgroundWriters writers = new BackgroundWriters(cluster, client, WRITERS, WRITE_INTERVAL);
       try (writers) {
         writers.start();
         int failures = 0;

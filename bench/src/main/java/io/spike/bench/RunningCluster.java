@@ -27,6 +27,7 @@ final class RunningCluster implements Cluster {
   private final String description;
   private final Path directory;
   private final @Nullable DevFile dev;
+  private final TestData testData;
 
   private RunningCluster(SvidSource identity, ClientSettings settings, String description, Path directory,
       @Nullable DevFile dev) {
@@ -35,6 +36,7 @@ final class RunningCluster implements Cluster {
     this.description = description;
     this.directory = directory;
     this.dev = dev;
+    this.testData = new TestData(settings, text -> System.err.println("bench: " + text));
   }
 
   /**
@@ -131,7 +133,14 @@ final class RunningCluster implements Cluster {
   }
 
   @Override
+  public void removeOnClose(BenchmarkSecrets secrets) {
+    testData.add(secrets);
+  }
+
+  @Override
   public void close() {
-    identity.close();
+    try (identity) {
+      testData.close();
+    }
   }
 }

@@ -1,7 +1,8 @@
 package io.spike.bench;
 
-import io.spike.cli.line.CommandException;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import java.io.PrintWriter;
@@ -53,6 +54,7 @@ final class ScenarioCommand extends ReportingCommand {
   private List<String> addresses = List.of();
   private boolean useTemporaryCluster;
   private boolean requireRunningCluster;
+  private boolean isConfirmed;
   private BaselineOptions baselineOptions = BaselineOptions.DEFAULTS;
 
   ScenarioCommand(Scenario scenario) {
@@ -61,10 +63,11 @@ final class ScenarioCommand extends ReportingCommand {
 
   @Override
   public Command command() {
-    return BaselineOptions.addTo(Command.named(scenario.command(), "", scenario.description(),
+    return BaselineOptions.addTo(Confirmation.addTo(Command.named(scenario.command(), "", scenario.description(),
         "Without --own, uses the cluster at --addr or SPIKE_ADDR if SPIFFE_ENDPOINT_SOCKET or SVID files are set,",
         "or else the 'spike dev' cluster of this directory, or else a temporary cluster. Contexts are ignored.",
-        "Test secrets under bench/ are not deleted from a running cluster.")
+        "On a terminal, prompts before it uses the environment's cluster, unless --addr, --running or --yes is given.",
+        "Deletes its test secrets afterwards, also when it is interrupted.")
         .with(Flag
             .value("N", "comma-separated numbers of operations in flight; each is measured separately", "--concurrency")
             .commaSeparated()
@@ -107,7 +110,7 @@ final class ScenarioCommand extends ReportingCommand {
         .with(Flag.toggle("start a temporary cluster and stop it afterwards", "--own"))
         .with(Flag.toggle("require a running cluster (default: use a running cluster, or else start a temporary one)",
             "--running"))
-        .with(jsonFlag()));
+        .with(jsonFlag())));
   }
 
   @Override
@@ -133,6 +136,7 @@ final class ScenarioCommand extends ReportingCommand {
     addresses = given.list("--addr");
     useTemporaryCluster = given.has("--own");
     requireRunningCluster = given.has("--running");
+    isConfirmed = given.has("--yes") || requireRunningCluster || !addresses.isEmpty();
     readJsonFlag(given);
     baselineOptions = BaselineOptions.of(given);
   }
@@ -141,14 +145,16 @@ final class ScenarioCommand extends ReportingCommand {
   public int call() throws BenchException, CommandException, InterruptedException {
     validateFlags();
     Cluster existing = sharedCluster;
-    Report measured;
-    if (existing != null) {
-      measured = measure(existing);
-    } else {
-      try (Cluster cluster = findOrStartCluster()) {
-        measured = measure(cluster);
-      }
+    if (existing != null)
+      return printReport(measure(existing));
+    try (Cluster cluster = findOrStartCluster()) {
+      if (!isConfirmed)
+        LoadConfirmation.require(cluster);
+      return printReport(measure(cluster));
     }
+  }
+
+  private int printReport(Report measured) throws BenchException {
     PrintWriter out = out();
     out.print(measured.table());
     out.flush();

@@ -1,12 +1,11 @@
 package io.spike.bench;
 
-import io.spike.api.PutPolicyRequest;
-import io.spike.dev.ControlClient;
-import io.spike.dev.DevException;
 import io.spike.cli.context.DevFile;
 import io.spike.client.ClientSettings;
 import io.spike.client.SpikeClient;
 import io.spike.client.Upload;
+import io.spike.dev.ControlClient;
+import io.spike.dev.DevException;
 import io.spike.identity.SvidSource;
 import io.spike.identity.WorkloadSvidSource;
 import java.io.ByteArrayInputStream;
@@ -20,7 +19,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -96,12 +94,13 @@ final class Workload implements AutoCloseable {
     this.plan = plan;
     boolean succeeded = false;
     try {
+      BenchmarkSecrets secrets = session.secrets(plan.valueBytes);
+      cluster.removeOnClose(secrets);
       ClientSettings settings = cluster.settings();
       if (plan.policies > 0) {
-        putPolicies(cluster, progress);
+        putPolicies(cluster, secrets, progress);
         settings = workloadIdentitySettings(cluster);
       }
-      BenchmarkSecrets secrets = session.secrets(plan.valueBytes);
       if (plan.scenario.needsSecrets()) {
         SecretAccess owner = access(cluster, cluster.settings(), Target.LEADER);
         preload(plan.secrets, secrets::acknowledgedCount, () -> secrets.write(owner), progress);
@@ -232,7 +231,8 @@ final class Workload implements AutoCloseable {
       Thread.sleep(IDLE_AFTER_BULK_LOAD);
   }
 
-  private void putPolicies(Cluster cluster, Consumer<String> progress) throws BenchException, InterruptedException {
+  private void putPolicies(Cluster cluster, BenchmarkSecrets secrets, Consumer<String> progress)
+      throws BenchException, InterruptedException {
     progress.accept("writing " + plan.policies + " policies");
     String pattern = "^spiffe://" + dev(cluster).trustRoot().replace(".", "\\.") + "/" + SPIFFE_PATH_PREFIX;
     AtomicLong next = new AtomicLong();
@@ -240,8 +240,7 @@ final class Workload implements AutoCloseable {
       LoadGenerator.Operation put = () -> {
         long number = next.getAndIncrement();
         if (number < plan.policies)
-          client.putPolicy(new PutPolicyRequest("bench-" + number, pattern + number + "$",
-              "^bench/.*$", List.of("read"), OptionalLong.empty()));
+          secrets.writePolicy(client, number, pattern + number + "$");
       };
       while (next.get() < plan.policies) {
         Round round = LoadGenerator.runClosedLoop(PRELOAD_CLIENTS, Duration.ZERO, Duration.ofMillis(100), put);

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.context.DevFile;
 import io.spike.cli.line.CommandException;
 import io.spike.testkit.process.KubeApiServer;
@@ -24,5 +25,5 @@ class ArchitectureTest {
           "java..", "javax.net.ssl..", "org.jspecify..", "org.HdrHistogram..", "tools.jackson.core..",
           "io.spike.bench..", "io.spike.client..", "io.spike.api..", "io.spike.identity..", "io.spike.dev..",
           "io.spike.cli.line..")
-          .or(belongToAnyOf(CommandException.class, DevFile.class, KubeApiServer.class)));
+          .or(belongToAnyOf(CommandException.class, Confirmation.class, DevFile.class, KubeApiServer.class)));
 }

@@ -18,14 +18,15 @@ final class StandalonePrograms {
 
   private static final List<Program> ALL = List.of(
       new Program("dev", "io.spike.dev.DevMain", "Run a development cluster on this machine."),
-      new Program("bench", "io.spike.bench.Bench", """
-          Benchmark a cluster.
-          Run 'spike bench <scenario>' with a scenario such as write, read, mix, failover or all. 'spike bench --help'
-          lists them all. Without --own, several scenarios put load on the cluster configured in your environment,
-          even a production cluster, and leave test secrets under bench/. --own starts a temporary cluster instead.
+      new Program("bench", "io.spike.bench.Bench",
+          """
+              Benchmark a cluster.
+              Run 'spike bench <scenario>' with a scenario such as write, read, mix, failover or all. 'spike bench --help'
+              lists them all. Without --own, several scenarios put load on the cluster configured in your environment,
+              even a production cluster, and then delete their secrets under bench/. --own starts a temporary cluster instead.
 
-          Example:
-            spike bench read --own --concurrency 64 --seconds 5"""),
+              Example:
+                spike bench read --own --concurrency 64 --seconds 5"""),
       new Program("nexus", "io.spike.nexus.NexusMain",
           "Run a Nexus node (the secret store server), configured by environment variables."
               + "\n'spike nexus --help' lists the settings."),

@@ -24,8 +24,18 @@ public final class Confirmation {
    * @throws CommandException if there is no input, so that a script does not assume success
    */
   public static boolean confirm(ParsedArguments parsed, Console console, String prompt) throws CommandException {
-    if (parsed.has(YES))
-      return true;
+    return parsed.has(YES) || prompt(console, prompt);
+  }
+
+  /** For a program that has no {@link Console}. Prompts on standard error, and only if a person can reply. */
+  public static boolean confirmOnTerminal(String prompt) throws CommandException {
+    Console console = Console.ofProcess((_, _) -> {
+      throw new IllegalStateException("a prompt does not connect");
+    });
+    return !console.isInteractive() || prompt(console.withOutputOnStderr(), prompt);
+  }
+
+  private static boolean prompt(Console console, String prompt) throws CommandException {
     console.out().print(prompt + " (y/N): ");
     console.out().flush();
     if (readLine(console).strip().equalsIgnoreCase("y"))
