@@ -15,6 +15,7 @@ import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.entry.EntryKind;
+import io.spike.testkit.BoundarySizes;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,17 +116,19 @@ class TransitDurabilityIT {
   }
 
   @Test
-  void moveCarriesKeysOfSeveralChunks(TestCluster source) throws Exception {
-    String tenant = "transit-many";
-    List<String> ciphertexts = new ArrayList<>();
-    for (int i = 0; i < 120; i++) {
-      ciphertexts.add(pilot(source, 0, tenant).encrypt("k" + i, "a"));
-    }
+  void moveCarriesKeysAroundChunkLimit(TestCluster source) throws Exception {
     try (TestCluster target = TestCluster.ready(data, 1)) {
-      assertThat(move(source, target, tenant, false)).isEmpty();
       target.reuseConnections();
-      for (int i = 0; i < ciphertexts.size(); i++) {
-        assertThat(pilot(target, 0, tenant).decrypt("k" + i, ciphertexts.get(i))).isEqualTo("a");
+      for (int count : BoundarySizes.around(100)) {
+        String tenant = "transit-many-" + count;
+        List<String> ciphertexts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+          ciphertexts.add(pilot(source, 0, tenant).encrypt("k" + i, "a"));
+        }
+        assertThat(move(source, target, tenant, false)).isEmpty();
+        for (int i = 0; i < count; i++) {
+          assertThat(pilot(target, 0, tenant).decrypt("k" + i, ciphertexts.get(i))).isEqualTo("a");
+        }
       }
     }
   }

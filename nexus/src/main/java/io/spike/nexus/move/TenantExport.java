@@ -38,12 +38,13 @@ import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import io.spike.store.transit.TransitKey;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,10 +56,12 @@ import java.util.stream.Stream;
  */
 public final class TenantExport {
 
-  /** A chunk is full at this size: one more value of up to 1 MiB still fits in a request. */
+  /** A chunk is full at this size: one more value of up to 1 MiB and its metadata still fit in a request. */
   private static final int MAX_CHUNK_BYTES = 384 * 1024;
   /** The importer writes each version separately, within one request's timeout. */
   private static final int MAX_VERSIONS = 100;
+  /** As many folder quotas with paths of the maximum length fit beside a page of the history. */
+  private static final int MAX_SCOPES = 500;
   /** Log entries scanned per history page. */
   private static final int MAX_ENTRIES = 20_000;
   private static final String HISTORY_REMOVED = "removed";
@@ -109,7 +112,7 @@ public final class TenantExport {
     try (TenantChunk chunk = new TenantChunk(exportSource, cursor.chunkNumber, next.isEmpty(), description, metadata,
         builder.secrets,
         builder.policies, next.isEmpty() ? exportedSettings(record) : TenantSettings.NONE,
-        next.isEmpty() ? ScopeLimits.limitsByFolder(store.scopes().list(number)) : Collections.emptySortedMap(),
+        builder.scopes,
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys)) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
@@ -150,24 +153,27 @@ public final class TenantExport {
     return new TenantSettings(exported);
   }
 
-  /** Secrets come first, so that no policy grants access to something not yet imported; the history comes last. */
+  /** Secrets come first, so that no policy grants access to something not yet imported. Folder quotas start in the
+   * last chunk of the history, and get chunks of their own only if there are many.
+  */
   private enum Stage {
-    SECRETS, KEYS, POLICIES, HISTORY
+    SECRETS, KEYS, POLICIES, HISTORY, SCOPES
   }
 
   /**
    * The export cursor, which callers pass from each response to the next request on any node.
    *
    * @param sequence the entry as of which all chunks are taken
-   * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
-   * @param name the secret's full path or the name of the transit key or policy reached; empty for none; for the history,
+   * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry;
+   *     for folder quotas, 1 if the history had removed entries
+   * @param name the secret's full path or the name of the transit key, policy or folder reached; empty for none; for the history,
    *     {@link #HISTORY_REMOVED} once a page had removed entries
    */
   private record Cursor(byte[] exportId, long chunkNumber, long sequence, Stage stage, long version, String name) {
 
     private static final Pattern TEXT = Pattern
         .compile(
-            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|KEYS|POLICIES|HISTORY)\\.([0-9]{1,18})\\.(.*)",
+            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|KEYS|POLICIES|HISTORY|SCOPES)\\.([0-9]{1,18})\\.(.*)",
             Pattern.DOTALL);
 
     static Cursor parse(String text) throws Failure {
@@ -202,6 +208,7 @@ public final class TenantExport {
     private final List<MovedSecret> secrets = new ArrayList<>();
     private final List<MovedPolicy> policies = new ArrayList<>();
     private final List<MovedTransitKey> transitKeys = new ArrayList<>();
+    private final SortedMap<String, TenantSettings> scopes = new TreeMap<>();
     private byte[] history = {};
     private boolean lacksHistory;
     private long secretCount;
@@ -218,6 +225,10 @@ public final class TenantExport {
 
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
     Optional<Cursor> fill() {
+      if (cursor.stage == Stage.SCOPES) {
+        lacksHistory = cursor.version != 0;
+        return addScopes(cursor.name);
+      }
       if (cursor.stage == Stage.HISTORY) {
         AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence,
             cursor.version + 1,
@@ -225,7 +236,7 @@ public final class TenantExport {
         history = historyEncoder.apply(page);
         lacksHistory = page.removed() > 0 || cursor.name.equals(HISTORY_REMOVED);
         return page.last() == cursor.sequence
-            ? Optional.empty()
+            ? addScopes("")
             : nextCursor(Stage.HISTORY, page.last(), lacksHistory ? HISTORY_REMOVED : "");
       }
       String last = cursor.name;
@@ -269,6 +280,16 @@ public final class TenantExport {
       return nextCursor(Stage.HISTORY, 0, "");
     }
 
+    private Optional<Cursor> addScopes(String after) {
+      for (var scope : ScopeLimits.limitsByFolder(store.scopes().list(tenant)).tailMap(after + "\0").entrySet()) {
+        if (scopes.size() == MAX_SCOPES) {
+          return nextCursor(Stage.SCOPES, lacksHistory ? 1 : 0, scopes.lastKey());
+        }
+        scopes.put(scope.getKey(), scope.getValue());
+      }
+      return Optional.empty();
+    }
+
     /** The next secret, or the same one if it has versions left. */
     private Optional<String> nextPath(String last, long version) {
       return past.firstPath(tenantPrefix, last.isEmpty() ? tenantPrefix : version > 0 ? last : last + "\0");
@@ -294,7 +315,8 @@ public final class TenantExport {
       secretCount += from == 0 ? 1 : 0;
       for (Secret.Version version : secret.versions()) {
         if (version.number() > from) {
-          if (isFull()) {
+          // The path and metadata alone can fill the chunk.
+          if (isFull() && !exportedVersions.isEmpty()) {
             return exportedVersions.getLast().number();
           }
           exportedVersions.add(exportVersion(version));

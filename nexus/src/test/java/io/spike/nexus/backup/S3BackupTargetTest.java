@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.testkit.BoundarySizes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -38,6 +40,7 @@ class S3BackupTargetTest {
   @TempDir
   Path directory;
   private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final ByteArrayOutputStream uploaded = new ByteArrayOutputStream();
   private HttpServer server;
   private volatile Responder responder = (exchange, _) -> respond(exchange, 200, "");
 
@@ -54,6 +57,9 @@ class S3BackupTargetTest {
       byte[] body = exchange.getRequestBody().readAllBytes();
       String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
       requests.add(request);
+      if (request.startsWith("PUT")) {
+        uploaded.writeBytes(body);
+      }
       exchange.getResponseHeaders().set("ETag", "\"" + HexFormat.of().formatHex(md5(body)) + "\"");
       // As a bucket with Object Lock does.
       if (request.startsWith("PUT") && !Base64.getEncoder().encodeToString(md5(body))
@@ -86,6 +92,24 @@ class S3BackupTargetTest {
     byte[] content = new byte[bytes];
     new Random(1).nextBytes(content);
     return Files.write(directory.resolve("file"), content);
+  }
+
+  @Test
+  void sizesAroundPartLimitArriveIntact() throws Exception {
+    responder = (exchange, request) -> respond(exchange, 200,
+        request.startsWith("POST") ? "<CompleteMultipartUploadResult/>" : "");
+    BucketTarget bucket = bucket();
+    for (int size : BoundarySizes.around(1, PART, 2 * PART)) {
+      requests.clear();
+      uploaded.reset();
+      Path file = file(size);
+
+      bucket.put("a", file);
+
+      assertThat(file).hasBinaryContent(uploaded.toByteArray());
+      assertThat(requests).filteredOn(request -> request.startsWith("PUT"))
+          .hasSize(Math.max(1, Math.ceilDiv(size, PART)));
+    }
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.spike.nexus.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.spike.testkit.BoundarySizes;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -68,5 +70,14 @@ class ResponseWriterTest {
     };
     ResponseWriter.copy(slowSource, client(Duration.ofSeconds(1)), () -> now);
     assertThat(sent).isEqualTo(10);
+  }
+
+  @Test
+  void sizesAroundChunkLimitArriveIntact() throws Exception {
+    for (int size : BoundarySizes.around(1, 32 * 1024, MIB)) {
+      ByteArrayOutputStream received = new ByteArrayOutputStream();
+      ResponseWriter.copy(new ByteArrayInputStream(BoundarySizes.bytes(size)), received, () -> now);
+      assertThat(received.toByteArray()).isEqualTo(BoundarySizes.bytes(size));
+    }
   }
 }

@@ -3,11 +3,12 @@ package io.spike.raft.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.marker.ReceivedFilesMarkerTest;
+import io.spike.raft.marker.ReceivedFilesTracker;
 import io.spike.raft.peer.Grpc;
 import io.spike.raft.peer.PeerChannel;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.testkit.BoundarySizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,5 +179,19 @@ class SnapshotFetcherTest {
   @Test
   void requestAddressedToAnotherNodeIsRejected() {
     assertThatThrownBy(() -> fetcher.fetch(400, List.of("b"))).hasMessageContaining("this is node a");
+  }
+
+  @Test
+  void fileSizesAroundChunkLimitArriveIntact() throws IOException {
+    long index = 0;
+    for (int size : BoundarySizes.around(1, SnapshotService.MAX_CHUNK_BYTES, 2 * SnapshotService.MAX_CHUNK_BYTES)) {
+      RaftPosition at = new RaftPosition(3, ++index);
+      adopt(source, at, "file", BoundarySizes.bytes(size));
+
+      assertThat(fetcher.fetch(index - 1, List.of("a"))).isEqualTo(at);
+
+      assertThat(Files.readAllBytes(own.path(at).resolve("file"))).isEqualTo(BoundarySizes.bytes(size));
+      own.refresh();
+    }
   }
 }

@@ -5,8 +5,8 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
-import io.spike.store.move.MovedSecret.State;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.move.MovedSecret.State;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.proto.MovedVersion;
 import io.spike.store.scope.ScopeEvent;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
  * @param description in the first chunk
  * @param metadata the encoded tenant-wide metadata, in the first chunk; not copied, empty for none
  * @param settings in the last chunk
- * @param scopes folder quotas by folder, in the last chunk
+ * @param scopes folder quotas by folder, in the last chunks
  * @param history a page of the tenant's history in the source log, in a chunk of its own after the other data; not
  *     copied, empty for none
  * @param controls audit retention and key custody, in the last chunk
