@@ -37,6 +37,9 @@ export async function planRotation(path: string, uses: Use[], signal: AbortSigna
       );
     }
     if (!uses.some((use) => exposesManagedKey(use, rotation))) return skip(skipReason(uses));
+    if (rotation.waiting)
+      return skip("its rule has been waiting since a restore; resume it once the original cluster has stopped");
+    if (rotation.state === "paused") return skip("its rule is paused");
     const { target, keys = [] } = rotation.rule;
     const detail = target
       ? `change ${keys.join(", ")} at target ${target}, and revoke the old credentials`

@@ -115,7 +115,10 @@ class RotatorIT extends DatabaseRotationCases {
     String path = create("leak", "leak_a", "leak_b");
     String manual = "tenants/leak/manual";
     String leaver = "spiffe://spike.ist/workload/leaver";
-    spike.put(manual, Map.of("key", "manual-1"));
+    spike.put(manual, Map.of("key", "manual-1", "region", "shared-region"));
+    String bystander = create("bystander", "bystander");
+    spike.cli("secret", "patch", bystander, "region=shared-region").orFail();
+    Values unexposed = spike.read(bystander);
     spike.cli("secret", "metadata", "put", path, "--non-secret-key", "username").orFail();
     spike.allow("leaver", leaver, "^tenants/leak/.*$", "read");
     SpikeClient reader = spike.clientOf(leaver);
@@ -144,6 +147,8 @@ class RotatorIT extends DatabaseRotationCases {
       assertThat(rotated.err()).contains("rotated " + path, "did not rotate " + manual + ": ", "no rotation rule");
       assertThat(rotated.out()).contains(manual).doesNotContain(path);
       assertThat(rotated.status()).isEqualTo(10);
+      assertThat(rotated.out()).contains(bystander);
+      assertThat(database.accepts(unexposed)).isTrue();
       assertThat(database.accepts(leaked)).isFalse();
       assertThat(database.accepts(spike.read(path))).isTrue();
       assertThat(Files.readString(log)).doesNotContain(spike.read(path).get("password"), TestDatabase.ADMIN_PASSWORD);

@@ -32,15 +32,21 @@ record PlannedRotation(String path, Action action, String detail) {
     }
   }
 
-  private static PlannedRotation of(Rotation rotation, List<SecretUse> uses) {
+  static PlannedRotation of(Rotation rotation, List<SecretUse> uses) {
+    if (uses.stream().noneMatch(use -> exposesManagedKey(use, rotation)))
+      return new PlannedRotation(rotation.path(), Action.SKIP,
+          skipReason(uses.stream().map(use -> Objects.requireNonNull(use.carried())).toList()));
+    // A request would end the wait, and a scheduled job on a restored copy would then change production's passwords.
+    if (rotation.waiting())
+      return new PlannedRotation(rotation.path(), Action.SKIP,
+          "its rule has been waiting since a restore; once the original cluster has stopped, run 'spike secret rotation resume'");
+    if (rotation.state() == Rotation.State.PAUSED)
+      return new PlannedRotation(rotation.path(), Action.SKIP, "its rule is paused; see 'spike secret rotation get'");
     RotationRule rule = rotation.rule();
     String managed = String.join(", ", rule.keys());
-    if (uses.stream().anyMatch(use -> exposesManagedKey(use, rotation)))
-      return new PlannedRotation(rotation.path(), Action.ROTATE, rule.target().isEmpty()
-          ? "store random text in " + managed + "; the rule has no target, so nothing is revoked"
-          : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials");
-    return new PlannedRotation(rotation.path(), Action.SKIP,
-        skipReason(uses.stream().map(use -> Objects.requireNonNull(use.carried())).toList()));
+    return new PlannedRotation(rotation.path(), Action.ROTATE, rule.target().isEmpty()
+        ? "store random text in " + managed + "; the rule has no target, so nothing is revoked"
+        : "change " + managed + " at target " + rule.target() + ", and revoke the old credentials");
   }
 
   private static boolean exposesManagedKey(SecretUse use, Rotation rotation) {

@@ -145,7 +145,8 @@ public final class RotationService {
   private Result<RotationResponse> change(Call call, String path, Record request, Transition transition)
       throws Exception {
     return update(call, path, request, fields -> fields.withRotation(transition.apply(fields.rotation().orElseThrow(
-        () -> Failure.notFound("the secret has no rotation rule; add one with 'spike secret rotation set'")))));
+        () -> Failure.notFound(
+            "the secret has no rotation rule; add one with 'spike secret rotation set', with --target for a key from a provider or database")))));
   }
 
   private Result<RotationResponse> update(Call call, String path, Record request, MetadataUpdate update)
