@@ -219,7 +219,7 @@ class TenantRoutesIT {
       assertThat(write.header("X-Spike-Message")).isEqualTo("the tenant is suspended");
       assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").status()).isEqualTo(423);
     }
-    assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(423);
+    assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(200);
     assertThat(cluster.client(0, TestCluster.OUTSIDER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
         .status()).as("the state is hidden from outsiders").isEqualTo(401);
     assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);

@@ -9,12 +9,13 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Usage;
 import io.spike.store.log.EventLogReplay;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.Tenant;
@@ -173,5 +174,20 @@ class TenantUsageTest {
     store.put(other, "a", "{}");
     set(TenantSetting.SUSPENDED, 0);
     assertThat(store.put(acme, "a", "{}")).isEqualTo(2);
+  }
+
+  @Test
+  void suspendedTenantAcceptsRevocationFromLevelSix() {
+    while (store.store.state().requireCluster().featureLevel() < FeatureLevel.REVOCATIONS - 1) {
+      store.accept(store.store.controlProposals().raiseFeatureLevel(ALICE));
+    }
+    Mutation record = Mutation.of("secret-ids/a", new MetadataCommand.WriteMetadata(0), new byte[0]);
+    byte[] inFlight = store.encrypt(acme, record);
+    set(TenantSetting.SUSPENDED, 1);
+    store.refuse(store.encrypt(acme, record), new Refusal.TenantSuspended());
+    raiseFeatureLevel();
+    store.refuse(inFlight, new Refusal.StaleAuthorization());
+    store.refuse(store.encrypt(acme, "mixed", record, write("a", "{}")), new Refusal.TenantSuspended());
+    store.accept(store.encrypt(acme, record));
   }
 }

@@ -102,11 +102,11 @@ public final class Authorizer {
    */
   public AuthorizationDecision authorize(Access access, LogState view) {
     AuthorizationDecision decision = authorize(access);
-    if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().requiresActiveTenant()) {
+    if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().dependsOnTenantState()) {
       return decision;
     }
     // Do not reveal the tenant's state to unauthorized callers.
-    return tenant(access, view).map(Tenant::state).filter(state -> state != Tenant.State.ACTIVE)
+    return tenant(access, view).map(Tenant::state).filter(state -> !access.operation().isServedIn(state))
         .<AuthorizationDecision>map(AuthorizationDecision.TenantNotServing::new).orElse(decision);
   }
 
@@ -119,7 +119,7 @@ public final class Authorizer {
 
   /** The number of the tenant that must be serving for the access. */
   public Optional<Integer> requiredTenant(Access access) {
-    return access.operation().requiresActiveTenant() ? tenants.findNumber(access.tenant()) : Optional.empty();
+    return access.operation().dependsOnTenantState() ? tenants.findNumber(access.tenant()) : Optional.empty();
   }
 
   /** Authorizes the access, ignoring the tenant's state. */

@@ -15,6 +15,7 @@ import static io.spike.nexus.access.RequiredPermissions.role;
 
 import io.spike.identity.Role;
 import io.spike.store.policy.Permission;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.transit.TransitAction;
 import java.util.Arrays;
 import java.util.Optional;
@@ -297,9 +298,24 @@ public enum Operation {
     return scopedRoles;
   }
 
-  /** Whether it is rejected while the tenant is not serving. Administration and auditing are not. */
-  boolean requiresActiveTenant() {
+  /** Whether it depends on the tenant's state. Administration and auditing do not. */
+  boolean dependsOnTenantState() {
     return requiredPermissions.permission() != null;
+  }
+
+  /** Whether a tenant in this state serves it. A suspended one still refuses every write that could widen access. */
+  public boolean isServedIn(Tenant.State state) {
+    return state == Tenant.State.ACTIVE || (state == Tenant.State.SUSPENDED && isNeededToRevoke());
+  }
+
+  /** Whether it takes access away, or finds what to take away. */
+  public boolean isNeededToRevoke() {
+    return switch (this) {
+      case POLICY_PUT, POLICY_GET, POLICY_DELETE, POLICY_HISTORY, POLICY_LIST, POLICY_EXPLAIN, ISSUER_PUT, ISSUER_GET,
+          ISSUER_LIST, ISSUER_DELETE, SECRET_ID_LIST, SECRET_ID_REVOKE ->
+        true;
+      default -> false;
+    };
   }
 
   /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */

@@ -163,6 +163,7 @@ public final class Logins {
 
   /** Issues the token; {@code type} applies if the role sets none. */
   public Tokens.IssuedToken issue(Call call, VerifiedLogin login, Token.Type type) throws Exception {
+    issuers.requireNewTokenAllowed(login.credential());
     if (login.groups() != null && !groups.record(call, login.groups())) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
           REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");

@@ -1,8 +1,8 @@
 package io.spike.nexus.call;
 
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Permissions;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.store.tenant.Tenant;
 import java.time.Duration;
@@ -100,6 +100,11 @@ public final class Call {
   /** Attributes the request to {@code tenant}, which must be serving, and counts it once against the rate limit. */
   public void requireTenantAccess(Tenant tenant) throws TenantClosedException, Failure {
     TenantClosedException.requireServing(tenant.state());
+    countAgainstRateLimit(tenant);
+  }
+
+  /** Counts the request once, also if the tenant is suspended. */
+  public void countAgainstRateLimit(Tenant tenant) throws Failure {
     if (!countedAgainstRateLimit) {
       rateLimit.acquire(tenant);
       countedAgainstRateLimit = true;

@@ -225,7 +225,7 @@ final class Pipeline {
     }
     Optional<Tenant> tenant = authorizer.tenant(permissions.access(), logState.get());
     if (tenant.isPresent()) {
-      throttle.acquire(tenant.get());
+      throttle.acquire(tenant.get(), permissions.access());
     }
     audit.allowed(permissions.access(), id.value());
     @Nullable
@@ -233,7 +233,8 @@ final class Pipeline {
     if (validationError != null) {
       throw Failure.badRequest(validationError);
     }
-    Call call = new Call(permissions, id.value(), api.readMode(route.operation(), httpRequest), deadline, throttle,
+    Call call = new Call(permissions, id.value(), api.readMode(route.operation(), httpRequest), deadline,
+        counted -> throttle.acquire(counted, permissions.access()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     context.setCall(call);
     return throttle.run(call, () -> route.handler().handle(call, request));

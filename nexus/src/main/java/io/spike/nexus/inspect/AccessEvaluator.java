@@ -137,7 +137,7 @@ final class AccessEvaluator {
 
   private String unavailable(Optional<Integer> tenant, AccessRequest request) {
     Tenant.State state = tenant.map(tenants::state).orElse(Tenant.State.ACTIVE);
-    if (state != Tenant.State.ACTIVE) {
+    if (!request.operation().isServedIn(state)) {
       return describe(state);
     }
     if (!request.readsContent()) {

@@ -1,5 +1,7 @@
 package io.spike.nexus.issuer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.spike.api.Issuer;
 import io.spike.api.LoginBlock;
 import io.spike.nexus.call.Failure;
@@ -16,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockedLogins {
 
-  private static final int MAX_BLOCKS = 2000;
+  /** With more, a node of 0.2.0 could no longer change the issuer. */
+  static final int MAX_BLOCKS_AT_LEVEL_5 = 2000;
+  /** What a stored value has left beside the largest definition. */
+  private static final int MAX_BYTES = 750 << 10;
+  /** The JSON around the subject of a lifted block. */
+  private static final int BYTES_PER_BLOCK = 64;
 
   /** Providers vary the case of an address, and blocking one spelling too many is the safer mistake. */
   private final SortedMap<String, LoginBlock> bySubject = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -56,9 +63,10 @@ final class BlockedLogins {
   static Issuer with(Issuer issuer, List<LoginBlock> overriding) throws Failure {
     List<LoginBlock> all = List.copyOf(
         new BlockedLogins(Stream.concat(issuer.blocks().stream(), overriding.stream()).toList()).bySubject.values());
-    if (all.size() > MAX_BLOCKS) {
-      throw Failure.badRequest("an issuer is limited to " + MAX_BLOCKS
-          + " blocks; delete it, and create it again with those that are still needed");
+    if (all.size() > MAX_BLOCKS_AT_LEVEL_5
+        && all.stream().mapToInt(block -> BYTES_PER_BLOCK + block.subject().getBytes(UTF_8).length).sum() > MAX_BYTES) {
+      throw Failure.badRequest("an issuer is limited to " + MAX_BYTES
+          + " bytes of blocks; delete it, and create it again with those that are still needed");
     }
     if (!all.stream().allMatch(block -> IssuerNames.isValidClaimedName(block.subject()))) {
       throw Failure.badRequest("a blocked subject must be " + IssuerNames.CLAIMED_NAME_RULE);

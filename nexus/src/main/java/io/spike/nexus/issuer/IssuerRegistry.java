@@ -5,6 +5,8 @@ import io.spike.api.Issuer;
 import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.Codecs;
 import io.spike.identity.Roles;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
@@ -58,6 +60,14 @@ public final class IssuerRegistry {
     TenantClosedException.requireKeys(record.state());
     IssuerHead head = store.issuers().head(number.orElseThrow(), name);
     return head.exists() ? Optional.of(loadFromEntry(head.lastSequence())) : Optional.empty();
+  }
+
+  /** The issuers of a suspended tenant give tokens only to its pilots and auditors, who need them to revoke access. */
+  public void requireNewTokenAllowed(Credential caller) throws TenantClosedException {
+    if (caller.login() != null && Principal.of(trustRoots, caller.id()).scope().isEmpty()) {
+      TenantClosedException.requireServing(store.tenants().number(caller.tenant()).map(store.state().tenants()::get)
+          .map(Tenant::state).orElse(Tenant.State.ERASED));
+    }
   }
 
   /** The issuer as of the entry at {@code upTo}; empty also if its tenant is sealed or erased. */

@@ -144,6 +144,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    if (issuer.blocks().size() > BlockedLogins.MAX_BLOCKS_AT_LEVEL_5) {
+      return FeatureLevel.REVOCATIONS;
+    }
     if (issuer.isAppRole()) {
       return FeatureLevel.APP_ROLE;
     }

@@ -78,7 +78,7 @@ public final class Issuers {
     rules.validate(draft);
     reader.catchUp(call.deadline());
     int tenant = requireTenantWithKeys(draft.tenant());
-    call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
@@ -94,7 +94,7 @@ public final class Issuers {
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
       try {
-        LogPosition written = write(call, tenant, head, requested);
+        LogPosition written = write(call, tenant, head, old, requested);
         return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
       } catch (RefusedException e) {
         awaitConcurrentChange(call, e, tenant, draft.name(), head);
@@ -141,7 +141,7 @@ public final class Issuers {
     }
     reader.catchUp(call.deadline());
     int tenant = requireTenantWithKeys(login.tenant());
-    call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
     while (true) {
       IssuerHead head = store.issuers().head(tenant, login.issuer());
       if (!head.exists()) {
@@ -167,7 +167,7 @@ public final class Issuers {
       }
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       try {
-        return write(call, tenant, head, requested);
+        return write(call, tenant, head, old, requested);
       } catch (RefusedException e) {
         awaitConcurrentChange(call, e, tenant, login.issuer(), head);
       }
@@ -193,7 +193,9 @@ public final class Issuers {
           throw Failure.conflict(version);
         }
         requireAllowed(call, tenant, old, requested);
-        requireOpenToCaller(call, store.state(), tenant);
+        if (!IssuerNarrowing.onlyRevokes(old, requested)) {
+          requireOpenToCaller(call, store.state(), tenant);
+        }
       }
       return ClientSecrets.redact(requested);
     });
@@ -239,13 +241,17 @@ public final class Issuers {
     }
   }
 
-  private LogPosition write(Call call, int tenant, IssuerHead head, Issuer requested) throws Exception {
+  private LogPosition write(Call call, int tenant, IssuerHead head, @Nullable Issuer old, Issuer requested)
+      throws Exception {
+    boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested);
     Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.lastSequence()),
         IssuerRegistry.encode(requested));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
-      requireOpenToCaller(call, view, tenant);
-      return new LogWriter.Authorized(tenant, caller);
+      if (!onlyRevokes) {
+        requireOpenToCaller(call, view, tenant);
+      }
+      return new LogWriter.Authorized(tenant, caller, onlyRevokes);
     });
     return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
   }
@@ -315,11 +321,12 @@ public final class Issuers {
 
   public LogPosition delete(Call call, String tenant, String name) throws Exception {
     reader.catchUp(call.deadline());
+    int number = requireTenantWithKeys(tenantOf(call, tenant));
     try {
-      return writer
-          .write(call, requireTenantWithKeys(tenantOf(call, tenant)),
-              Mutation.of(name, new IssuerCommand.DeleteIssuer()))
-          .position();
+      Outcome.Accepted accepted = writer.write(call, call.requestId(),
+          List.of(Mutation.of(name, new IssuerCommand.DeleteIssuer())),
+          view -> new LogWriter.Authorized(number, call.permissions().authorize(view), true));
+      return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.VersionConflict ? issuerNotFound() : e;
     }

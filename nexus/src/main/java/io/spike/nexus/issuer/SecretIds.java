@@ -125,7 +125,7 @@ public final class SecretIds {
   /** A secret ID is as powerful as its role, so the caller must be able to define that role, or have a policy for it. */
   private static LogWriter.Authorized authorizeCreation(Call call, AppRole role, LogState view)
       throws DeniedException, TenantClosedException {
-    LogWriter.Authorized authorized = authorize(call, role, view);
+    LogWriter.Authorized authorized = new LogWriter.Authorized(role.tenant(), call.permissions().authorize(view));
     Principal caller = call.principal();
     boolean managesIssuer = call.permissions().allowsIgnoringTenantState(Operation.ISSUER_PUT,
         IssuerNames.resource(role.issuer().definition().tenant(), role.issuer().definition().name()), view);
@@ -145,9 +145,10 @@ public final class SecretIds {
     return authorized;
   }
 
-  private static LogWriter.Authorized authorize(Call call, AppRole role, LogState view)
+  /** For the removal of a secret ID, or of one of its uses. */
+  private static LogWriter.Authorized authorizeRemoval(Call call, AppRole role, LogState view)
       throws DeniedException, TenantClosedException {
-    return new LogWriter.Authorized(role.tenant(), call.permissions().authorize(view));
+    return new LogWriter.Authorized(role.tenant(), call.permissions().authorize(view), true);
   }
 
   /** The role ID, without reading any secret ID. */
@@ -181,7 +182,7 @@ public final class SecretIds {
       AppRole role = requireRole(request);
       StoredSecretId found = select(role, request.accessor(), secretId).findFirst().orElse(null);
       return found != null && table.change(call, role, found.hash(), "revoked secret ID " + found.details().accessor(),
-          view -> authorize(call, role, view), bucket -> bucket.removeIf(each -> each.hasHash(found.hash())));
+          view -> authorizeRemoval(call, role, view), bucket -> bucket.removeIf(each -> each.hasHash(found.hash())));
     });
     return new Result<>(isRevoked, store.state().position());
   }
@@ -240,9 +241,9 @@ public final class SecretIds {
       if (role == null) {
         return false;
       }
-      call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(role.tenant())));
+      call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(role.tenant())));
       return table.change(call, role, login.hash, "used secret ID " + login.details.accessor(),
-          view -> authorize(call, role, view), bucket -> takeUse(bucket, login.hash));
+          view -> authorizeRemoval(call, role, view), bucket -> takeUse(bucket, login.hash));
     });
   }
 

@@ -13,6 +13,7 @@ import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantMutation;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,8 +57,17 @@ public final class LogWriter {
     void await(Instant deadline) throws Exception;
   }
 
-  /** The target tenant and the caller, as authorized on one view. */
-  public record Authorized(int tenant, Caller caller) {}
+  /**
+  * The target tenant and the caller, as authorized on one view.
+  *
+  * @param onlyRevokes whether the write gives nobody more access than that view does, which a suspended tenant requires
+  */
+  public record Authorized(int tenant, Caller caller, boolean onlyRevokes) {
+
+    public Authorized(int tenant, Caller caller) {
+      this(tenant, caller, false);
+    }
+  }
 
   /** Authorizes mutations on the view that their proposal will be bound to. */
   @FunctionalInterface
@@ -107,6 +117,10 @@ public final class LogWriter {
     while (true) {
       LogState view = store.state();
       Authorized authorized = authorizer.authorize(view);
+      if (isSuspended(view, authorized.tenant)
+          && mutations.stream().allMatch(each -> each.command().canRevokeAccess())) {
+        requireRevocation(authorized, deadline);
+      }
       long attemptValidUntil = validUntil;
       Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? tenantNumbers.createWithNextNumber(number -> submission.apply(
@@ -128,6 +142,26 @@ public final class LogWriter {
         throw new TimeoutException("timed out while re-authorizing the write");
       }
     }
+  }
+
+  /**
+  * The log cannot see whether such a write only revokes. A suspension or resumption after the view makes the proposal
+  * stale, so this check cannot be outdated.
+  */
+  private void requireRevocation(Authorized authorized, Instant deadline) throws Exception {
+    catchUp.await(deadline);
+    LogState current = store.state();
+    if (isSuspended(current, authorized.tenant)) {
+      if (!authorized.onlyRevokes) {
+        throw new RefusedException(new Refusal.TenantSuspended(), current.sequence(), "");
+      }
+      awaitFeatureLevel(FeatureLevel.REVOCATIONS, deadline);
+    }
+  }
+
+  private static boolean isSuspended(LogState view, int number) {
+    Tenant tenant = view.tenants().get(number);
+    return tenant != null && tenant.state() == Tenant.State.SUSPENDED;
   }
 
   private Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline) throws Exception {

@@ -9,9 +9,9 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.ReadView;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
@@ -22,12 +22,13 @@ import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicyText;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.tenant.Tenant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
@@ -73,7 +74,8 @@ public final class Policies {
     return write(call, tenants.getOrCreate(call, tenant),
         Mutation.of(draft.name(), new PolicyCommand.WritePolicy(cas), text.encode()),
         Failure.of(ErrorCode.ENTITY_EXISTS, "a policy with this name already exists outside your scope; choose "
-            + "another name"));
+            + "another name"),
+        existing -> existing.filter(policy -> policy.covers(text)).isPresent());
   }
 
   /**
@@ -110,11 +112,15 @@ public final class Policies {
   public LogPosition delete(Call call, String name, OptionalLong cas) throws Exception {
     return write(call, tenants.requireNumberAfterCatchUp(call, tenantOf(call)),
         Mutation.of(name, new PolicyCommand.DeletePolicy(cas)),
-        policyNotFound());
+        policyNotFound(), _ -> true);
   }
 
-  /** @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's */
-  private LogPosition write(Call call, int tenant, Mutation mutation, Failure failureIfNotOwned) throws Exception {
+  /**
+  * @param failureIfNotOwned the failure if a policy of that name exists but is not the caller's
+  * @param onlyRevokes tests the current policy of that name
+  */
+  private LogPosition write(Call call, int tenant, Mutation mutation, Failure failureIfNotOwned,
+      Predicate<Optional<ActivePolicy>> onlyRevokes) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
@@ -122,7 +128,7 @@ public final class Policies {
       if (existing.isPresent() && !ScopedPolicyFilter.isOwnedByCaller(call, existing.get().text())) {
         throw failureIfNotOwned;
       }
-      return new LogWriter.Authorized(tenant, caller);
+      return new LogWriter.Authorized(tenant, caller, onlyRevokes.test(existing));
     });
     return new LogPosition(written.clusterEpoch(), written.sequence());
   }

@@ -130,6 +130,7 @@ public final class Tokens {
     if (valid.isEmpty()) {
       return Optional.empty();
     }
+    issuers.requireNewTokenAllowed(caller);
     return Optional
         .of(issue(caller,
             new Lifetime(requested.type(), valid.get().limits.capTtl(requested.ttl()), requested.maxTtl()),
@@ -327,7 +328,13 @@ public final class Tokens {
 
   /** Revokes a token on all nodes; an invalid token stays invalid. */
   public void revoke(Call call, String text) throws Exception {
-    Optional<Token> token = find(text);
+    Optional<Token> token;
+    try {
+      token = find(text);
+    } catch (TenantClosedException _) {
+      // Its issuer cannot be read while the tenant is sealed, but the revocation is stored in the system tenant.
+      token = parse(text);
+    }
     if (token.isPresent()) {
       if (token.get().type() == Token.Type.BATCH) {
         throw Failure.badRequest("batch tokens cannot be revoked");

@@ -36,6 +36,8 @@ public final class FeatureLevel {
   public static final int PROVIDER_OPTIONS = 5;
   /** From this level on, an issuer can block logins. */
   public static final int LOGIN_BLOCKS = 5;
+  /** From this level on, access can be revoked in a suspended tenant, and an issuer can have over 2,000 blocks. */
+  public static final int REVOCATIONS = 6;
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
 

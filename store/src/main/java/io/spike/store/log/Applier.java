@@ -217,7 +217,7 @@ final class Applier {
     return tenant.state() == Tenant.State.ERASED ? new Refusal.TenantErased() : null;
   }
 
-  /** A tenant that is not active accepts only audit entries. */
+  /** A tenant that is not active accepts only audit entries and, if it is suspended, revocations. */
   private @Nullable Refusal checkTenantActive(Proposal proposal) {
     Tenant tenant = state.tenants().get(proposal.tenant());
     if (tenant == null || proposal.commands().getFirst().command().kind().subject() == Subject.AUDIT) {
@@ -225,7 +225,10 @@ final class Applier {
     }
     return switch (tenant.state()) {
       case ACTIVE -> null;
-      case SUSPENDED -> new Refusal.TenantSuspended();
+      case SUSPENDED -> featureLevel() >= FeatureLevel.REVOCATIONS
+          && proposal.commands().stream().allMatch(each -> each.command().canRevokeAccess())
+              ? null
+              : new Refusal.TenantSuspended();
       case SEALED -> new Refusal.TenantSealed();
       case ERASED -> new Refusal.TenantErased();
     };

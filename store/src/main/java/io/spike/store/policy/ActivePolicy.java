@@ -185,6 +185,15 @@ public final class ActivePolicy {
     return mismatches.size() == 1 ? mismatches.stream().findFirst() : Optional.empty();
   }
 
+  /** Whether a replacement with this valid text provably allows nothing that it does not. */
+  public boolean covers(PolicyText next) {
+    boolean hasSamePatterns = text
+        .equals(new PolicyText(next.spiffeIdPattern(), next.pathPattern(), text.permissions(), next.form()));
+    return hasSamePatterns
+        ? next.permissions().stream().allMatch(this::permits)
+        : covers(new ActivePolicy(name, version, sequence, created, updated, next));
+  }
+
   /** Whether it provably allows everything that the other policy does. */
   boolean covers(ActivePolicy other) {
     return callerSegments == null && text.form() == other.text.form() && text.isForGroup() == other.text.isForGroup()

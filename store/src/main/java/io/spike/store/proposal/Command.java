@@ -24,6 +24,17 @@ public interface Command {
     return kind().minFeatureLevel();
   }
 
+  /**
+  * Whether a suspended tenant accepts it, from {@link io.spike.store.cluster.FeatureLevel#REVOCATIONS}. Its content is
+  * encrypted, so the proposer must ensure that it only takes access away.
+  */
+  default boolean canRevokeAccess() {
+    return switch (kind()) {
+      case POLICY_WRITTEN, POLICY_DELETED, ISSUER_WRITTEN, ISSUER_DELETED, NOTE_WRITTEN -> true;
+      default -> false;
+    };
+  }
+
   /** Sets the body of the wire format. */
   void writeTo(io.spike.store.proto.Command.Builder out);
 
