@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param id set by the server. A token is valid only while its role keeps this ID
  * @param groupsClaim the claim that lists the caller's groups, by name or as a JSON pointer; empty for no groups
  * @param appRole only for a role of an AppRole issuer, where the server supplies defaults
+ * @param groupsFilter the groups to keep from the claim; {@code *} matches any text. Empty for all
  */
 @Json(strict = "a role")
 public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, List<String>> boundClaims,
     @OmitEmpty @JsonField(oneOf = {
         "batch", "service", "periodic"}) String tokenType,
     @OmitEmpty @JsonField(min = 0) long ttlSeconds, @OmitEmpty @JsonField(min = 0) long maxTtlSeconds,
-    @OmitEmpty long id, @OmitEmpty String groupsClaim, @OmitEmpty @Nullable AppRoleSettings appRole) {
+    @OmitEmpty long id, @OmitEmpty String groupsClaim, @OmitEmpty @Nullable AppRoleSettings appRole,
+    @OmitEmpty List<String> groupsFilter) {
 
   /** The role of a login that names none. */
   public static final String DEFAULT = "default";
@@ -39,6 +41,12 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
     this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, null);
   }
 
+  /** A role without a groups filter. */
+  public IssuerRole(String name, String spiffeId, Map<String, List<String>> boundClaims, String tokenType,
+      long ttlSeconds, long maxTtlSeconds, long id, String groupsClaim, @Nullable AppRoleSettings appRole) {
+    this(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, appRole, List.of());
+  }
+
   /** The path of the SPIFFE ID that a role of an AppRole issuer gets unless another is requested. */
   public static String defaultAppRoleId(String tenant, String issuer, String role) {
     return (tenant.isEmpty() ? "" : "/tenant/" + tenant) + "/workload/" + issuer + "/" + role;
@@ -49,11 +57,12 @@ public record IssuerRole(String name, String spiffeId, @OmitEmpty Map<String, Li
   }
 
   public IssuerRole withAppRole(AppRoleSettings other) {
-    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, other);
+    return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, id, groupsClaim, other,
+        groupsFilter);
   }
 
   public IssuerRole withId(long other) {
     return new IssuerRole(name, spiffeId, boundClaims, tokenType, ttlSeconds, maxTtlSeconds, other, groupsClaim,
-        appRole);
+        appRole, groupsFilter);
   }
 }

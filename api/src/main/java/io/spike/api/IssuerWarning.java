@@ -4,8 +4,8 @@ package io.spike.api;
  * A risk in an issuer's definition, or a restriction that the server applies to it.
  *
  * @param issuer the issuer's name
- * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login} or {@code
- *     several-providers}
+ * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login}, {@code
+ *     several-providers} or {@code block-without-account}
  * @param text the cause and the remedy
  */
 @Json
@@ -21,4 +21,6 @@ public record IssuerWarning(String issuer, String rule, String text) {
   public static final String RESTRICTED_LOGIN = "restricted-login";
   /** A system issuer's provider is trusted with logins at another one. */
   public static final String SEVERAL_PROVIDERS = "several-providers";
+  /** A blocked person could return with another value of the subject claim. */
+  public static final String BLOCK_WITHOUT_ACCOUNT = "block-without-account";
 }

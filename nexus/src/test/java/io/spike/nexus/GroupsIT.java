@@ -62,8 +62,9 @@ class GroupsIT {
     assertThat(people.pilot.uses("{}").gaps()).extracting(AuditGap::message).anyMatch(message -> message.contains(ANN));
     assertThat(people.simulateWithout("web").gaps()).extracting(AuditGap::reason).contains(AuditGap.GROUPS_UNCONFIRMED);
 
-    people.logIn(ANN, "pay");
-    people.logIn(ANN, "pay");
+    String jwt = people.jwt(ANN, Duration.ZERO, "pay");
+    people.tryLogIn(jwt);
+    people.tryLogIn(jwt);
     assertThat(people.pilot.uses("{}").gaps()).extracting(AuditGap::reason).doesNotContain(AuditGap.GROUPS_UNCONFIRMED);
     assertThat(people.admin.query("{'actor':'" + people.id(ANN) + "','operation':'token change'}").records())
         .hasSize(2);

@@ -4,6 +4,7 @@ import io.spike.api.AppRoleLoginRequest;
 import io.spike.api.AuthorizeRequest;
 import io.spike.api.AuthorizeResponse;
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.BlockLoginResponse;
 import io.spike.api.CapabilitiesRequest;
 import io.spike.api.CapabilitiesResponse;
 import io.spike.api.CodeLoginRequest;
@@ -77,11 +78,19 @@ public final class AuthEndpoints {
       .write(Routes.ISSUERS, IssuerRequest.class, IssuersAnswer.class, "issuer delete")
       .withAction(Routes.ACTION_DELETE);
 
-  /** Block a login, and revoke all its tokens. */
+  /** Block a login and the other subjects of its account, and revoke all their tokens. */
+  public static final Endpoint<BlockLoginRequest, BlockLoginResponse> BLOCK = Endpoint
+      .write(Routes.ISSUERS, BlockLoginRequest.class, BlockLoginResponse.class, "issuer put").withAction("block");
+
+  /** Lift the block of one subject. Its earlier tokens stay revoked. */
+  public static final Endpoint<BlockLoginRequest, BlockLoginResponse> UNBLOCK = Endpoint
+      .write(Routes.ISSUERS, BlockLoginRequest.class, BlockLoginResponse.class, "issuer put").withAction("unblock");
+
+  /** Like {@link #BLOCK}, but discards the response's warnings. */
   public static final Endpoint<BlockLoginRequest, EmptyAnswer> BLOCK_LOGIN = Endpoint
       .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("block");
 
-  /** Let a blocked login log in again. Its earlier tokens stay revoked. */
+  /** Like {@link #UNBLOCK}, but discards the response's details. */
   public static final Endpoint<BlockLoginRequest, EmptyAnswer> UNBLOCK_LOGIN = Endpoint
       .write(Routes.ISSUERS, BlockLoginRequest.class, EmptyAnswer.class, "issuer put").withAction("unblock");
 

@@ -96,6 +96,9 @@ final class IssuerGet extends ClusterVerb {
         {"Bound claims:", formatClaims(issuer.boundClaims())}, {"Subject claim:", issuer.subjectClaim()},
         {"Groups claim:", issuer.roles().stream().filter(role -> !role.groupsClaim().isEmpty())
             .map(role -> role.groupsClaim() + " (role " + role.name() + ")").collect(Collectors.joining(", "))},
+        {"Groups filter:",
+            issuer.roles().stream().flatMap(role -> role.groupsFilter().stream()).distinct()
+                .collect(Collectors.joining(", "))},
         {"Client ID:", issuer.clientId()},
         {"Client secret:", issuer.clientSecretPublic() ? "(stored, public)" : issuer.clientSecret()},
         {"Blocked:", String.join(", ", issuer.blockedSubjects())},

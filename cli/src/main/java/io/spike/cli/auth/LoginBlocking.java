@@ -1,6 +1,7 @@
 package io.spike.cli.auth;
 
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.BlockLoginResponse;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.cli.audit.AuditExposureReport;
 import io.spike.cli.command.ClusterVerb;
@@ -47,10 +48,19 @@ final class LoginBlocking extends ClusterVerb {
     BlockLoginRequest request = new BlockLoginRequest(Objects.requireNonNullElse(names.group(1), ""), names.group(2),
         names.group(3));
     return client -> {
-      client.call(isBlock ? AuthEndpoints.BLOCK_LOGIN : AuthEndpoints.UNBLOCK_LOGIN, request);
+      BlockLoginResponse response = client.call(isBlock ? AuthEndpoints.BLOCK : AuthEndpoints.UNBLOCK, request);
       console.out()
           .println("Login '" + login + (isBlock ? "' is blocked, and its tokens are revoked." : "' is unblocked."));
-      return isBlock ? AuditExposureReport.printForLogin(client, console, login) : ExitCode.OK;
+      response.warnings().forEach(warning -> console.notice("warning: " + warning));
+      int exitCode = isBlock ? AuditExposureReport.printForLogin(client, console, login) : ExitCode.OK;
+      for (String subject : response.blockedSubjects()) {
+        String other = login.substring(0, names.start(3)) + subject;
+        console.out().println("The same account has used '" + other
+            + (isBlock ? "', which is blocked too." : "', and cannot log in until that is unblocked too."));
+        if (isBlock)
+          exitCode = Math.max(exitCode, AuditExposureReport.printForLogin(client, console, other));
+      }
+      return exitCode;
     };
   }
 }

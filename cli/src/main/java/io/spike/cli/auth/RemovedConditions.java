@@ -36,6 +36,9 @@ final class RemovedConditions {
     List<String> removed = new ArrayList<>(removedClaims(linePrefix, old.boundClaims(), desired.boundClaims()));
     if (!old.groupsClaim().isEmpty() && desired.groupsClaim().isEmpty())
       removed.add(linePrefix + "groups claim " + old.groupsClaim());
+    if (!old.groupsFilter().isEmpty()
+        && (desired.groupsFilter().isEmpty() || !old.groupsFilter().containsAll(desired.groupsFilter())))
+      removed.add(linePrefix + "groups filter " + String.join(", ", old.groupsFilter()));
     if (!old.tokenType().isEmpty() && desired.tokenType().isEmpty())
       removed.add(linePrefix + "token type " + old.tokenType());
     if (old.ttlSeconds() > 0 && desired.ttlSeconds() == 0)

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class RoleFlags {
 
   static final String GROUPS_CLAIM = "--groups-claim";
+  private static final String GROUPS_FILTER = "--groups-filter";
   private static final String TOKEN_TYPE = "--token-type";
   private static final String TTL = "--ttl";
   private static final String MAX_TTL = "--max-ttl";
@@ -36,6 +37,8 @@ final class RoleFlags {
             IssuerFlags.SPIFFE_ID))
         .with(
             Flag.value("CLAIM", "the claim that lists the caller's groups, to which policies can grant", GROUPS_CLAIM))
+        .with(Flag.value("PATTERN", "keep only the groups that match; * matches any text (default: all)", GROUPS_FILTER)
+            .repeatable())
         .with(Flag.value("TYPE", "batch, service or periodic (default: batch for Vault clients, otherwise service)",
             TOKEN_TYPE).withChoices("batch", "service", "periodic"))
         .with(Flag.value("DURATION", "how long a token is valid without renewal (default and maximum: "
@@ -48,7 +51,8 @@ final class RoleFlags {
   }
 
   static boolean hasAny(ParsedArguments parsed) {
-    return Stream.of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, TOKEN_TYPE, TTL, MAX_TTL)
+    return Stream
+        .of(IssuerFlags.SPIFFE_ID, IssuerFlags.BOUND_CLAIM, GROUPS_CLAIM, GROUPS_FILTER, TOKEN_TYPE, TTL, MAX_TTL)
         .anyMatch(parsed::has) || hasAppRoleFlag(parsed);
   }
 
@@ -73,7 +77,8 @@ final class RoleFlags {
       return new IssuerRole(old.name(), parsed.value(IssuerFlags.SPIFFE_ID, old.spiffeId()), claims,
           parsed.value(TOKEN_TYPE, old.tokenType()), ttl == 0 ? old.ttlSeconds() : ttl,
           maxTtl == 0 ? old.maxTtlSeconds() : maxTtl, 0, parsed.value(GROUPS_CLAIM, old.groupsClaim()),
-          hasAppRoleFlag(parsed) ? updated : old.appRole());
+          hasAppRoleFlag(parsed) ? updated : old.appRole(),
+          parsed.has(GROUPS_FILTER) ? parsed.values(GROUPS_FILTER) : old.groupsFilter());
     };
   }
 

@@ -42,7 +42,7 @@ final class ApiForwarder {
       SecretEndpoints.WRITE_TYPED, SecretEndpoints.WRITE_METADATA, SecretEndpoints.DELETE_VERSIONS,
       SecretEndpoints.UNDELETE_VERSIONS, RotationEndpoints.ROTATE_SECRET, RotationEndpoints.ROTATION_HOLDERS,
       RotationEndpoints.LIST_ROTATIONS, AuthEndpoints.CAPABILITIES, AuthEndpoints.LIST_ISSUERS,
-      AuthEndpoints.BLOCK_LOGIN, AuthEndpoints.UNBLOCK_LOGIN, PolicyEndpoints.LIST_TENANT_POLICIES,
+      AuthEndpoints.BLOCK, AuthEndpoints.UNBLOCK, PolicyEndpoints.LIST_TENANT_POLICIES,
       PolicyEndpoints.LIST_POLICIES, PolicyEndpoints.GET_POLICY,
       PolicyEndpoints.PUT_POLICY, PolicyEndpoints.DELETE_POLICY, PolicyEndpoints.POLICY_HISTORY, PolicyEndpoints.LINT,
       PolicyEndpoints.SIMULATE_POLICIES, PolicyEndpoints.EXPLAIN, AuditEndpoints.AUDIT_QUERY,

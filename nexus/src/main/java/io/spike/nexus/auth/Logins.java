@@ -3,13 +3,14 @@ package io.spike.nexus.auth;
 import io.spike.api.ErrorCode;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
+import io.spike.identity.Identity;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.http.Authenticator;
 import io.spike.nexus.http.HttpRequest;
 import io.spike.nexus.http.RejectedCredentialException;
-import io.spike.nexus.issuer.ClaimedGroups;
+import io.spike.nexus.issuer.AccountDirectory;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.InvalidJwtException;
 import io.spike.nexus.issuer.IssuerNames;
@@ -28,8 +29,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups,
- * or to count the use of a secret ID. Thread-safe.
+ * Exchanges JWTs and secret IDs of trusted issuers for tokens. A successful login writes a log entry only to record groups
+ * or a new address, or to count the use of a secret ID. Thread-safe.
  */
 public final class Logins {
 
@@ -43,6 +44,7 @@ public final class Logins {
   private final IssuerRegistry issuers;
   private final Tokens tokens;
   private final GroupDirectory groups;
+  private final AccountDirectory accounts;
   private final SecretIds secretIds;
   private final LogReader reader;
   private final InstantSource clock;
@@ -52,18 +54,20 @@ public final class Logins {
    * A JWT or secret ID that one of its issuer's roles accepts.
    *
    * @param resource what the audit trail shows as the subject of the login
-   * @param groups null if the role has no groups claim
+   * @param identity null for a secret ID
    * @param secretId null for a JWT
    */
   public record VerifiedLogin(Credential credential, IssuerRole role, String resource,
-      @Nullable ClaimedGroups groups, SecretIds.@Nullable Accepted secretId) {}
+      TrustedIssuer.@Nullable Identity identity, SecretIds.@Nullable Accepted secretId) {}
 
-  public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, SecretIds secretIds, LogReader reader,
+  public Logins(IssuerRegistry issuers, Tokens tokens, GroupDirectory groups, AccountDirectory accounts,
+      SecretIds secretIds, LogReader reader,
       InstantSource clock) {
     this.secretIds = secretIds;
     this.issuers = issuers;
     this.tokens = tokens;
     this.groups = groups;
+    this.accounts = accounts;
     this.reader = reader;
     this.clock = clock;
     this.budget = new RejectedLoginAuditLimiter(clock);
@@ -106,12 +110,13 @@ public final class Logins {
     try {
       TrustedIssuer.Identity identity = issuer.authenticate(jwt.strip(), role.isEmpty() ? IssuerRole.DEFAULT : role,
           clock.instant());
+      accounts.requireAdmitted(issuer, identity);
       return new VerifiedLogin(
           new Credential(identity.id(), Credential.Method.ISSUER_JWT, definition.tenant(),
               new Credential.Login(definition.name(), identity.role().id(), identity.subject())),
           identity.role(), IssuerNames.resource(definition.tenant(), definition.name()) + "/role/"
               + identity.role().name(),
-          identity.groups(), null);
+          identity, null);
     } catch (InvalidJwtException e) {
       String reason = String.valueOf(e.getMessage());
       throw rejection(request, definition, e.subject(), e.hasValidSignature(), reason, reason);
@@ -164,9 +169,8 @@ public final class Logins {
   /** Issues the token; {@code type} applies if the role sets none. */
   public Tokens.IssuedToken issue(Call call, VerifiedLogin login, Token.Type type) throws Exception {
     issuers.requireNewTokenAllowed(login.credential());
-    if (login.groups() != null && !groups.record(call, login.groups())) {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
-          REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+    if (login.identity() != null) {
+      record(call, login.identity());
     }
     if (login.secretId() != null && !secretIds.consumeUse(call, login.secretId())) {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + SecretIds.INVALID);
@@ -176,5 +180,17 @@ public final class Logins {
         role.tokenType().isEmpty() ? type : Token.Type.valueOf(role.tokenType().toUpperCase(Locale.ROOT)),
         TimeUnit.SECONDS.toNanos(role.ttlSeconds()), TimeUnit.SECONDS.toNanos(role.maxTtlSeconds()));
     return tokens.issue(login.credential(), lifetime, Token.UNLIMITED);
+  }
+
+  private void record(Call call, TrustedIssuer.Identity identity) throws Exception {
+    try {
+      accounts.record(call, identity);
+    } catch (InvalidJwtException e) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, REJECTED_PREFIX + e.getMessage());
+    }
+    if (identity.groups() != null && !groups.record(call, identity.groups())) {
+      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED,
+          REJECTED_PREFIX + "a newer JWT of this identity had other groups; get a new JWT");
+    }
   }
 }

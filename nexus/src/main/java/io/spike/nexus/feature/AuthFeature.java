@@ -9,6 +9,7 @@ import io.spike.nexus.auth.AuthenticatorChain;
 import io.spike.nexus.auth.JwtSvids;
 import io.spike.nexus.auth.Logins;
 import io.spike.nexus.config.NexusConfig;
+import io.spike.nexus.issuer.AccountDirectory;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.IssuerRules;
@@ -49,7 +50,8 @@ public final class AuthFeature {
     GroupDirectory groups = new GroupDirectory(node.store(), node.writer(), registry);
     callers = new KnownCallers(registry, groups, node.config().roles(), node.clock());
     secretIds = new SecretIds(node.store(), node.reader(), node.writer(), registry, issuers, node.clock());
-    logins = new Logins(registry, tokens, groups, secretIds, node.reader(), node.clock());
+    logins = new Logins(registry, tokens, groups, new AccountDirectory(node.store(), node.writer(), registry),
+        secretIds, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());
     codeFlow = new OidcCodeFlow(config.console() == null ? null : config.console().url());
     lite = node.config().isLite();

@@ -15,7 +15,7 @@ import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,8 +28,6 @@ import java.util.UUID;
  */
 public final class GroupDirectory {
 
-  /** Unchanged groups are written again this often, so that reports can recognize people who no longer log in. */
-  static final Duration REFRESH_INTERVAL = Duration.ofHours(24);
   static final long LATEST = Long.MAX_VALUE;
 
   private final EventStore store;
@@ -92,21 +90,27 @@ public final class GroupDirectory {
     while (true) {
       long sequence = store.metadata().sequence(tenant, name);
       List<GroupMembership> memberships = new ArrayList<>(read(sequence));
-      memberships.removeIf(each -> !isActive(caller.id(), caller.tenant(), each, LATEST));
+      // A membership that has ended still shows which JWTs are outdated.
+      memberships.removeIf(each -> issuers.findReadable(caller.tenant(), each.issuer(), LATEST).isEmpty());
       GroupMembership old = memberships.stream().filter(each -> each.issuer().equals(login.issuer())).findFirst()
           .orElse(null);
+      Instant confirmedAt = claimed.issuedAt();
       if (old != null) {
         boolean isUnchanged = old.groups().equals(claimed.names());
-        if (claimed.issuedAt()
-            .isBefore(isUnchanged && old.subject().equalsIgnoreCase(login.subject())
-                ? old.confirmedAt().plus(REFRESH_INTERVAL)
-                : old.confirmedAt())) {
-          return isUnchanged;
+        boolean isOlder = confirmedAt.isBefore(old.confirmedAt());
+        if (isOlder && !isUnchanged) {
+          return false;
         }
+        // A newer JWT is written even with the same groups; otherwise one from between the two would pass for the newest.
+        if (isUnchanged && isActive(caller.id(), caller.tenant(), old, LATEST)
+            && (isOlder
+                || (confirmedAt.equals(old.confirmedAt()) && old.subject().equalsIgnoreCase(login.subject())))) {
+          return true;
+        }
+        confirmedAt = isOlder ? old.confirmedAt() : confirmedAt;
         memberships.remove(old);
       }
-      memberships
-          .add(new GroupMembership(login.issuer(), login.role(), claimed.names(), claimed.issuedAt(), login.subject()));
+      memberships.add(new GroupMembership(login.issuer(), login.role(), claimed.names(), confirmedAt, login.subject()));
       if (tryWrite(call, tenant,
           Mutation.of(name, new MetadataCommand.WriteMetadata(sequence), GroupMembership.encode(memberships)))) {
         return true;

@@ -2,6 +2,7 @@ package io.spike.nexus.issuer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.spike.api.Issuer;
 import io.spike.store.policy.ReservedPaths;
 import io.spike.store.tenant.TenantPath;
 import java.util.Set;
@@ -32,6 +33,11 @@ public final class IssuerNames {
   public static boolean isValidClaimedName(String name) {
     return !name.isEmpty() && name.getBytes(UTF_8).length <= MAX_CLAIMED_BYTES && UTF_8.newEncoder().canEncode(name)
         && name.chars().noneMatch(Character::isISOControl);
+  }
+
+  /** The same for all spellings of one claim. */
+  static String subjectClaimName(Issuer issuer) {
+    return issuer.subjectClaim().isEmpty() ? "sub" : JwtClaims.claimName(issuer.subjectClaim());
   }
 
   public static boolean isValidRoleName(String name) {

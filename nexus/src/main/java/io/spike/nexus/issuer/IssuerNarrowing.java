@@ -41,7 +41,8 @@ final class IssuerNarrowing {
     return old.spiffeId().equals(next.spiffeId()) && old.tokenType().equals(next.tokenType())
         && keepsClaims(old.boundClaims(), next.boundClaims())
         && keepsLimit(old.ttlSeconds(), next.ttlSeconds()) && keepsLimit(old.maxTtlSeconds(), next.maxTtlSeconds())
-        && (next.groupsClaim().isEmpty() || old.groupsClaim().equals(next.groupsClaim()))
+        && (next.groupsClaim().isEmpty() || (old.groupsClaim().equals(next.groupsClaim())
+            && keepsRestriction(old.groupsFilter(), next.groupsFilter())))
         && before.roleId().equals(after.roleId()) && keepsLimit(before.secretIdTtlSeconds(), after.secretIdTtlSeconds())
         && keepsLimit(before.secretIdUses(), after.secretIdUses())
         && keepsRestriction(before.boundCidrs(), after.boundCidrs());

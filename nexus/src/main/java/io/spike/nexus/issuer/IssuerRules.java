@@ -114,6 +114,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     requireParseable(errorPrefix + "spiffeId", role.spiffeId(), _ -> new IssuerRoleBinding(role, trustRoots));
     String error = new IssuerRoleBinding(role, trustRoots).validationError(issuer);
     require(error == null, errorPrefix + error);
+    require(role.groupsFilter().isEmpty() || !role.groupsClaim().isEmpty(),
+        errorPrefix + "groupsFilter has no effect without groupsClaim");
     if (!role.groupsClaim().isEmpty()) {
       validateGroups(errorPrefix, issuer, role);
     }
@@ -134,6 +136,16 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
         issuer.roles().stream().map(IssuerRole::groupsClaim)
             .allMatch(claim -> claim.isEmpty() || claim.equals(role.groupsClaim())),
         errorPrefix + "an issuer's roles share its groups; use the same groupsClaim in all roles that have one");
+    require(
+        role.groupsFilter().size() <= ClaimedGroups.MAX_GROUPS
+            && role.groupsFilter().stream().allMatch(IssuerNames::isValidClaimedName),
+        errorPrefix + "groupsFilter can have " + ClaimedGroups.MAX_GROUPS + " patterns, each "
+            + IssuerNames.CLAIMED_NAME_RULE);
+    require(
+        issuer.roles().stream()
+            .allMatch(other -> other.groupsClaim().isEmpty() || other.groupsFilter().equals(role.groupsFilter())),
+        errorPrefix
+            + "an issuer's roles share its groups; give all roles with a groupsClaim the same groupsFilter, with 'spike auth issuer apply'");
     require(!binding.isPrivileged(),
         errorPrefix + "a built-in role cannot have groups; omit groupsClaim, and bind the group as a claim");
     require(binding.identifiesSubject(issuer.subjectClaim()), errorPrefix + "people who share a SPIFFE ID would share"
@@ -144,6 +156,9 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
 
   /** The feature level that a valid issuer needs. Deciders cannot check this, because the definition is encrypted. */
   int minFeatureLevel(Issuer issuer) {
+    if (issuer.roles().stream().anyMatch(role -> !role.groupsFilter().isEmpty())) {
+      return FeatureLevel.GROUP_FILTERS;
+    }
     if (issuer.blocks().size() > BlockedLogins.MAX_BLOCKS_AT_LEVEL_5) {
       return FeatureLevel.REVOCATIONS;
     }

@@ -1,6 +1,7 @@
 package io.spike.nexus.issuer;
 
 import io.spike.api.BlockLoginRequest;
+import io.spike.api.BlockLoginResponse;
 import io.spike.api.Headers;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
@@ -42,6 +43,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,7 @@ public final class Issuers {
   private final LogReader reader;
   private final LogWriter writer;
   private final IssuerRegistry registry;
+  private final AccountDirectory accounts;
   private final IssuerRules rules;
   private final InstantSource clock;
 
@@ -63,6 +66,7 @@ public final class Issuers {
     this.reader = reader;
     this.writer = writer;
     this.registry = registry;
+    this.accounts = new AccountDirectory(store, writer, registry);
     this.rules = rules;
     this.clock = clock;
   }
@@ -82,7 +86,7 @@ public final class Issuers {
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = withRoleIds(BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old), old);
+      Issuer requested = complete(call, draft, old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
         return new Result<>(ClientSecrets.redact(old), store.state().position());
       }
@@ -94,12 +98,23 @@ public final class Issuers {
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
       try {
-        LogPosition written = write(call, tenant, head, old, requested);
+        LogPosition written = write(call, call.requestId(), tenant, head, old, requested);
         return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
       } catch (RefusedException e) {
         awaitConcurrentChange(call, e, tenant, draft.name(), head);
       }
     }
+  }
+
+  /** Adds to a draft what the server keeps or supplies. */
+  private Issuer complete(Call call, Issuer draft, @Nullable Issuer old) throws Exception {
+    Issuer kept = BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old);
+    BlockedLogins stored = new BlockedLogins(old == null ? List.of() : old.blocks());
+    return withRoleIds(BlockedLogins.with(kept,
+        draft.blockedSubjects().stream().filter(subject -> !stored.isBlocked(subject))
+            .flatMap(subject -> accounts.otherSubjects(draft, subject).stream())
+            .map(other -> new LoginBlock(other, null)).toList()),
+        old);
   }
 
   /** Changes an issuer's definition. */
@@ -132,8 +147,11 @@ public final class Issuers {
     }
   }
 
-  /** Blocks or unblocks a login. Writes nothing if it is already in that state. */
-  public LogPosition setBlocked(Call call, BlockLoginRequest login, boolean isBlocked) throws Exception {
+  /**
+  * Blocks a login with the other subjects of its account, or unblocks only that login, because an address can have had
+  * several owners. Writes nothing if it is already in that state.
+  */
+  public Result<BlockLoginResponse> setBlocked(Call call, BlockLoginRequest login, boolean isBlocked) throws Exception {
     // Otherwise a pilot who names a system issuer's login would block that of its own issuer of the same name.
     if (!tenantOf(call, login.tenant()).equals(login.tenant())) {
       throw call.permissions().explainedDenial(
@@ -142,6 +160,7 @@ public final class Issuers {
     reader.catchUp(call.deadline());
     int tenant = requireTenantWithKeys(login.tenant());
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    String requestId = call.requestId();
     while (true) {
       IssuerHead head = store.issuers().head(tenant, login.issuer());
       if (!head.exists()) {
@@ -156,18 +175,26 @@ public final class Issuers {
         throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
             + " ID, run 'spike auth secret-id revoke'");
       }
-      if (current.isBlocked(login.subject()) == isBlocked) {
-        return store.state().position();
-      }
       Issuer old = current.definition();
-      Issuer requested = BlockedLogins.with(old.with(old.roles(), 0),
-          List.of(new LoginBlock(login.subject(), isBlocked ? null : clock.instant())));
+      List<String> others = accounts.otherSubjects(old, login.subject());
+      List<LoginBlock> changes = Stream.concat(Stream.of(login.subject()), isBlocked ? others.stream() : Stream.empty())
+          .filter(subject -> current.isBlocked(subject) != isBlocked)
+          .map(subject -> new LoginBlock(subject, isBlocked ? null : clock.instant())).toList();
+      // An unblock is not repeated, which would undo a block that has followed it.
+      if (changes.isEmpty() || (!isBlocked && !requestId.equals(call.requestId()))) {
+        return new Result<>(new BlockLoginResponse(others.stream().filter(current::isBlocked).toList(),
+            isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), null),
+            store.state().position());
+      }
+      Issuer requested = BlockedLogins.with(old.with(old.roles(), 0), changes);
       if (!isBlocked) {
         requireAllowed(call, tenant, old, requested);
       }
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       try {
-        return write(call, tenant, head, old, requested);
+        // Then check again: the account may have logged in under a new subject just before this entry.
+        Await.on(store.log().await(write(call, requestId, tenant, head, old, requested).sequence()), call.deadline());
+        requestId = UUID.randomUUID().toString();
       } catch (RefusedException e) {
         awaitConcurrentChange(call, e, tenant, login.issuer(), head);
       }
@@ -186,7 +213,7 @@ public final class Issuers {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
       long version = old == null ? 0 : old.version();
-      Issuer requested = withRoleIds(BlockedLogins.keepStored(ClientSecrets.resolve(call, draft, old), old), old);
+      Issuer requested = complete(call, draft, old);
       requested = requested.with(requested.roles(), version);
       if (!requested.equals(old)) {
         if (cas.orElse(version) != version) {
@@ -208,8 +235,10 @@ public final class Issuers {
 
   /** The warnings about an issuer that the caller has just read or written. */
   public List<IssuerWarning> warnings(Issuer issuer) {
-    return Stream.concat(IssuerWarnings.ofRoles(issuer, rules.trustRoots()).stream(),
-        IssuerWarnings.ofProvider(issuer, registry).stream()).toList();
+    return Stream.of(IssuerWarnings.ofRoles(issuer, rules.trustRoots()), IssuerWarnings.ofProvider(issuer, registry),
+        accounts.warningAbout(issuer, issuer.blockedSubjects()).stream()
+            .map(text -> new IssuerWarning(issuer.name(), IssuerWarning.BLOCK_WITHOUT_ACCOUNT, text)).toList())
+        .flatMap(List::stream).toList();
   }
 
   private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer requested) throws Exception {
@@ -241,12 +270,13 @@ public final class Issuers {
     }
   }
 
-  private LogPosition write(Call call, int tenant, IssuerHead head, @Nullable Issuer old, Issuer requested)
+  private LogPosition write(Call call, String requestId, int tenant, IssuerHead head, @Nullable Issuer old,
+      Issuer requested)
       throws Exception {
     boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested);
     Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.lastSequence()),
         IssuerRegistry.encode(requested));
-    Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
+    Outcome.Accepted accepted = writer.write(call, requestId, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (!onlyRevokes) {
         requireOpenToCaller(call, view, tenant);
@@ -260,6 +290,7 @@ public final class Issuers {
   private static Issuer withRoleIds(Issuer sent, @Nullable Issuer old) throws Failure {
     Issuer draft = sent.isAppRole() ? AppRoleRules.withRoleIds(sent, old) : sent;
     List<IssuerRole> reusableRoles = old != null && old.issuer().equals(draft.issuer())
+        && IssuerNames.subjectClaimName(old).equals(IssuerNames.subjectClaimName(draft))
         && Set.copyOf(draft.audiences()).containsAll(old.audiences()) && old.boundClaims().equals(draft.boundClaims())
             ? old.roles()
             : List.of();
@@ -267,7 +298,8 @@ public final class Issuers {
         .map(role -> role.withId(reusableRoles.stream()
             .filter(previous -> previous.name().equals(role.name()) && previous.spiffeId().equals(role.spiffeId())
                 && previous.boundClaims().equals(role.boundClaims())
-                && previous.groupsClaim().equals(role.groupsClaim()))
+                && previous.groupsClaim().equals(role.groupsClaim())
+                && Set.copyOf(previous.groupsFilter()).equals(Set.copyOf(role.groupsFilter())))
             .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
         .toList(), 0);
   }

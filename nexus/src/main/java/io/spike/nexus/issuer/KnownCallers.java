@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** Rebuilds callers for reports, with the groups and restrictions that their requests would have. Thread-safe. */
 public final class KnownCallers {
 
-  /** One more day than the refresh interval, which is how long a token with groups can last. */
-  private static final Duration CONFIRMED_FOR = GroupDirectory.REFRESH_INTERVAL.plusDays(1);
+  /** A token with groups can last a day, and a node of 0.2.0 records unchanged groups only once a day. */
+  private static final Duration CONFIRMED_FOR = Duration.ofDays(2);
 
   private final IssuerRegistry issuers;
   private final GroupDirectory directory;

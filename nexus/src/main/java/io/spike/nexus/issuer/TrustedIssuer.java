@@ -33,8 +33,14 @@ public final class TrustedIssuer {
     }
   }
 
-  /** What a JWT authenticates; {@code groups} is null if the role has no groups claim. */
-  public record Identity(SpiffeId id, IssuerRole role, String subject, @Nullable ClaimedGroups groups) {}
+  /**
+  * What a JWT authenticates.
+  *
+  * @param account its {@code sub}; empty if it has no valid one
+  * @param groups null if the role has no groups claim
+  */
+  public record Identity(SpiffeId id, IssuerRole role, String subject, String account,
+      @Nullable ClaimedGroups groups) {}
 
   TrustedIssuer(Issuer definition, KeySource keys, Roles trustRoots) {
     this.definition = definition;
@@ -77,9 +83,9 @@ public final class TrustedIssuer {
         throw new InvalidJwtException(
             "the role is for people, and this is a CI job's JWT; use an issuer that binds the job's namespace");
       }
-      String groupsClaim = binding.role().groupsClaim();
       return new Identity(binding.identityFor(claims), binding.role(), subject,
-          groupsClaim.isEmpty() ? null : ClaimedGroups.read(claims, groupsClaim, now));
+          claims.text("sub").filter(IssuerNames::isValidClaimedName).orElse(""),
+          binding.role().groupsClaim().isEmpty() ? null : ClaimedGroups.read(claims, binding.role(), now));
     } catch (InvalidJwtException e) {
       throw e.withValidSignature(subject);
     }

@@ -27,6 +27,7 @@ class IssuerNarrowingTest {
       90;        89;                        true
       "teams";   "";                        true
       ,"c2";     '';                        true
+      "teams";   "teams","groupsFilter":["a"]; true
       "c1","c2"; '';                        false
       60;        0;                         false
       "iss";     "other";                   false

@@ -38,6 +38,10 @@ public final class FeatureLevel {
   public static final int LOGIN_BLOCKS = 5;
   /** From this level on, access can be revoked in a suspended tenant, and an issuer can have over 2,000 blocks. */
   public static final int REVOCATIONS = 6;
+  /** From this level on, logins record the account behind an address, and blocks cover it. */
+  public static final int LOGIN_ACCOUNTS = 6;
+  /** From this level on, a role can filter the groups of a login. */
+  public static final int GROUP_FILTERS = 6;
   /** From this level on, all nodes serve and export transit keys. */
   public static final int TRANSIT_KEYS = 5;
 

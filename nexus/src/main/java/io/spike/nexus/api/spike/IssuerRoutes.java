@@ -3,7 +3,7 @@ package io.spike.nexus.api.spike;
 import static io.spike.nexus.api.spike.SpikeRoute.route;
 
 import io.spike.api.BlockLoginRequest;
-import io.spike.api.EmptyAnswer;
+import io.spike.api.BlockLoginResponse;
 import io.spike.api.Issuer;
 import io.spike.api.IssuerRequest;
 import io.spike.api.IssuersAnswer;
@@ -24,8 +24,8 @@ public final class IssuerRoutes {
 
   public static List<SpikeRoute<?>> of(Issuers issuers) {
     return List.of(
-        blockRoute(issuers, AuthEndpoints.BLOCK_LOGIN, true),
-        blockRoute(issuers, AuthEndpoints.UNBLOCK_LOGIN, false),
+        blockRoute(issuers, AuthEndpoints.BLOCK, true),
+        blockRoute(issuers, AuthEndpoints.UNBLOCK, false),
         withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
             (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
         withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
@@ -43,9 +43,9 @@ public final class IssuerRoutes {
   }
 
   private static SpikeRoute<BlockLoginRequest> blockRoute(Issuers issuers,
-      Endpoint<BlockLoginRequest, EmptyAnswer> endpoint, boolean isBlocked) {
+      Endpoint<BlockLoginRequest, BlockLoginResponse> endpoint, boolean isBlocked) {
     return route(endpoint,
-        (call, request) -> new Result<>(EmptyAnswer.OK, issuers.setBlocked(call, request, isBlocked)))
+        (call, request) -> issuers.setBlocked(call, request, isBlocked))
         .authorizedOn(request -> IssuerNames.resource(request.tenant(), request.issuer()))
         .validatedBy(request -> IssuerNames.isValidIssuerName(request.issuer())
             ? validationError(request.tenant())

@@ -1,0 +1,15 @@
+package io.spike.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a block or an unblock means for the account behind a login.
+ *
+ * @param blockedSubjects the other subjects that the account has used and that are blocked. Each prevents its logins
+ * @param warnings how the block could be evaded
+ * @param err null on success
+ */
+@Json
+public record BlockLoginResponse(@OmitEmpty List<String> blockedSubjects, @OmitEmpty List<String> warnings,
+    @Nullable ErrorCode err) {}

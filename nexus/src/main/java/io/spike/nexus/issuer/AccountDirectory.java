@@ -1,0 +1,198 @@
+package io.spike.nexus.issuer;
+
+import io.spike.api.Issuer;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.TenantClosedException;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.metadata.LoginLinks;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the subjects, such as addresses, under which each account at a provider has logged in, so that a block of one
+ * covers the account. Thread-safe.
+ */
+public final class AccountDirectory {
+
+  private static final Set<String> PERSONAL_CLAIMS = Set.of("email", "preferred_username", "upn", "unique_name",
+      "nickname");
+  private static final int MAX_LINKS = 100;
+  private static final int MAX_NAMED_IN_WARNING = 5;
+
+  private final EventStore store;
+  private final LogWriter writer;
+  private final IssuerRegistry issuers;
+  private final GroupDirectory groups;
+
+  /** One record as it was read; {@code sequence} is 0 if it was never written. */
+  private record Links(String recordName, long sequence, List<String> names) {
+
+    Mutation adding(List<String> added) {
+      List<String> all = Stream.concat(names.stream(), added.stream()).toList();
+      return Mutation.of(recordName, new MetadataCommand.WriteMetadata(sequence),
+          LoginLinks.encode(all.subList(Math.max(0, all.size() - MAX_LINKS), all.size())));
+    }
+  }
+
+  public AccountDirectory(EventStore store, LogWriter writer, IssuerRegistry issuers) {
+    this.store = store;
+    this.writer = writer;
+    this.issuers = issuers;
+    this.groups = new GroupDirectory(store, writer, issuers);
+  }
+
+  /** Only where {@code sub} is a person: the jobs of many people can share one at a CI service. */
+  private static boolean hasAccounts(Issuer issuer) {
+    String claim = IssuerNames.subjectClaimName(issuer);
+    return PERSONAL_CLAIMS.contains(claim) || (!claim.equals("sub") && !issuer.clientId().isEmpty());
+  }
+
+  private boolean isRecording() {
+    return store.state().requireCluster().featureLevel() >= FeatureLevel.LOGIN_ACCOUNTS;
+  }
+
+  /** Throws if the account has used a subject that is blocked, or too many. This node must have caught up. */
+  public void requireAdmitted(TrustedIssuer issuer, TrustedIssuer.Identity login) throws InvalidJwtException {
+    SortedSet<String> subjects = knownSubjects(issuer, login);
+    if (subjects.stream().anyMatch(issuer::isBlocked)) {
+      throw new InvalidJwtException(
+          "this account is blocked under a name that it has used; an administrator can run 'spike auth unblock'")
+          .withValidSignature(login.subject());
+    }
+    if (subjects.size() > MAX_LINKS) {
+      throw new InvalidJwtException("this account has used " + MAX_LINKS + " names; change it back to one of them")
+          .withValidSignature(login.subject());
+    }
+  }
+
+  /** A group membership names the subject too, and exists for logins from before accounts were recorded. */
+  private SortedSet<String> knownSubjects(TrustedIssuer issuer, TrustedIssuer.Identity login) {
+    Issuer definition = issuer.definition();
+    SortedSet<String> subjects = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    if (hasAccounts(definition) && !login.account().isEmpty()) {
+      subjects.addAll(subjectsOf(definition, login.account()).names);
+      subjects.add(login.subject());
+      groups.find(login.id(), definition.tenant(), definition.name(), GroupDirectory.LATEST)
+          .filter(found -> issuer.hasGroupsRole(found.role(), login.id()))
+          .ifPresent(found -> subjects.add(found.subject()));
+    }
+    return subjects;
+  }
+
+  /**
+   * Records the subject of the login that {@code call} is performing, if its account has not used it before.
+   *
+   * @throws InvalidJwtException if the account is no longer admitted
+   */
+  public void record(Call call, TrustedIssuer.Identity login) throws Exception {
+    Credential caller = call.principal().credential();
+    while (isRecording()) {
+      TrustedIssuer issuer = currentIssuer(caller, login);
+      List<Mutation> mutations = newLinks(issuer, login);
+      if (mutations.isEmpty()) {
+        return;
+      }
+      int tenant = store.tenants().number(caller.tenant()).orElseThrow(Tenants::notFound);
+      call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
+      try {
+        // A block makes the proposal stale, so either this check sees the block, or the block sees these links.
+        Outcome.Accepted written = writer.write(UUID.randomUUID().toString(), mutations, call.deadline(), view -> {
+          requireAdmitted(currentIssuer(caller, login), login);
+          return new LogWriter.Authorized(tenant, call.permissions().authorize(view), true);
+        });
+        Await.on(store.log().await(written.sequence()), call.deadline());
+        return;
+      } catch (RefusedException e) {
+        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
+          throw e;
+        }
+        Await.on(store.log().await(e.sequence()), call.deadline());
+      }
+    }
+  }
+
+  private TrustedIssuer currentIssuer(Credential caller, TrustedIssuer.Identity login)
+      throws InvalidJwtException, TenantClosedException {
+    return issuers.find(caller.tenant(), Objects.requireNonNull(caller.login()).issuer())
+        .filter(issuer -> issuer.role(login.role().id(), login.id()).isPresent())
+        .orElseThrow(() -> new InvalidJwtException("the role has just changed; log in again"));
+  }
+
+  private List<Mutation> newLinks(TrustedIssuer issuer, TrustedIssuer.Identity login) {
+    SortedSet<String> added = knownSubjects(issuer, login);
+    if (added.isEmpty()) {
+      return List.of();
+    }
+    Links recorded = subjectsOf(issuer.definition(), login.account());
+    recorded.names.forEach(added::remove);
+    return added.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of(recorded.adding(List.copyOf(added))),
+            added.stream().map(subject -> accountsOf(issuer.definition(), subject).adding(List.of(login.account()))))
+            .toList();
+  }
+
+  /** The other subjects of the accounts that have used this one. */
+  List<String> otherSubjects(Issuer issuer, String subject) {
+    return !hasAccounts(issuer)
+        ? List.of()
+        : accountsOf(issuer, subject).names.stream().flatMap(account -> subjectsOf(issuer, account).names.stream())
+            .filter(other -> !other.equalsIgnoreCase(subject)).distinct().toList();
+  }
+
+  /** A warning if someone could evade the block of one of these subjects by changing it. */
+  Optional<String> warningAbout(Issuer issuer, List<String> blocked) {
+    String claim = IssuerNames.subjectClaimName(issuer);
+    List<String> unknown = blocked.stream()
+        .filter(
+            subject -> !claim.equals("sub") && (!hasAccounts(issuer) || accountsOf(issuer, subject).names.isEmpty()))
+        .toList();
+    if (unknown.isEmpty()) {
+      return Optional.empty();
+    }
+    String cause = !hasAccounts(issuer)
+        ? "this issuer does not record accounts"
+        : "only logins from feature level " + FeatureLevel.LOGIN_ACCOUNTS + " on record it"
+            + (isRecording() ? "" : ", and the upgrade is not finalized");
+    return Optional
+        .of("the account of " + unknown.stream().limit(MAX_NAMED_IN_WARNING).collect(Collectors.joining(", "))
+            + (unknown.size() > MAX_NAMED_IN_WARNING ? " and others" : "") + " is unknown (" + cause
+            + "), so the block may not cover logins with another '" + claim
+            + "'; disable the account at the provider, and block each name that it has used");
+  }
+
+  private Links subjectsOf(Issuer issuer, String account) {
+    return read(issuer, linksOf(issuer).accountRecord(account));
+  }
+
+  private Links accountsOf(Issuer issuer, String subject) {
+    return read(issuer, linksOf(issuer).subjectRecord(subject));
+  }
+
+  private static LoginLinks linksOf(Issuer issuer) {
+    return new LoginLinks(issuer.name(), issuer.issuer(), IssuerNames.subjectClaimName(issuer));
+  }
+
+  private Links read(Issuer issuer, String recordName) {
+    return store.tenants().number(issuer.tenant()).flatMap(tenant -> store.metadata().find(tenant, recordName))
+        .map(stored -> new Links(recordName, stored.sequence(), LoginLinks.decode(stored.content())))
+        .orElseGet(() -> new Links(recordName, 0, List.of()));
+  }
+}

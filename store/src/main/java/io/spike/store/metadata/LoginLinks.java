@@ -1,0 +1,48 @@
+package io.spike.store.metadata;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.proto.LoginLinkList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The metadata records that link an issuer's accounts (their {@code sub}) with the subjects that they have used, in both
+ * directions.
+ *
+ * @param issuer the issuer's name
+ * @param provider its {@code iss}, within which a {@code sub} is unique
+ */
+public record LoginLinks(String issuer, String provider, String subjectClaim) {
+
+  /** The record that lists an account's subjects. */
+  public String accountRecord(String account) {
+    return recordName("accounts/", account);
+  }
+
+  /** The record that lists a subject's accounts. Ignores case as {@link String#equalsIgnoreCase} does. */
+  public String subjectRecord(String subject) {
+    return recordName("subjects/", subject.codePoints().map(c -> Character.toLowerCase(Character.toUpperCase(c)))
+        .mapToObj(Character::toString).collect(Collectors.joining()));
+  }
+
+  private String recordName(String prefix, String name) {
+    return prefix + HexFormat.of()
+        .formatHex(Crypto.sha256(String.join("\n", issuer, provider, subjectClaim, name).getBytes(UTF_8)));
+  }
+
+  public static byte[] encode(List<String> names) {
+    return LoginLinkList.newBuilder().addAllNames(names).build().toByteArray();
+  }
+
+  public static List<String> decode(byte[] content) {
+    try {
+      return List.copyOf(LoginLinkList.parseFrom(content).getNamesList());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("a list of login links is malformed", e);
+    }
+  }
+}
