@@ -183,6 +183,7 @@ class BackupIT {
   }
 
   @Test
+  @Tag("nightly")
   void rehearsalNeedsNewNodesAndSurvivesRestart() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster old = TestCluster.atFeatureLevel(data.resolve("old"), 1, 5);

@@ -262,6 +262,28 @@ class SyncLifecycleIT {
     awaitEvent(namespace, name, "OtherInstallation", "old.spike-sync");
   }
 
+  @Test
+  void rehearsalNeitherCreatesNorClaimsSecrets() throws Exception {
+    put(fixture.store, path("acme", "web", "rehearsed"), "1");
+    put(fixture.store, path("acme", "unsynced", "db"), "1");
+    fixture.createNamespace("unsynced");
+    Store rehearsal = restoreBackup("rehearsal", "--rehearsal");
+    Secret before = awaitValue("web", "rehearsed", "1");
+
+    Reconciler rival = reconciler(rehearsal, "drill");
+    reconcile(rival, "rehearsed");
+    rival.reconcile(new SecretRef("unsynced", "db"), NamespaceBindings.parse("prod", "unsynced=acme"));
+    assertThat(secrets("unsynced")).isEmpty();
+    // With the chart's SPIFFE ID, it is the server that stops the controller.
+    fixture.helm("install", "drill", "sync.bindings.unsynced=acme", "--create-namespace");
+    Replica drill = fixture.startInstalled("drill", rehearsal, "--bindings", "unsynced=acme");
+    await(() -> assertThat(drill.metric(failing("unsynced", "Rehearsal"))).isOne());
+    drill.process().destroy();
+
+    assertThat(secret("web", "rehearsed").get()).isEqualTo(before);
+    assertThat(secrets("unsynced")).isEmpty();
+  }
+
   private static List<Secret> secrets(String namespace) {
     return fixture.kubernetes.secrets().inNamespace(namespace).list().getItems();
   }

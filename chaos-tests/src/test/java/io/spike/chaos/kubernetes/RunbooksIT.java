@@ -226,7 +226,7 @@ class RunbooksIT {
     pods.run(Pods.commands("kubernetes.md", "Give a pod a secret"));
     runbook("Save a backup");
     pods.run("spike secret delete " + DB + " --all");
-    String printSecrets = "kubectl -n web get secrets -o jsonpath='{..metadata.name} {..metadata.resourceVersion}'";
+    String printSecrets = "kubectl -n web get secrets -o jsonpath='{.items[*].metadata.name} {.items[*].metadata.resourceVersion}'";
     eventually().until(() -> pods.run(printSecrets).matches("spike-sync-marker-\\w+ \\d+\\s*"));
     String secrets = pods.run(printSecrets);
 

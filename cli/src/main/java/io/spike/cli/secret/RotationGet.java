@@ -69,7 +69,7 @@ public final class RotationGet extends ClusterVerb {
 
   private static void print(PrintStream out, Rotation rotation, @Nullable RotationHoldersResponse holders) {
     RotationRule rule = rotation.rule();
-    out.println("State:         " + rotation.state().wire());
+    out.println("State:         " + rotation.displayState());
     out.println("Target:        " + RotationList.target(rule));
     out.println("Keys:          " + String.join(", ", rule.keys()) + " (" + rule.length() + " characters)");
     out.println("Every:         " + RotationList.interval(rule.everySeconds()));
@@ -78,6 +78,8 @@ public final class RotationGet extends ClusterVerb {
     out.println("Next attempt:  " + RotationList.time(rotation.nextAttempt()));
     if (rotation.failures() > 0)
       out.println("Error:         " + rotation.error() + " (failed attempts: " + rotation.failures() + ")");
+    else if (!rotation.error().isEmpty())
+      out.println("Reason:        " + rotation.error());
     if (rotation.oldestValidVersion() != 0) {
       out.println("Still valid:   from version " + rotation.oldestValidVersion());
       out.println("Maximum wait:  " + RotationList.interval(rule.maxWaitSeconds()));

@@ -1,5 +1,6 @@
 package io.spike.nexus.api.spike;
 
+import io.spike.api.ErrorCode;
 import io.spike.api.GoDuration;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.ReadMetadataResponse;
@@ -12,11 +13,13 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.secret.MetadataRules;
 import io.spike.nexus.secret.RequestDigest;
+import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.log.LogPosition;
+import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantPath;
@@ -37,6 +40,8 @@ public final class SecretMetadataRoutes {
   private static final Duration MAX_LIFETIME = Duration.ofDays(36_500);
   /** Parsing a number takes superlinear time. */
   private static final int MAX_DURATION_LENGTH = 100;
+  /** The end of the SPIFFE ID that the chart gives the sync controller. */
+  private static final String SYNC_CONTROLLER = "/spike/sync";
 
   private final SecretService secrets;
 
@@ -54,7 +59,15 @@ public final class SecretMetadataRoutes {
   }
 
   private Result<ReadMetadataResponse> read(Call call, ReadMetadataRequest request) throws Exception {
-    return secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT, 0).map(described -> {
+    Result<SecretDescription> found = secrets.describe(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
+        0);
+    Origin origin = found.value().secret().origin();
+    // Released sync controllers ignore the response's flag, but change no Secret unless this request succeeds.
+    if (origin.isRehearsal() && call.principal().toString().endsWith(SYNC_CONTROLLER)) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "this cluster is a rehearsal, whose secrets are never copied to Kubernetes");
+    }
+    return found.map(described -> {
       MetadataFields secretMetadata = described.secret().metadata();
       long lifetime = secretMetadata.lifetime(Long.MAX_VALUE);
       return new ReadMetadataResponse(described.secret().currentVersionNumber(),
@@ -63,7 +76,7 @@ public final class SecretMetadataRoutes {
               secretMetadata.isCasRequired(), lifetime == 0 ? "" : format(lifetime), secretMetadata.customMetadata(),
               secretMetadata.nonSecretKeys()),
           described.secret().info(request.path()), null, secrets.clusterId(),
-          described.secret().rotation(request.path()));
+          described.secret().rotation(request.path()), origin.isRehearsal());
     });
   }
 
