@@ -20,7 +20,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -34,9 +36,13 @@ import java.util.stream.IntStream;
 /** One unsealed node and its Keeper in this JVM, for commands whose output depends on what the server decides. */
 final class RealNexus implements AutoCloseable {
 
+  private static final String SUPERUSER = "spike/pilot/role/superuser";
+  /** A page of a large report can exceed the usual timeouts on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
   private final HeldPorts ports = new HeldPorts();
   private final AuditStream audit = new AuditStream(_ -> {}, true);
-  private final List<SvidSource> identities = new ArrayList<>();
+  private final Map<String, SvidSource> identities = new HashMap<>();
   private final KeeperServer keeper;
   private final NexusNode node;
   private final URI address;
@@ -74,22 +80,25 @@ final class RealNexus implements AutoCloseable {
         new Bootstrap.Settings(List.of(keeperAddress), List.of(address), 1, 1, false, InProcessCluster.TIMEOUT),
         _ -> {}).run();
     InProcessCluster.await("the node serves", node.state()::isServing);
-    admin = client("spike/pilot/role/superuser");
+    admin = client(SUPERUSER);
   }
 
   private SvidSource identity(String path) {
-    identities.add(FakeNexus.AUTHORITY.svidSource(SpiffeId.parse("spiffe://spike.ist/" + path)));
-    return identities.getLast();
+    return identities.computeIfAbsent(path,
+        _ -> FakeNexus.AUTHORITY.svidSource(SpiffeId.parse("spiffe://spike.ist/" + path)));
   }
 
   /** A client with this path in its SPIFFE ID, which the caller closes. */
   SpikeClient client(String path) {
-    return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals));
+    return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals)
+        .withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
   }
 
   /** A new shell of a superuser. */
   Shell shell() {
-    return Shell.connectedTo(address);
+    Shell shell = new Shell((_, _) -> client(SUPERUSER));
+    shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", TIMEOUT.toSeconds() + "s");
+    return shell;
   }
 
   /** Runs commands that must succeed, and returns the result of the last. */
@@ -130,7 +139,7 @@ final class RealNexus implements AutoCloseable {
     node.close();
     keeper.close();
     audit.close();
-    identities.forEach(SvidSource::close);
+    identities.values().forEach(SvidSource::close);
     ports.close();
   }
 }

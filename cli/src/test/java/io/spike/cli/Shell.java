@@ -45,7 +45,7 @@ final class Shell {
   Path directory = Path.of("/");
   private final Connector connector;
 
-  private Shell(Connector connector) {
+  Shell(Connector connector) {
     this.connector = new Connector() {
 
       @Override
