@@ -55,7 +55,9 @@ class CopiedValueExposureIT {
     assertThat(tenant.pilot().post("/v1/audit/uses", rollback + "3}").status()).isEqualTo(404);
 
     tenant.pilot().ok(SecretEndpoints.DELETE_VERSIONS.target(), "{'path':'" + tenant.path("new") + "','all':true}");
-    assertThat(toRotate(tenant.pilot().uses(rollback + "1}"))).containsExactly(tenant.path("new"));
+    assertThat(tenant.pilot().uses(rollback + "1}").uses()).filteredOn(use -> use.state() == SecretUse.State.CURRENT)
+        .extracting(SecretUse::actor)
+        .containsExactlyInAnyOrder(tenant.id("leaver"), AuditCaller.SCOPED + tenant.name());
   }
 
   @Test
