@@ -234,8 +234,17 @@ class SpikeClientTest {
     assertThat(node.requestIds()).containsExactly("mine");
   }
 
+  @Test
+  void pendingUpgradeFailsWithoutRetry() throws IOException {
+    FakeNode first = node(Reply.notReady(Reason.UPGRADE_PENDING));
+    FakeNode second = node(Reply.ok("{}"));
+    assertThatThrownBy(() -> client(first.address(), second.address()).put("a", null))
+        .hasMessageContaining("upgrade-pending");
+    assertThat(second.requestIds()).isEmpty();
+  }
+
   @ParameterizedTest
-  @EnumSource(Reason.class)
+  @EnumSource(value = Reason.class, mode = EnumSource.Mode.EXCLUDE, names = "UPGRADE_PENDING")
   void notReadyNodeFailsOverWithSameRequestId(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));

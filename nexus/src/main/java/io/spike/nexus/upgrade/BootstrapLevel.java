@@ -23,11 +23,11 @@ public final class BootstrapLevel {
     return reason + PREFIX + level;
   }
 
-  /** 0 if the first entry does not record it, or while this node is sealed. */
+  /** 0 if the first entry does not record it, or while this node is sealed or installing a snapshot. */
   static int read(EventStore store) {
     try {
       return store.history().descriptor(FIRST_ENTRY).map(first -> parse(first.policy())).orElse(0);
-    } catch (SealedException _) {
+    } catch (SealedException | IllegalStateException _) {
       return 0;
     }
   }
