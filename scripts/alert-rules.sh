@@ -17,4 +17,4 @@ if [ -z "$promtool" ]; then
 fi
 cd "$root/deploy/monitoring"
 "$promtool" check rules alerts.yml
-"$promtool" test rules alerts-test.yml
+"$promtool" test rules alerts-test.yml alerts-days-test.yml

@@ -330,21 +330,6 @@ tests:
               summary: "No valid recovery shards have been exported: a total outage would lose all data, and backups cannot be restored"
               description: "Run 'spike operator recover' and store the shards offline."
       - {eval_time: 25m, alertname: SpikeNoRecoveryShards}
-  - name: a forgotten hold alerts until the upgrade is finalized
-    interval: 4m
-    input_series:
-      - {series: 'spike_feature_level_supported{instance="a"}', values: '6x1120'}
-      - {series: 'spike_feature_level{instance="a"}', values: '5x1100 6x20'}
-    alert_rule_test:
-      - {eval_time: 71h, alertname: SpikeUpgradeNotFinalized}
-      - eval_time: 73h
-        alertname: SpikeUpgradeNotFinalized
-        exp_alerts:
-          - exp_labels: {severity: warning}
-            exp_annotations:
-              summary: "An upgrade has not been finalized for three days, so some features and security fixes are off"
-              description: "Run 'spike operator upgrade status'. Finalize the upgrade, or roll it back."
-      - {eval_time: 74h, alertname: SpikeUpgradeNotFinalized}
   - name: growth towards a size limit does not alert
     interval: 1m
     input_series:
