@@ -59,6 +59,8 @@ public record Declarations(List<Declared> endpoints, Map<String, Object> schemas
             (Endpoint<?, ?>) group.getField(constant.getKey()).get(null), javadoc));
       }
     }
+    // Released constants for the routes of BLOCK and UNBLOCK.
+    endpoints.removeIf(declared -> List.of("BLOCK_LOGIN", "UNBLOCK_LOGIN").contains(declared.constant()));
     return new Declarations(endpoints, child(document, "schemas"));
   }
 
