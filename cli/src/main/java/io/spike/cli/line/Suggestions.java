@@ -14,6 +14,10 @@ final class Suggestions {
 
   /** Paths of nested commands with that name, or else of sibling commands with a similar name. Empty for none. */
   static List<String> forWord(String word, Command group) {
+    // A mistake in case means this group's command, not one of the same name further down.
+    Command lowerCase = group.subcommand(word.toLowerCase(Locale.ROOT));
+    if (lowerCase != null)
+      return List.of(lowerCase.path());
     String name = word.toLowerCase(Locale.ROOT);
     List<String> same = descendants(group).filter(command -> command.name().equals(name)).map(Command::path).limit(MAX)
         .toList();
