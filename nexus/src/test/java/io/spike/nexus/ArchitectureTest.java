@@ -86,7 +86,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule REPORTS_DECIDE_ONLY_THROUGH_ACCESS_EVALUATOR = noClasses().that()
       .doNotBelongToAnyOf(Authorizer.class, Permissions.class)
-      .and().doNotHaveFullyQualifiedName("io.spike.nexus.inspect.AccessEvaluator")
+      .and().doNotHaveFullyQualifiedName("io.spike.nexus.inspect.access.AccessEvaluator")
       .should().callMethod(Authorizer.class, "authorize", Access.class)
       .orShould().callMethod(Authorizer.class, "authorizeWith", Permission.class, Access.class);
 
@@ -153,5 +153,9 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.nexus.(*)..").should()
+      .beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule REPORT_PACKAGES_HAVE_NO_CYCLES = slices().matching("io.spike.nexus.inspect.(*)..").should()
       .beFreeOfCycles();
 }

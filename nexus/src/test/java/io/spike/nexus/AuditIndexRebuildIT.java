@@ -15,7 +15,7 @@ import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
-import io.spike.nexus.inspect.AuditTrail;
+import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.LogReader;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;

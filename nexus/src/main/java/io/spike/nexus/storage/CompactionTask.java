@@ -1,7 +1,7 @@
 package io.spike.nexus.storage;
 
 import io.spike.nexus.erasure.PruningDelay;
-import io.spike.nexus.inspect.AllowingPolicyFinder;
+import io.spike.nexus.inspect.access.AllowingPolicyFinder;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;

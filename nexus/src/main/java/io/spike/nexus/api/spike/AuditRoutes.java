@@ -10,7 +10,7 @@ import io.spike.api.SpanRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.inspect.LogEntryLister;
+import io.spike.nexus.inspect.query.LogEntryLister;
 import io.spike.nexus.proof.LogProofs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.identity.SpiffeId;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.inspect.AccessExplainer;
+import io.spike.nexus.inspect.access.AccessExplainer;
 import io.spike.nexus.policy.PolicyChecks;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.store.policy.Permission;

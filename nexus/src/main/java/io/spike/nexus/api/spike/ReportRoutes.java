@@ -12,7 +12,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.inspect.Reports;
-import io.spike.nexus.inspect.PolicySimulation;
+import io.spike.nexus.inspect.access.PolicySimulation;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

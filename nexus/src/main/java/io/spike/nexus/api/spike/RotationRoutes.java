@@ -7,7 +7,7 @@ import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationRule;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.RotationEndpoints;
-import io.spike.nexus.inspect.RotationHolderReport;
+import io.spike.nexus.inspect.exposure.RotationHolderReport;
 import io.spike.nexus.secret.RotationService;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretPaths;

@@ -1,0 +1,122 @@
+package io.spike.nexus.inspect.access;
+
+import io.spike.api.ExplainAnswer;
+import io.spike.api.Position;
+import io.spike.api.RoleGrant;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.AuthorizationDecision;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.IssuerScopedName;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.AccessEvaluator.Verdict;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.CredentialFinder;
+import io.spike.nexus.issuer.CredentialFinder.Option;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.policy.ScopedPolicyFilter;
+import io.spike.store.EventStore;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Explanation;
+import io.spike.store.policy.GroupGrantee;
+import io.spike.store.policy.Permission;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Explains whether an identity is allowed an action, and why. Thread-safe. */
+public final class AccessExplainer {
+
+  private final AuditTrail trail;
+  private final AccessRules rules;
+
+  private record Outcome(Option credential, Verdict verdict) {
+
+    String reason() {
+      return verdict.unavailable().isEmpty()
+          ? verdict.rule()
+          : verdict.unavailable() + "; otherwise " + verdict.rule() + " allows it";
+    }
+  }
+
+  public AccessExplainer(AuditTrail trail, AccessRules rules) {
+    this.trail = trail;
+    this.rules = rules;
+  }
+
+  /** {@code path} must be in the caller's scope. */
+  public Result<ExplainAnswer> explain(Call call, SpiffeId id, String path, Permission permission) throws Exception {
+    call.permissions().requireWithinScope(path);
+    List<AccessRequest> requests = AccessRequest.exercising(permission, path);
+    return trail.runAsOf(call, (indexReader, view) -> {
+      AccessEvaluator evaluator = rules.evaluator(call, view);
+      List<Option> options = rules.identities(call, view, indexReader).optionsOf(id);
+      List<Outcome> outcomes = options.stream()
+          .map(option -> new Outcome(option, option.rejection().isEmpty()
+              ? evaluator.decide(option.principal(), requests)
+              : Verdict.denied(option.rejection())))
+          .toList();
+      List<Option> decisive = CredentialFinder.decisive(options);
+      Outcome best = outcomes.stream().filter(outcome -> decisive.contains(outcome.credential))
+          .max(Comparator.comparing((Outcome outcome) -> outcome.verdict.isGranted())
+              .thenComparing(outcome -> outcome.credential.rejection().isEmpty()))
+          .orElseThrow();
+      long epoch = view.position().clusterEpoch();
+      boolean lacksPolicy = best.verdict.decision() instanceof AuthorizationDecision.Denied denied
+          && !denied.isPermanent() && !Authorizer.isDueToToken(denied.rule());
+      return new ExplainAnswer(best.verdict.succeeds(),
+          best.reason() + (lacksPolicy && best.credential.principal().isAuthorizedByPolicies()
+              && isGrantedToGroup(view, path, permission)
+                  ? ", except to groups that no login has shown this identity to be in"
+                  : ""),
+          best.verdict.policy().filter(_ -> best.verdict.succeeds()).map(policy -> version(policy, epoch)).orElse(null),
+          lacksPolicy ? nearMisses(call, view, best.credential.principal(), path, permission) : List.of(), null,
+          outcomes.size() == 1
+              ? List.of()
+              : outcomes.stream().map(each -> new ExplainAnswer.ByCredential(each.credential.issuer(),
+                  each.credential.isSeen(), each.verdict.isGranted(), each.reason())).toList(),
+          roleGrants(rules.roles(call, view), outcomes), best.verdict.unavailable());
+    });
+  }
+
+  private static List<RoleGrant> roleGrants(RoleGrantFinder finder, List<Outcome> outcomes) {
+    return outcomes.stream().filter(outcome -> outcome.verdict.succeeds()).flatMap(outcome -> {
+      String group = outcome.verdict.policy()
+          .flatMap(policy -> IssuerScopedName.ofGrantee(policy.text().spiffeIdPattern())).map(IssuerScopedName::name)
+          .orElse("");
+      return outcome.credential.roles().stream().filter(role -> group.isEmpty() || !role.role().groupsClaim().isEmpty())
+          .map(role -> finder.describe(role, group, outcome.verdict.rule()));
+    }).distinct().toList();
+  }
+
+  /** A group without a name matches no policy, so group policies lead its near misses and are never cut off. */
+  private static boolean isGrantedToGroup(ReadView view, String path, Permission permission) {
+    return view.explain(GroupGrantee.of("", ""), path, permission).nearMisses().stream()
+        .anyMatch(near -> near.mismatch() == Explanation.Mismatch.GROUP);
+  }
+
+  private List<ExplainAnswer.Near> nearMisses(Call call, ReadView view, Principal principal, String path,
+      Permission permission) {
+    return Explanation
+        .combine(principal.grantees().stream().map(grantee -> view.explain(grantee, path, permission)).toList())
+        .nearMisses().stream().filter(near -> maySee(call, near.policy()))
+        .map(near -> new ExplainAnswer.Near(version(near.policy(), view.position().clusterEpoch()),
+            near.mismatch().description()))
+        .toList();
+  }
+
+  /** A caller confined to a tenant sees the deciding policy and its own near misses, but no others. */
+  private boolean maySee(Call call, ActivePolicy policy) {
+    EventStore store = rules.store();
+    return call.principal().scope()
+        .map(scope -> store.tenants().number(scope.tenant())
+            .equals(Optional.of(store.log().requireEntry(policy.sequence()).header().tenant()))
+            && ScopedPolicyFilter.isOwnedByCaller(call, policy.text()))
+        .orElse(true);
+  }
+
+  private static ExplainAnswer.PolicyVersion version(ActivePolicy policy, long epoch) {
+    return new ExplainAnswer.PolicyVersion(policy.name(), policy.version(), new Position(epoch, policy.sequence()));
+  }
+}

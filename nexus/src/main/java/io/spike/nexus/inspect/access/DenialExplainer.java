@@ -1,0 +1,150 @@
+package io.spike.nexus.inspect.access;
+
+import io.spike.api.AuditGap;
+import io.spike.api.Position;
+import io.spike.api.Reason;
+import io.spike.api.WhyAnswer;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.query.AuditCoverage;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.ReadView;
+import io.spike.store.EventStore;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.policy.Explanation;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyEvent;
+import io.spike.store.policy.RevokedPermission;
+import io.spike.store.projection.DecryptedDescriptor;
+import io.spike.store.tenant.TenantEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why a recorded request was denied: which policies nearly matched, and which one was revoked. A caller
+ * confined to a tenant sees only that tenant's policies. Thread-safe.
+ */
+public final class DenialExplainer {
+
+  private static final int MAX_SCANNED = 1000;
+
+  private final EventStore store;
+  private final AuditTrail trail;
+  private final AccessRules rules;
+  private final KnownCallers callers;
+
+  public DenialExplainer(AuditTrail trail, AccessRules rules) {
+    this.store = rules.store();
+    this.trail = trail;
+    this.rules = rules;
+    this.callers = rules.callers();
+  }
+
+  /** @param requestId the ID of the denied request */
+  public Result<WhyAnswer> explainDenial(Call call, String requestId) throws Exception {
+    return trail.run(call, (indexReader, view) -> {
+      List<IndexedRecord> denials = new ArrayList<>();
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
+          requestId,
+          "", 0, 0, 0, 0);
+      IndexedRecord.Position next = indexReader.scan(filter, null, MAX_SCANNED, denial -> !denials.add(denial));
+      while (denials.isEmpty() && next != null) {
+        if (Instant.now().isAfter(call.deadline())) {
+          throw Failure.notReady(Reason.LAGGING, "the search for this denial timed out in older records; use "
+              + "'spike audit query --request' to search all of them");
+        }
+        next = indexReader.scan(filter, next, MAX_SCANNED, denial -> !denials.add(denial));
+      }
+      List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, indexReader) : List.of();
+      if (!gaps.isEmpty()) {
+        throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
+            + gaps.getFirst().message() + (gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more gaps"));
+      }
+      if (denials.isEmpty()) {
+        throw Failure
+            .notFound("no denial with this reference was found; when a caller is denied more than ten times per "
+                + "second, the denials are aggregated and most lose their request ID");
+      }
+      return explain(call, view, denials.getFirst());
+    });
+  }
+
+  private WhyAnswer explain(Call call, ReadView view, IndexedRecord denial) {
+    var access = denial.access();
+    long sequence = denial.position().sequence();
+    Optional<Permission> permission = Operation.permission(access.operation());
+    List<WhyAnswer.Near> nearMisses = new ArrayList<>();
+    WhyAnswer.@Nullable Lost lostPermission = null;
+    boolean allowedNow = false;
+    Optional<AuditGap> unavailableTenantGap = store.tenants().number(denial.targetTenant())
+        .flatMap(new AuditCoverage(store)::gapIfUnavailable);
+    if (permission.isPresent() && unavailableTenantGap.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
+      SpiffeId id = SpiffeId.parse(access.actor());
+      List<String> grantees = callers.ofRecord(id, access.login(), sequence).principal().grantees();
+      Explanation.combine(grantees.stream()
+          .map(grantee -> store.history().asOf(sequence).explain(grantee, access.path(), permission.get())).toList())
+          .nearMisses().stream()
+          .filter(each -> maySee(call, each.policy().sequence())).map(this::toNearMiss).forEach(nearMisses::add);
+      lostPermission = grantees.stream()
+          .flatMap(
+              grantee -> store.policies().lastRevocation(grantee, access.path(), permission.get(), sequence).stream())
+          .max(Comparator.comparingLong(RevokedPermission::revokedAtSequence))
+          .filter(revoked -> maySee(call, revoked.revokedAtSequence())).map(this::toLostPermission).orElse(null);
+      KnownCallers.RecordedCaller now = callers.ofRecord(id, access.login(),
+          view.state().sequence());
+      allowedNow = now.canAuthenticate() && AccessRequest.of(access)
+          .filter(request -> rules.evaluator(call, view).decide(now.principal(), request).succeeds()).isPresent();
+    }
+    return new WhyAnswer(position(sequence), Clocks.instant(access.lastTime()), access.actor(), access.operation(),
+        access.path(),
+        access.policy(), access.count(), nearMisses, lostPermission, allowedNow, null,
+        unavailableTenantGap.stream().toList(),
+        access.login());
+  }
+
+  private boolean maySee(Call call, long sequence) {
+    Optional<String> tenant = call.principal().scope().map(Scope::tenant);
+    return tenant.isEmpty()
+        || store.tenants().number(tenant.get())
+            .equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
+  }
+
+  private WhyAnswer.Near toNearMiss(Explanation.NearMiss nearMiss) {
+    var policy = nearMiss.policy();
+    return new WhyAnswer.Near(policy.name(), policy.version(), nearMiss.mismatch().description(),
+        policy.text().spiffeIdPattern(), policy.text().pathPattern(), author(policy.sequence()),
+        position(policy.sequence()));
+  }
+
+  private WhyAnswer.Lost toLostPermission(RevokedPermission revoked) {
+    var entry = store.log().requireEntry(revoked.revokedAtSequence());
+    String change = switch (entry.event()) {
+      case PolicyEvent.PolicyDeleted _ -> "deleted";
+      case TenantEvent _ -> "shut out";
+      default -> "replaced";
+    };
+    return new WhyAnswer.Lost(revoked.policy().name(), revoked.policy().version(), change,
+        author(revoked.revokedAtSequence()),
+        position(revoked.revokedAtSequence()), Clocks.instant(entry.header().logTime()));
+  }
+
+  private String author(long sequence) {
+    return store.history().descriptor(sequence).map(DecryptedDescriptor::actor).orElse("");
+  }
+
+  private Position position(long sequence) {
+    return new Position(store.log().clusterEpochOf(sequence), sequence);
+  }
+}

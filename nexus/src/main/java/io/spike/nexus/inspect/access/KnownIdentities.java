@@ -1,0 +1,87 @@
+package io.spike.nexus.inspect.access;
+
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.issuer.CredentialFinder;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.EventStore;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.IndexedRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The identities in the records that a caller may see, and how they authenticate. For one report; not thread-safe. */
+public final class KnownIdentities {
+
+  private final EventStore store;
+  private final Authorizer authorizer;
+  private final CredentialFinder credentials;
+  private final IndexReader indexReader;
+  private final @Nullable String visibleTenant;
+
+  /** @param principals one for each of its decisive credentials that can still authenticate */
+  record Identity(String id, Instant lastSeen, List<Principal> principals) {}
+
+  KnownIdentities(EventStore store, Authorizer authorizer, CredentialFinder credentials, IndexReader indexReader,
+      Call call) {
+    this.store = store;
+    this.authorizer = authorizer;
+    this.credentials = credentials;
+    this.indexReader = indexReader;
+    this.visibleTenant = call.principal().scope().map(Scope::tenant).orElse(null);
+  }
+
+  /** Sorted by ID. */
+  List<Identity> all() {
+    List<Identity> identities = new ArrayList<>();
+    newestRecords("")
+        .collect(Collectors.groupingBy(record -> record.access().actor(), TreeMap::new, Collectors.toList()))
+        .forEach((actor, records) -> parseId(actor)
+            .filter(id -> !id.equals(Credential.ANONYMOUS.id()))
+            .ifPresent(id -> identities.add(new Identity(actor, Clocks.instant(records.getFirst().position().time()),
+                CredentialFinder.decisive(optionsOf(id, records)).stream()
+                    .filter(option -> option.rejection().isEmpty()).map(CredentialFinder.Option::principal)
+                    .toList()))));
+    return identities;
+  }
+
+  /** For any ID, known or not. */
+  List<CredentialFinder.Option> optionsOf(SpiffeId id) {
+    return optionsOf(id, newestRecords(id.toString()).toList());
+  }
+
+  private List<CredentialFinder.Option> optionsOf(SpiffeId id, List<IndexedRecord> records) {
+    return credentials.optionsOf(authorizer.principal(id),
+        records.stream().filter(IndexedRecord::showsCredential).map(record -> record.access().login()).toList(),
+        visibleTenant);
+  }
+
+  /** Empty if the actor of a record is not a SPIFFE ID. */
+  public static Optional<SpiffeId> parseId(String actor) {
+    try {
+      return Optional.of(SpiffeId.parse(actor));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Newest first. */
+  private Stream<IndexedRecord> newestRecords(String actor) {
+    return (visibleTenant == null
+        ? store.state().tenants().keySet().stream()
+        : store.tenants().number(visibleTenant).stream())
+        .flatMap(tenant -> indexReader.newestRecordPerCredential(tenant, actor).stream())
+        .sorted(Comparator.comparingLong((IndexedRecord record) -> record.position().time()).reversed());
+  }
+}

@@ -1,0 +1,78 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.api.AuditGap;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.SecretUseSummary;
+import io.spike.store.tenant.TenantPath;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what blocked logins used under a SPIFFE ID that they shared. The index sums uses up by ID, so a colleague's later
+ * read would hide theirs. For one query; not thread-safe.
+ */
+final class BlockedUseFinder {
+
+  private static final int MAX_RECORDS_PER_ID = 10_000;
+
+  private final IndexReader indexReader;
+  private final @Nullable Integer tenant;
+  private final long since;
+  private final long until;
+  private final KnownCallers callers;
+  private final Map<String, Boolean> blockedByLogin = new HashMap<>();
+  private final Map<SpiffeId, Boolean> sharedById = new HashMap<>();
+  private final Map<String, Map<String, List<SecretUseSummary>>> usesByIdAndPath = new HashMap<>();
+  private boolean isIncomplete;
+
+  BlockedUseFinder(IndexReader indexReader, @Nullable Integer tenant, long since, long until, KnownCallers callers) {
+    this.indexReader = indexReader;
+    this.tenant = tenant;
+    this.since = since;
+    this.until = until;
+    this.callers = callers;
+  }
+
+  /** The uses by blocked logins that {@code sum} includes; its newest is by {@code caller}. */
+  List<SecretUseSummary> within(SecretUseSummary sum, Principal caller) {
+    if (!sharedById.computeIfAbsent(caller.credential().id(), callers::mayShareWithBlocked)) {
+      return List.of();
+    }
+    AccessRecord newest = sum.newestRecord().access();
+    Map<String, List<SecretUseSummary>> byPath = usesByIdAndPath.computeIfAbsent(sum.identity(), this::scan);
+    if (sum.newestRecord().isExport()) {
+      // An export is recorded for its whole tenant.
+      return byPath.containsKey("tenants/" + TenantPath.tenantOfPrefix(newest.path()) + "/") ? List.of(sum) : List.of();
+    }
+    return byPath.getOrDefault(newest.path(), List.of()).stream()
+        .filter(use -> use.newestRecord().access().version() == newest.version()
+            && use.newestRecord().isRead() == sum.newestRecord().isRead())
+        .toList();
+  }
+
+  private Map<String, List<SecretUseSummary>> scan(String id) {
+    IndexReader.Uses found = indexReader
+        .uses(new AuditFilter(tenant, id, "", "", "", AuditFilter.DONE, "", "", "", since, until, 0, 0,
+            login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)), null, MAX_RECORDS_PER_ID);
+    isIncomplete |= found.next() != null;
+    return found.uses().stream().filter(use -> use.identity().equals(id))
+        .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
+  }
+
+  List<AuditGap> appendGapTo(List<AuditGap> gaps) {
+    return !isIncomplete
+        ? gaps
+        : Stream.concat(gaps.stream(), Stream.of(new AuditGap(AuditGap.SHARED_IDENTITY, "",
+            "a blocked login may have shared a SPIFFE ID that has too many records to search; run 'spike audit blast-radius' for each blocked login")))
+            .toList();
+  }
+}

@@ -1,0 +1,95 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.identity.Role;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.inspect.access.AccessEvaluator;
+import io.spike.nexus.inspect.access.AccessRequest;
+import io.spike.nexus.inspect.access.KnownIdentities;
+import io.spike.nexus.inspect.exposure.VersionOrigins.Origin;
+import io.spike.store.EventStore;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides which secrets a report may compare. A match between a guess and a secret would confirm the guess, so two
+ * versions are compared only within a {@link Zone}. No decision depends on a value. For one query; not thread-safe.
+ */
+final class ComparisonRules {
+
+  private final EventStore store;
+  private final Authorizer authorizer;
+  private final AccessEvaluator access;
+  private final Principal caller;
+  private final Map<Origin, List<Zone>> zones = new HashMap<>();
+
+  /** Versions among which a match reveals no value to the caller or to a writer. */
+  sealed interface Zone {}
+
+  /** The caller may read them. */
+  private record ReadableByCaller() implements Zone {}
+
+  /** Only superusers wrote them, and superusers may read them. */
+  private record BySuperusers() implements Zone {}
+
+  /** They are in one tenant, and only its administrators wrote them. */
+  private record ByAdministrators(int tenant) implements Zone {}
+
+  /** One identity wrote them, in open tenants (0) or in one closed tenant. */
+  private record ByWriter(String id, int closedTenant) implements Zone {}
+
+  ComparisonRules(EventStore store, Authorizer authorizer, AccessEvaluator access, Principal caller) {
+    this.store = store;
+    this.authorizer = authorizer;
+    this.access = access;
+    this.caller = caller;
+  }
+
+  List<Zone> zonesOf(Origin origin) {
+    return zones.computeIfAbsent(origin, this::findZones);
+  }
+
+  boolean isReadable(Origin origin) {
+    return zonesOf(origin).contains(new ReadableByCaller());
+  }
+
+  /** The versions into which a reader may have copied a value of this tenant. */
+  Zone writtenBy(String id, int tenant) {
+    return new ByWriter(id, isClosed(tenant) ? tenant : 0);
+  }
+
+  private List<Zone> findZones(Origin origin) {
+    int tenant = origin.tenant();
+    List<Zone> found = new ArrayList<>();
+    // An administrator is allowed by a role or scope that covers the whole tenant, never by a policy.
+    if (caller.isAdministrator() && access.decide(caller, AccessRequest.read(anyPath(tenant))).isGranted()) {
+      found.add(new ReadableByCaller());
+    }
+    List<Principal> writers = origin.writers().stream().flatMap(id -> KnownIdentities.parseId(id).stream())
+        .map(authorizer::principal).toList();
+    if (writers.size() < origin.writers().size()) {
+      return found;
+    }
+    if (!isClosed(tenant) && writers.stream().allMatch(writer -> writer.has(Role.SUPERUSER))) {
+      found.add(new BySuperusers());
+    }
+    if (writers.stream().allMatch(Principal::isAdministrator)) {
+      found.add(new ByAdministrators(tenant));
+    }
+    if (writers.size() == 1) {
+      found.add(writtenBy(writers.getFirst().toString(), tenant));
+    }
+    return found;
+  }
+
+  private boolean isClosed(int tenant) {
+    return authorizer.isClosedToOperators(anyPath(tenant));
+  }
+
+  private String anyPath(int tenant) {
+    return new TenantPath(store.tenants().name(tenant).orElseThrow(), "-").fullPath();
+  }
+}

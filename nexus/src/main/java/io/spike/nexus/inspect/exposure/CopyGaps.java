@@ -1,0 +1,41 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.api.AuditGap;
+import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
+import io.spike.store.tenant.TenantPath;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the reasons why copies of a value may be missing from one page, one example of each. Not thread-safe. */
+final class CopyGaps {
+
+  private final Map<List<String>, AuditGap> gaps = new LinkedHashMap<>();
+
+  void addNotCompared(String tenant) {
+    add(AuditGap.VALUES_NOT_COMPARED, tenant,
+        "some secrets of " + (tenant.isEmpty() ? "the system tenant" : "tenant " + tenant)
+            + " were not compared with others, because a match could reveal a value that you may not read;"
+            + " have an administrator who may read them run the query");
+  }
+
+  void addRemoved(VersionAt version) {
+    add(AuditGap.VALUES_REMOVED, TenantPath.tenantOfPrefix(version.path()), "exposed values, such as version "
+        + version.number() + " of " + version.path()
+        + ", were destroyed or pruned, so copies of them may be missing; rotate any copies, then use a later --since");
+  }
+
+  void addTruncated(String path) {
+    add(AuditGap.COPIES_TRUNCATED, TenantPath.tenantOfPrefix(path), "values such as one of " + path
+        + " have too many copies to list; rotate those listed and repeat the query, or use --ignore-key for keys that"
+        + " are not secret");
+  }
+
+  private void add(String reason, String tenant, String message) {
+    gaps.putIfAbsent(List.of(reason, tenant), new AuditGap(reason, tenant, message));
+  }
+
+  List<AuditGap> list() {
+    return List.copyOf(gaps.values());
+  }
+}

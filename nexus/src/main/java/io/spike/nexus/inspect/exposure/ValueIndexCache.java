@@ -1,0 +1,98 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.store.EventStore;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps each {@link ValueIndex} briefly, so that the pages of a report share it. Thread-safe. */
+final class ValueIndexCache {
+
+  /** Also bounds how long fingerprints outlast a removed value or a sealed tenant. */
+  private static final long LIFETIME_SECONDS = 60;
+  /** Less than a client's timeout for one attempt. */
+  private static final long WAIT_SECONDS = 3;
+
+  private final EventStore store;
+  private final SecretUsageReport.ValueSplitter splitter;
+  private final Map<Optional<Integer>, Slot> slots = new ConcurrentHashMap<>();
+
+  /** The index is still being built. */
+  static final class PendingException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  ValueIndexCache(EventStore store, SecretUsageReport.ValueSplitter splitter) {
+    this.store = store;
+    this.splitter = splitter;
+  }
+
+  /** An up-to-date index of one tenant or, for null, of all whose keys this node has. Throws {@link PendingException}. */
+  ValueIndex get(@Nullable Integer tenant, boolean isFirstPage) {
+    Set<Integer> tenants = tenant != null
+        ? Set.of(tenant)
+        : store.state().tenants().keySet().stream().filter(store.keys()::isTenantLoaded).collect(Collectors.toSet());
+    return slots.computeIfAbsent(Optional.ofNullable(tenant), _ -> new Slot()).get(tenants, isFirstPage);
+  }
+
+  /** Concurrent queries and retries wait for one build. */
+  private final class Slot {
+
+    private @Nullable CompletableFuture<ValueIndex> current;
+
+    ValueIndex get(Set<Integer> tenants, boolean isFirstPage) {
+      for (boolean mayDiscard = isFirstPage;; mayDiscard = false) {
+        CompletableFuture<ValueIndex> build = start(tenants);
+        ValueIndex index = await(build);
+        if (index.isFor(tenants)) {
+          index.catchUp();
+          if (!mayDiscard || !index.hasDestroyedValues()) {
+            return index;
+          }
+        }
+        discard(build);
+      }
+    }
+
+    private synchronized CompletableFuture<ValueIndex> start(Set<Integer> tenants) {
+      if (current != null) {
+        return current;
+      }
+      CompletableFuture<ValueIndex> build = CompletableFuture
+          .supplyAsync(() -> new ValueIndex(store, splitter, tenants), Thread::startVirtualThread);
+      current = build;
+      // The timer must not keep a discarded index in memory.
+      WeakReference<CompletableFuture<ValueIndex>> expiring = new WeakReference<>(build);
+      var _ = build.handle((_, _) -> true).thenRunAsync(() -> discard(expiring.get()),
+          CompletableFuture.delayedExecutor(LIFETIME_SECONDS, TimeUnit.SECONDS));
+      return build;
+    }
+
+    private ValueIndex await(CompletableFuture<ValueIndex> build) {
+      try {
+        return build.copy().orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
+      } catch (CompletionException e) {
+        if (e.getCause() instanceof TimeoutException) {
+          throw new PendingException();
+        }
+        discard(build);
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
+      }
+    }
+
+    private synchronized void discard(@Nullable CompletableFuture<ValueIndex> build) {
+      if (Objects.equals(current, build)) {
+        current = null;
+      }
+    }
+  }
+}

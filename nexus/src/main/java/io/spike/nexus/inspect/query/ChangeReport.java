@@ -1,0 +1,227 @@
+package io.spike.nexus.inspect.query;
+
+import io.spike.api.AsOf;
+import io.spike.api.AuditGap;
+import io.spike.api.DiffAnswer;
+import io.spike.api.Difference;
+import io.spike.api.LogEntry;
+import io.spike.api.Position;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.issuer.IssuerSummary;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.VisibleEntries;
+import io.spike.store.EventStore;
+import io.spike.store.PointInTimeView;
+import io.spike.store.crypto.SealedException;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.LogState;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Reports what changed between two points in time and who changed it, without values. A caller confined to a tenant
+ * sees only that tenant. Thread-safe.
+ */
+public final class ChangeReport {
+
+  /** Entries scanned per page. */
+  private static final int MAX_SCANNED_ENTRIES = 20_000;
+  /** Changes per page. */
+  private static final int MAX_CHANGES = 1000;
+  /** Maintenance entries with no visible effect. */
+  private static final Set<EntryKind> MAINTENANCE_KINDS = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW,
+      EntryKind.KEYS_REWRAPPED,
+      EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
+  private static final Set<Subject> REPORTED_SUBJECTS = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET,
+      Subject.POLICY,
+      Subject.SCOPE, Subject.NOTE, Subject.ISSUER);
+
+  private static final Set<Subject> SUBJECTS_WITH_STATE = Set.of(Subject.SECRET, Subject.POLICY, Subject.ISSUER);
+  /** Shown in place of the earlier state. */
+  private static final String STATE_UNAVAILABLE = "unknown: the tenant is sealed or erased";
+
+  private final EventStore store;
+  private final LogReader reader;
+  private final EntryDescriber describer;
+  private final AuditCoverage coverage;
+
+  public ChangeReport(EventStore store, LogReader reader) {
+    this.store = store;
+    this.reader = reader;
+    this.describer = new EntryDescriber(store);
+    this.coverage = new AuditCoverage(store);
+  }
+
+  /**
+   * Returns a page of changes.
+   *
+   * @param to empty for now
+   * @param next where the page begins; 0 for the first
+   */
+  public Result<DiffAnswer> between(Call call, AsOf from, Optional<AsOf> to, long next) throws Exception {
+    Result<DiffAnswer> page = reader.read(call, view -> {
+      long first = sequenceAt(view.state(), from);
+      long last = to.isEmpty() ? view.state().sequence() : sequenceAt(view.state(), to.get());
+      if (first > last) {
+        throw Failure.badRequest("'from' must not be later than 'to'");
+      }
+      return new PageBuilder(first, last, VisibleEntries.filterFor(call.principal(), store)).fill(next);
+    });
+    call.audit().setNamesDecrypted();
+    return page;
+  }
+
+  /** The sequence number of the last entry at that time; 0 before the first. */
+  private long sequenceAt(LogState view, AsOf moment) throws Exception {
+    return switch (moment) {
+      case AsOf.At(Position position) ->
+        position.sequence() == 0 ? 0 : reader.asOf(view, position).sequence();
+      case AsOf.When(var instant) -> {
+        long found = store.history().sequenceAt(Clocks.nanos(instant), view);
+        yield found == 0 ? 0 : store.history().asOf(found).sequence();
+      }
+    };
+  }
+
+  /** What an entry changed. The hashed name in its header would suffice, except that all members share one. */
+  private record Item(String subject, String tenant, String name) {}
+
+  private final class PageBuilder {
+
+    private final long first;
+    private final long last;
+    private final Predicate<Entry> isVisibleToCaller;
+    private final Map<Item, Difference> differences = new LinkedHashMap<>();
+    private final Set<AuditGap> gaps = new LinkedHashSet<>();
+
+    PageBuilder(long first, long last, Predicate<Entry> isVisibleToCaller) {
+      this.first = first;
+      this.last = last;
+      this.isVisibleToCaller = isVisibleToCaller;
+    }
+
+    DiffAnswer fill(long next) {
+      long begin = Math.max(first + 1, next);
+      long at = begin;
+      for (int scanned = 0; at <= last && scanned < MAX_SCANNED_ENTRIES
+          && differences.size() < MAX_CHANGES; scanned++, at++) {
+        Entry entry = store.log().entryAtOrAfter(at);
+        at = entry.header().sequence();
+        if (at > last) {
+          break;
+        }
+        EntryKind kind = entry.header().kind();
+        if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
+            && isVisibleToCaller.test(entry)) {
+          add(entry, describer.describe(store.auditLog().load(entry)));
+          coverage.gapIfUnavailable(entry.header().tenant()).ifPresent(gaps::add);
+        }
+      }
+      long epoch = store.state().position().clusterEpoch();
+      return new DiffAnswer(new Position(epoch, first), new Position(epoch, last), List.copyOf(differences.values()),
+          at > last ? 0 : at, null, List.copyOf(gaps));
+    }
+
+    private void add(Entry entry, LogEntry logEntry) {
+      LogEntry.Descriptor descriptor = logEntry.descriptor();
+      String described = descriptor == null ? "" : descriptor.path();
+      String tenant = logEntry.tenantName() == null ? "" : logEntry.tenantName();
+      boolean isMetadata = entry.header().kind().subject() == Subject.NOTE;
+      Optional<String> metadataPath = isMetadata ? MetadataFields.secretPath(described) : Optional.empty();
+      if (isMetadata && metadataPath.isEmpty()) {
+        return;
+      }
+      String path = metadataPath.orElse(described);
+      Subject subject = isMetadata ? Subject.SECRET : entry.header().kind().subject();
+      Item item = new Item(subjectName(entry.header().kind()),
+          subject == Subject.POLICY || subject == Subject.ISSUER ? tenant : "", switch (subject) {
+            case SECRET -> new TenantPath(tenant, path).fullPath();
+            case SCOPE -> tenant + "/" + path;
+            default -> path;
+          });
+      Difference known = differences.get(item);
+      if (known == null) {
+        known = new Difference(item.subject, item.name, item.tenant,
+            stateAt(subject, entry.header().tenant(), path, first),
+            stateAt(subject, entry.header().tenant(), path, last),
+            List.of(), List.of(), 0, logEntry.position(), logEntry.time());
+      }
+      boolean hasState = SUBJECTS_WITH_STATE.contains(subject);
+      differences.put(item, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
+          hasState ? known.after() : logEntry.facts(), appendDistinct(known.kinds(), logEntry.kind()),
+          appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1,
+          logEntry.position(),
+          logEntry.time()));
+    }
+  }
+
+  private static List<String> appendDistinct(List<String> known, String next) {
+    Set<String> all = new LinkedHashSet<>(known);
+    if (!next.isEmpty()) {
+      all.add(next);
+    }
+    return new ArrayList<>(all);
+  }
+
+  private static String subjectName(EntryKind kind) {
+    return switch (kind) {
+      case ROOT_ROTATION_STARTED, ROOT_ROTATION_CLOSED, RECOVERY_SHARDS_GIVEN, TENANT_KEY_ROTATED, CIPHER_KEY_ROTATED,
+          CIPHER_KEY_IMPORTED ->
+        "key";
+      case MEMBER_CHANGED -> "member";
+      default -> switch (kind.subject()) {
+        case SECRET, NOTE -> "secret";
+        case POLICY -> "policy";
+        case ISSUER -> "issuer";
+        case TENANT, SCOPE -> "tenant";
+        default -> "cluster";
+      };
+    };
+  }
+
+  /**
+   * The state that readers saw after the entry at {@code sequence}; empty for nothing, {@link #STATE_UNAVAILABLE} without the
+   * tenant's keys.
+   */
+  private String stateAt(Subject subject, int tenant, String path, long sequence) {
+    if (sequence == 0 || !SUBJECTS_WITH_STATE.contains(subject)) {
+      return "";
+    }
+    try {
+      if (subject == Subject.ISSUER) {
+        return IssuerSummary.asOf(store, tenant, path, sequence);
+      }
+      PointInTimeView past = store.history().asOf(sequence);
+      return subject == Subject.SECRET
+          ? past.version(tenant, path, 0).map(version -> "version " + version.number()).orElse("")
+          : past.policy(tenant, path).map(ChangeReport::describe).orElse("");
+    } catch (SealedException e) {
+      if (!store.sealManager().isUnsealed()) {
+        throw e;
+      }
+      return STATE_UNAVAILABLE;
+    }
+  }
+
+  private static String describe(ActivePolicy policy) {
+    return "version " + policy.version() + ": "
+        + policy.text().permissions().stream().map(Permission::wireName).collect(Collectors.joining(",")) + " on "
+        + policy.text().pathPattern() + " to " + policy.text().spiffeIdPattern();
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.spike.nexus.inspect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.inspect.query;
+
+import org.jspecify.annotations.NullMarked;
