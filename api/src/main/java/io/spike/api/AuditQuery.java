@@ -66,13 +66,159 @@ public record AuditQuery(@Nullable String tenant, String actor, String path, Str
 
   /** Returns this query restricted to the logins that match a {@linkplain LoginPattern pattern}. */
   public AuditQuery withLogin(String pattern) {
-    return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, after, limit, groupBy, pattern, hideOwnLookups);
+    return toBuilder().login(pattern).build();
   }
 
   /** Returns this query continued at a page's cursor. */
   public AuditQuery after(String next) {
-    return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
-        to, next, limit, groupBy, login, hideOwnLookups);
+    return toBuilder().after(next).build();
+  }
+
+  /** Returns a builder that starts without filters. */
+  public static Builder builder() {
+    return EVERYTHING.toBuilder();
+  }
+
+  /** Returns a builder that starts with these values. */
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Sets the components of an {@link AuditQuery} by name. Not thread-safe. */
+  public static final class Builder {
+    private @Nullable String tenant;
+    private String actor;
+    private String path;
+    private String prefix;
+    private String operation;
+    private String outcome;
+    private String policy;
+    private String request;
+    private String node;
+    private @Nullable Instant since;
+    private @Nullable Instant until;
+    private long from;
+    private long to;
+    private String after;
+    private long limit;
+    private String groupBy;
+    private String login;
+    private boolean hideOwnLookups;
+
+    private Builder(AuditQuery base) {
+      tenant = base.tenant;
+      actor = base.actor;
+      path = base.path;
+      prefix = base.prefix;
+      operation = base.operation;
+      outcome = base.outcome;
+      policy = base.policy;
+      request = base.request;
+      node = base.node;
+      since = base.since;
+      until = base.until;
+      from = base.from;
+      to = base.to;
+      after = base.after;
+      limit = base.limit;
+      groupBy = base.groupBy;
+      login = base.login;
+      hideOwnLookups = base.hideOwnLookups;
+    }
+
+    public Builder tenant(@Nullable String tenant) {
+      this.tenant = tenant;
+      return this;
+    }
+
+    public Builder actor(String actor) {
+      this.actor = actor;
+      return this;
+    }
+
+    public Builder path(String path) {
+      this.path = path;
+      return this;
+    }
+
+    public Builder prefix(String prefix) {
+      this.prefix = prefix;
+      return this;
+    }
+
+    public Builder operation(String operation) {
+      this.operation = operation;
+      return this;
+    }
+
+    public Builder outcome(String outcome) {
+      this.outcome = outcome;
+      return this;
+    }
+
+    public Builder policy(String policy) {
+      this.policy = policy;
+      return this;
+    }
+
+    public Builder request(String request) {
+      this.request = request;
+      return this;
+    }
+
+    public Builder node(String node) {
+      this.node = node;
+      return this;
+    }
+
+    public Builder since(@Nullable Instant since) {
+      this.since = since;
+      return this;
+    }
+
+    public Builder until(@Nullable Instant until) {
+      this.until = until;
+      return this;
+    }
+
+    public Builder from(long from) {
+      this.from = from;
+      return this;
+    }
+
+    public Builder to(long to) {
+      this.to = to;
+      return this;
+    }
+
+    public Builder after(String after) {
+      this.after = after;
+      return this;
+    }
+
+    public Builder limit(long limit) {
+      this.limit = limit;
+      return this;
+    }
+
+    public Builder groupBy(String groupBy) {
+      this.groupBy = groupBy;
+      return this;
+    }
+
+    public Builder login(String login) {
+      this.login = login;
+      return this;
+    }
+
+    public Builder hideOwnLookups(boolean hideOwnLookups) {
+      this.hideOwnLookups = hideOwnLookups;
+      return this;
+    }
+
+    public AuditQuery build() {
+      return new AuditQuery(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+          to, after, limit, groupBy, login, hideOwnLookups);
+    }
   }
 }

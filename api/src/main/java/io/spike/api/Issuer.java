@@ -52,8 +52,7 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
 
   /** An AppRole issuer without roles. */
   public static Issuer appRole(String name, String tenant) {
-    return new Issuer(name, tenant, "", List.of(), "", "", "", "", Map.of(), "", "", List.of(), List.of(), 0, "", false,
-        List.of(), APP_ROLE);
+    return builder(name).tenant(tenant).type(APP_ROLE).build();
   }
 
   public boolean isAppRole() {
@@ -62,14 +61,11 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
 
   /** Returns a copy with other roles and another version. */
   public Issuer with(List<IssuerRole> otherRoles, long otherVersion) {
-    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
-        subjectClaim, clientId, scopes, List.copyOf(otherRoles), otherVersion, clientSecret, clientSecretPublic, blocks,
-        type);
+    return toBuilder().roles(otherRoles).version(otherVersion).build();
   }
 
   public Issuer withBlocks(List<LoginBlock> others) {
-    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim,
-        clientId, scopes, roles, version, clientSecret, clientSecretPublic, List.copyOf(others), type);
+    return toBuilder().blocks(others).build();
   }
 
   /** The subjects that are blocked now. */
@@ -78,8 +74,7 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
   }
 
   public Issuer withClientSecret(String other) {
-    return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims, subjectClaim,
-        clientId, scopes, roles, version, other, clientSecretPublic, blocks, type);
+    return toBuilder().clientSecret(other).build();
   }
 
   /** Whether it contains a client secret itself, and not {@link #STORED_SECRET}. */
@@ -91,5 +86,153 @@ public record Issuer(String name, @OmitEmpty String tenant, @OmitEmpty String is
   @Override
   public String toString() {
     return "Issuer[" + name + ", version " + version + "]";
+  }
+
+  /** Returns a builder of a system issuer of JWTs that has only a name. */
+  public static Builder builder(String name) {
+    return new Issuer(name, "", "", List.of(), "", "", "", "", Map.of(), "", "", List.of(), List.of(), 0).toBuilder();
+  }
+
+  /** Returns a builder that starts with these values. */
+  public Builder toBuilder() {
+    return new Builder(this);
+  }
+
+  /** Sets the components of an {@link Issuer} by name. Not thread-safe. */
+  public static final class Builder {
+    private String name;
+    private String tenant;
+    private String issuer;
+    private List<String> audiences;
+    private String discoveryUrl;
+    private String jwksUrl;
+    private String keys;
+    private String caBundle;
+    private Map<String, List<String>> boundClaims;
+    private String subjectClaim;
+    private String clientId;
+    private List<String> scopes;
+    private List<IssuerRole> roles;
+    private long version;
+    private String clientSecret;
+    private boolean clientSecretPublic;
+    private List<LoginBlock> blocks;
+    private String type;
+
+    private Builder(Issuer base) {
+      name = base.name;
+      tenant = base.tenant;
+      issuer = base.issuer;
+      audiences = base.audiences;
+      discoveryUrl = base.discoveryUrl;
+      jwksUrl = base.jwksUrl;
+      keys = base.keys;
+      caBundle = base.caBundle;
+      boundClaims = base.boundClaims;
+      subjectClaim = base.subjectClaim;
+      clientId = base.clientId;
+      scopes = base.scopes;
+      roles = base.roles;
+      version = base.version;
+      clientSecret = base.clientSecret;
+      clientSecretPublic = base.clientSecretPublic;
+      blocks = base.blocks;
+      type = base.type;
+    }
+
+    public Builder name(String name) {
+      this.name = name;
+      return this;
+    }
+
+    public Builder tenant(String tenant) {
+      this.tenant = tenant;
+      return this;
+    }
+
+    public Builder issuer(String issuer) {
+      this.issuer = issuer;
+      return this;
+    }
+
+    public Builder audiences(List<String> audiences) {
+      this.audiences = List.copyOf(audiences);
+      return this;
+    }
+
+    public Builder discoveryUrl(String discoveryUrl) {
+      this.discoveryUrl = discoveryUrl;
+      return this;
+    }
+
+    public Builder jwksUrl(String jwksUrl) {
+      this.jwksUrl = jwksUrl;
+      return this;
+    }
+
+    public Builder keys(String keys) {
+      this.keys = keys;
+      return this;
+    }
+
+    public Builder caBundle(String caBundle) {
+      this.caBundle = caBundle;
+      return this;
+    }
+
+    public Builder boundClaims(Map<String, List<String>> boundClaims) {
+      this.boundClaims = boundClaims;
+      return this;
+    }
+
+    public Builder subjectClaim(String subjectClaim) {
+      this.subjectClaim = subjectClaim;
+      return this;
+    }
+
+    public Builder clientId(String clientId) {
+      this.clientId = clientId;
+      return this;
+    }
+
+    public Builder scopes(List<String> scopes) {
+      this.scopes = List.copyOf(scopes);
+      return this;
+    }
+
+    public Builder roles(List<IssuerRole> roles) {
+      this.roles = List.copyOf(roles);
+      return this;
+    }
+
+    public Builder version(long version) {
+      this.version = version;
+      return this;
+    }
+
+    public Builder clientSecret(String clientSecret) {
+      this.clientSecret = clientSecret;
+      return this;
+    }
+
+    public Builder clientSecretPublic(boolean clientSecretPublic) {
+      this.clientSecretPublic = clientSecretPublic;
+      return this;
+    }
+
+    public Builder blocks(List<LoginBlock> blocks) {
+      this.blocks = List.copyOf(blocks);
+      return this;
+    }
+
+    public Builder type(String type) {
+      this.type = type;
+      return this;
+    }
+
+    public Issuer build() {
+      return new Issuer(name, tenant, issuer, audiences, discoveryUrl, jwksUrl, keys, caBundle, boundClaims,
+          subjectClaim, clientId, scopes, roles, version, clientSecret, clientSecretPublic, blocks, type);
+    }
   }
 }

@@ -35,6 +35,7 @@ import io.spike.nexus.tenant.OperatorGrants;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.upgrade.Upgrades;
 import io.spike.store.EventStore;
+import io.spike.store.index.AuditFilter;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
 import java.time.Instant;
@@ -89,6 +90,10 @@ class ArchitectureTest {
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.inspect.access.AccessEvaluator")
       .should().callMethod(Authorizer.class, "authorize", Access.class)
       .orShould().callMethod(Authorizer.class, "authorizeWith", Permission.class, Access.class);
+
+  @ArchTest
+  static final ArchRule REPORTS_USE_NAMED_FILTERS = noClasses().should()
+      .callConstructorWhere(target(owner(type(AuditFilter.class))));
 
   @ArchTest
   static final ArchRule ONLY_REQUEST_PIPELINE_AUDITS_REQUESTS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)

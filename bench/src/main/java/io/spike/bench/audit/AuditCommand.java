@@ -4,8 +4,8 @@ import com.sun.management.OperatingSystemMXBean;
 import io.spike.bench.alone.InProcessStore;
 import io.spike.bench.alone.WorkDirectory;
 import io.spike.bench.command.BenchSubcommand;
-import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Command;
+import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.nexus.journal.Journal;
@@ -252,7 +252,7 @@ public final class AuditCommand extends BenchSubcommand {
   }
 
   private static AuditFilter filter(String actor, String path, long since) {
-    return new AuditFilter(null, actor, path, "", "", "", "", "", "", since, 0, 0, 0);
+    return AuditFilter.ALL.byActor(actor).onPath(path).since(since);
   }
 
   private static int countFirstPage(IndexReader reader, AuditFilter filter) {

@@ -151,8 +151,8 @@ public final class AuditExposureReport extends ClusterVerb {
     Console console = context.console;
     TimeRangeFlags timeRange = context.timeRange;
     List<SecretUse> uses = context.fetchUses("", id);
-    Map<String, Long> operations = context.audit.count(new AuditQuery(null, id, "", "", "", "", "", "", "",
-        timeRange.since(), timeRange.until(), 0, 0, "", 0, "operation"));
+    Map<String, Long> operations = context.audit.count(
+        AuditQuery.builder().actor(id).since(timeRange.since()).until(timeRange.until()).groupBy("operation").build());
     boolean complete = context.gaps.isEmpty();
     if (!operations.isEmpty()) {
       console.notice((complete ? "requests by this identity: " : "requests by this identity (incomplete): ")

@@ -105,12 +105,12 @@ public final class AuditQueryCommand extends ClusterVerb {
     EntryPosition from = EntryPosition.of(parsed, FROM);
     EntryPosition to = EntryPosition.of(parsed, TO);
     from.requireNotAfter(to);
-    AuditQuery query = new AuditQuery(parsed.has(TENANT) ? parsed.value(TENANT, "") : null, actor,
-        parsed.value(PATH, ""), parsed.value(PREFIX, ""), parsed.value(OPERATION, ""), parsed.value(OUTCOME, ""),
-        parsed.value(POLICY, ""), parsed.value(REQUEST, ""), parsed.value(NODE, ""), timeRange.since(),
-        timeRange.until(),
-        from.sequence(), to.sequence(), "", group.isEmpty() && limit < 1000 ? limit : 0, group,
-        parsed.value(LOGIN, ""));
+    AuditQuery query = AuditQuery.builder().tenant(parsed.has(TENANT) ? parsed.value(TENANT, "") : null).actor(actor)
+        .path(parsed.value(PATH, "")).prefix(parsed.value(PREFIX, "")).operation(parsed.value(OPERATION, ""))
+        .outcome(parsed.value(OUTCOME, "")).policy(parsed.value(POLICY, "")).request(parsed.value(REQUEST, ""))
+        .node(parsed.value(NODE, "")).since(timeRange.since()).until(timeRange.until()).from(from.sequence())
+        .to(to.sequence()).limit(group.isEmpty() && limit < 1000 ? limit : 0).groupBy(group)
+        .login(parsed.value(LOGIN, "")).build();
     String file = parsed.value(PROVE, "");
     WitnessCosigner cosigner = WitnessCosigner.of(parsed, console);
     if (file.isEmpty() && cosigner != WitnessCosigner.NONE)

@@ -46,7 +46,7 @@ public final class ExplainDenial extends ClusterVerb {
         response = find(client, reference);
       } catch (CommandException notFound) {
         client.audit().onGap(gaps)
-            .query(new AuditQuery(null, "", "", "", "", "denied", "", reference, "", null, null, 0, 0, "", 1, ""),
+            .query(AuditQuery.builder().outcome("denied").request(reference).limit(1).build(),
                 _ -> false);
         if (gaps.isEmpty())
           throw notFound;

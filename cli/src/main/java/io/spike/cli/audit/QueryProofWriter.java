@@ -91,9 +91,7 @@ final class QueryProofWriter {
   }
 
   private static AuditQuery narrow(AuditQuery query, @Nullable String tenant, long last) {
-    return new AuditQuery(tenant, query.actor(), query.path(), query.prefix(), query.operation(),
-        query.outcome(), query.policy(), query.request(), query.node(), query.since(), query.until(), query.from(),
-        last, "", 0, "", query.login());
+    return query.toBuilder().tenant(tenant).to(last).after("").limit(0).groupBy("").build();
   }
 
   /** A file that verifiers would reject is not written. */

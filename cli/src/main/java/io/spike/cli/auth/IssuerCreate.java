@@ -73,7 +73,7 @@ final class IssuerCreate extends ClusterVerb {
           : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0,
               parsed.value(RoleFlags.GROUPS_CLAIM, "")));
       Issuer desired = applyFlags
-          .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
+          .apply(Issuer.builder(name).tenant(tenant).issuer(url).discoveryUrl(url).roles(roles).build());
       if (preset != null)
         preset.requireBoundClaim(tenant, desired.boundClaims());
       new IssuerWriter(client, parsed, console).create(desired, roles.isEmpty()

@@ -104,15 +104,16 @@ final class IssuerFlags {
       if (!clientId.isEmpty() && !audiences.contains(clientId))
         audiences.add(clientId);
       boolean keepsCaCertificates = !parsed.has(CA_FILE) && (keys.isEmpty() || !clientId.isEmpty());
-      return new Issuer(old.name(), old.tenant(), parsed.value(ISSUER, old.issuer()), audiences,
-          hasNewKeySource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl(),
-          hasNewKeySource ? parsed.value(JWKS_URL, "") : old.jwksUrl(), hasNewKeySource ? keys : old.keys(),
-          keepsCaCertificates ? old.caBundle() : caCertificates, claims.isEmpty() ? old.boundClaims() : claims,
-          parsed.value(SUBJECT_CLAIM, old.subjectClaim()), clientId,
-          parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes(), old.roles(), old.version(),
-          clientSecret.isEmpty() ? old.clientSecret() : clientSecret,
-          clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC), old.blocks(),
-          old.type());
+      return old.toBuilder().issuer(parsed.value(ISSUER, old.issuer())).audiences(audiences)
+          .discoveryUrl(hasNewKeySource ? parsed.value(DISCOVERY_URL, "") : old.discoveryUrl())
+          .jwksUrl(hasNewKeySource ? parsed.value(JWKS_URL, "") : old.jwksUrl())
+          .keys(hasNewKeySource ? keys : old.keys()).caBundle(keepsCaCertificates ? old.caBundle() : caCertificates)
+          .boundClaims(claims.isEmpty() ? old.boundClaims() : claims)
+          .subjectClaim(parsed.value(SUBJECT_CLAIM, old.subjectClaim())).clientId(clientId)
+          .scopes(parsed.has(SCOPE) ? parsed.values(SCOPE) : old.scopes())
+          .clientSecret(clientSecret.isEmpty() ? old.clientSecret() : clientSecret)
+          .clientSecretPublic(clientSecret.isEmpty() ? old.clientSecretPublic() : parsed.has(CLIENT_SECRET_PUBLIC))
+          .build();
     };
   }
 

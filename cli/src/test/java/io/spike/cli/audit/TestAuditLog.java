@@ -255,10 +255,14 @@ public final class TestAuditLog implements AutoCloseable {
         List<Found> found = new ArrayList<>();
         String tenant = query.tenant();
         index.newReader()
-            .scan(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
-                query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
-                query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
-                login -> LoginPattern.selects(query.login(), login)), null, 1000,
+            .scan(
+                AuditFilter.ALL.inTenant(tenant == null ? null : store.tenants().number(tenant).orElseThrow())
+                    .byActor(query.actor()).onPath(query.path()).underPrefix(query.prefix())
+                    .withOperation(query.operation()).withOutcome(query.outcome()).withPolicy(query.policy())
+                    .withRequest(query.request()).onNode(query.node()).since(nanos(query.since()))
+                    .until(nanos(query.until())).from(query.from()).to(query.to())
+                    .byLogin(login -> LoginPattern.selects(query.login(), login)),
+                null, 1000,
                 record -> found.add(new Found(record.position().sequence(), record.position().ordinal())));
         all.add(found);
       }

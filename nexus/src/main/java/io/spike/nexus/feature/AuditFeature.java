@@ -12,8 +12,8 @@ import io.spike.nexus.inspect.access.DenialExplainer;
 import io.spike.nexus.inspect.access.PolicySimulation;
 import io.spike.nexus.inspect.access.UnusedItemReport;
 import io.spike.nexus.inspect.access.WhoCanReport;
+import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.exposure.RotationHolderReport;
-import io.spike.nexus.inspect.exposure.SecretUsageReport;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.inspect.query.ChangeReport;
 import io.spike.nexus.inspect.query.LogEntryLister;
@@ -43,7 +43,7 @@ public final class AuditFeature {
     routes.addAll(AuditRoutes.of(new LogEntryLister(store, reader), new LogProofs(store, reader)));
     routes.addAll(
         AuditTrailRoutes.of(trail,
-            new SecretUsageReport(trail, rules, node.newMetadataReader(),
+            new ExposureReports(trail, rules, node.newMetadataReader(),
                 ValuesJson::forEachScalar),
             new WhoCanReport(trail, rules), new UnusedItemReport(store, trail), tenants.lifecycle,
             new RecordRetention(store, node.tenants(), reader, node.writer())));

@@ -25,10 +25,8 @@ final class IssuerNarrowing {
   }
 
   private static Issuer fixedFields(Issuer issuer) {
-    return new Issuer(issuer.name(), issuer.tenant(), issuer.issuer(), List.of(), issuer.discoveryUrl(),
-        issuer.jwksUrl(), "", issuer.caBundle(), Map.of(),
-        issuer.subjectClaim(), issuer.clientId(), issuer.scopes(), List.of(), 0, issuer.clientSecret(),
-        issuer.clientSecretPublic(), List.of(), issuer.type());
+    return issuer.toBuilder().audiences(List.of()).keys("").boundClaims(Map.of()).roles(List.of()).version(0)
+        .blocks(List.of()).build();
   }
 
   private static boolean hasNoNewKey(String old, String next) {

@@ -379,10 +379,7 @@ public final class Issuers {
   }
 
   private static Issuer inTenant(Issuer issuer, String tenant) {
-    return new Issuer(issuer.name(), tenant, issuer.issuer(), issuer.audiences(), issuer.discoveryUrl(),
-        issuer.jwksUrl(), issuer.keys(), issuer.caBundle(), issuer.boundClaims(), issuer.subjectClaim(),
-        issuer.clientId(), issuer.scopes(), issuer.roles(), 0, issuer.clientSecret(), issuer.clientSecretPublic(),
-        issuer.blocks(), issuer.type());
+    return issuer.toBuilder().tenant(tenant).version(0).build();
   }
 
   private static Failure issuerNotFound() {

@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects audit records; an empty string or 0 matches everything.
+ * Selects audit records; an empty string or 0 matches everything. Start from {@link #ALL} or {@link #SUCCESSFUL}: in the
+ * constructor, two swapped strings compile and select nothing.
  *
  * @param tenant tenant number, which selects its own records and the system tenant's records about it; null for all
  *     tenants
@@ -36,17 +37,77 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
   private static final int SYSTEM = 0;
   private static final String POLICY = "policy ";
 
-  public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0);
+  public static final AuditFilter ALL = new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, null);
+  public static final AuditFilter SUCCESSFUL = ALL.withOutcome(DONE);
 
-  /** For any login. */
-  public AuditFilter(@Nullable Integer tenant, String actor, String path, String prefix, String operation,
-      String outcome, String policy, String request, String node, long since, long until, long from, long to) {
-    this(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from, to, null);
+  public AuditFilter inTenant(@Nullable Integer tenant) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
   }
 
-  /** Requests that succeeded between two times, in one tenant or, for null, in all. */
-  public static AuditFilter successful(@Nullable Integer tenant, long since, long until) {
-    return new AuditFilter(tenant, "", "", "", "", DONE, "", "", "", since, until, 0, 0);
+  public AuditFilter byActor(String actor) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter onPath(String path) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter underPrefix(String prefix) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter withOperation(String operation) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter withOutcome(String outcome) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter withPolicy(String policy) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter withRequest(String request) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter onNode(String node) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter since(long since) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter until(long until) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter from(long from) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter to(long to) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
+  }
+
+  public AuditFilter byLogin(@Nullable Predicate<String> login) {
+    return new AuditFilter(tenant, actor, path, prefix, operation, outcome, policy, request, node, since, until, from,
+        to, login);
   }
 
   boolean matchesEntry(long sequence, int entryTenant) {

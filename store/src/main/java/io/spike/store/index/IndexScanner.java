@@ -112,7 +112,7 @@ final class IndexScanner {
   }
 
   private static AuditFilter since(long since) {
-    return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
+    return AuditFilter.ALL.since(since);
   }
 
   private IndexedRecord.@Nullable Position scan(Optional<SecondaryIndex> secondaryIndex, AuditFilter filter,

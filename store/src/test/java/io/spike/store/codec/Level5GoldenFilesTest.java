@@ -93,7 +93,7 @@ class Level5GoldenFilesTest {
     try (AuditIndex index = store.auditIndex(directory.resolve("index"))) {
       index.apply(store.log().readEntries(index.position() + 1, store.state().sequence(), 1000));
       List<IndexedRecord> records = new ArrayList<>();
-      assertThat(index.newReader().scan(AuditFilter.successful(acme, 0, 0), null, 1000, records::add)).isNull();
+      assertThat(index.newReader().scan(AuditFilter.SUCCESSFUL.inTenant(acme), null, 1000, records::add)).isNull();
       assertThat(records).filteredOn(record -> record.isRead() && record.isSecretUse())
           .extracting(record -> record.access().actor()).containsExactly("recent", "packed", "archived");
       assertThat(index.newReader().usesOf("tenants/acme/db/creds")).extracting(SecretUseSummary::identity)

@@ -158,7 +158,7 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
   }
 
   static AuditFilter filter(@Nullable Integer tenant, String actor, String path, String request) {
-    return new AuditFilter(tenant, actor, path, "", "", "", "", request, "", 0, 0, 0, 0);
+    return AuditFilter.ALL.inTenant(tenant).byActor(actor).onPath(path).withRequest(request);
   }
 
   /** The actors of a tenant's remaining read records, newest first. */

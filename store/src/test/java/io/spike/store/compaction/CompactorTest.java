@@ -240,7 +240,7 @@ class CompactorTest {
     c.compact();
     IndexReader reader = c.reader();
     assertThat(
-        reader.uses(new AuditFilter(null, "", CompactedStore.CREDS, "", "", "", "", "", "", between, 0, 0, 0), null, 9)
+        reader.uses(AuditFilter.ALL.onPath(CompactedStore.CREDS).since(between), null, 9)
             .uses())
         .hasSize(1);
     assertThat(reader.hasEstimatedUses()).isTrue();
@@ -436,7 +436,7 @@ class CompactorTest {
     c.compact();
     IndexReader reader = c.reader();
     assertThat(reader
-        .uses(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "sso:ann"::equals), null, 99).uses())
+        .uses(AuditFilter.ALL.byLogin("sso:ann"::equals), null, 99).uses())
         .extracting(SecretUseSummary::count).containsExactly(1L);
     assertThat(reader.hasEstimatedUses()).isFalse();
   }

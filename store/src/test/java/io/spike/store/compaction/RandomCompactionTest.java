@@ -184,7 +184,7 @@ class RandomCompactionTest {
   }
 
   private static AuditFilter from(long sequence) {
-    return new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, sequence, 0);
+    return AuditFilter.ALL.from(sequence);
   }
 
   private void assertSameRecords(CompactedStore c) {
@@ -194,7 +194,7 @@ class RandomCompactionTest {
         .isEqualTo(records.stream().filter(each -> each.tenant() == c.acme && each.access().isBy("reader-1")).toList());
     long since = records.get(200).position().time();
     long until = records.get(60).position().time();
-    assertThat(c.query(AuditFilter.successful(null, since, until), 31)).isEqualTo(records.stream().filter(
+    assertThat(c.query(AuditFilter.SUCCESSFUL.since(since).until(until), 31)).isEqualTo(records.stream().filter(
         each -> each.access().outcome().isEmpty() && each.position().time() >= since && each.position().time() < until)
         .toList());
     records.stream().filter(each -> each.access().request().endsWith("7")).forEach(

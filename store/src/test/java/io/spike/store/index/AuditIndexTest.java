@@ -2,7 +2,6 @@ package io.spike.store.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
 import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
@@ -33,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -104,7 +104,7 @@ class AuditIndexTest {
   }
 
   private static AuditFilter filter(@Nullable Integer tenant, String actor, String path, String prefix) {
-    return new AuditFilter(tenant, actor, path, prefix, "", "", "", "", "", 0, 0, 0, 0);
+    return AuditFilter.ALL.inTenant(tenant).byActor(actor).onPath(path).underPrefix(prefix);
   }
 
   private void seal(long value) {
@@ -152,13 +152,13 @@ class AuditIndexTest {
       assertThat(query(filter(null, "", "", spanningTenants))).hasSize(4);
     }
     assertThat(query(filter(pepsi, "", "", ""))).hasSize(5).contains("tenant create pepsi 0");
-    assertThat(query(new AuditFilter(null, "", "", "", "", "denied", "", "", "", 0, 0, 0, 0))).hasSize(1);
-    assertThat(query(new AuditFilter(null, "", "", "", "secret", "", "reader", "", "", 0, 0, 0, 0))).hasSize(3);
-    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "r6", "", 0, 0, 0, 0)))
+    assertThat(query(AuditFilter.ALL.withOutcome("denied"))).hasSize(1);
+    assertThat(query(AuditFilter.ALL.withOperation("secret").withPolicy("reader"))).hasSize(3);
+    assertThat(query(AuditFilter.ALL.withRequest("r6")))
         .containsExactly("secret get tenants/pepsi/db/other 1");
-    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "nexus-1", 0, 0, 0, 0))).hasSize(3);
-    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "", 6, 8, 0, 0))).hasSize(2);
-    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, entry, entry))).hasSize(2);
+    assertThat(query(AuditFilter.ALL.onNode("nexus-1"))).hasSize(3);
+    assertThat(query(AuditFilter.ALL.since(6).until(8))).hasSize(2);
+    assertThat(query(AuditFilter.ALL.from(entry).to(entry))).hasSize(2);
   }
 
   @Test
@@ -230,7 +230,7 @@ class AuditIndexTest {
     awaitIndex();
     expected.sort(Comparator.reverseOrder());
     for (int page : new int[]{7, 1000}) {
-      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "reused", "", 0, 0, 0, 0), page))
+      assertThat(times(AuditFilter.ALL.withRequest("reused"), page))
           .isEqualTo(expected);
     }
   }
@@ -254,8 +254,8 @@ class AuditIndexTest {
     long until = Duration.ofMillis(3700).toNanos();
     timesByRequest.forEach((request, times) -> {
       times.sort(Comparator.reverseOrder());
-      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", request, "", 0, 0, 0, 0), 3)).isEqualTo(times);
-      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", request, "", since, until, 0, 0), 100))
+      assertThat(times(AuditFilter.ALL.withRequest(request), 3)).isEqualTo(times);
+      assertThat(times(AuditFilter.ALL.withRequest(request).since(since).until(until), 100))
           .isEqualTo(times.stream().filter(time -> time >= since && time < until).toList());
     });
   }
@@ -383,7 +383,7 @@ class AuditIndexTest {
     awaitIndex();
     assertThat(query(filter(pepsi, OTHER, "", ""))).hasSize(1);
     List<String> missing = new ArrayList<>();
-    index.newReader().scan(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
+    index.newReader().scan(AuditFilter.ALL.inTenant(pepsi).withOutcome("missing"), null, 100,
         record -> missing.add(record.access().count() + " " + record.access().path()));
     assertThat(missing).containsExactly("3 answers 3 to 5 of nexus-1");
     List<IndexedRecord> gaps = new ArrayList<>();
@@ -414,9 +414,9 @@ class AuditIndexTest {
       assertThat(times(filter(pepsi, APP, "", ""), page)).isEqualTo(times(all, each -> each.actor().equals(APP)));
       assertThat(times(filter(null, "", "tenants/pepsi/db/2", ""), page))
           .isEqualTo(times(all, each -> each.path().endsWith("2")));
-      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "", "", 1_000_000_000, 2_000_000_000, 0, 0), page))
+      assertThat(times(AuditFilter.ALL.since(1_000_000_000).until(2_000_000_000), page))
           .isEqualTo(times(all, each -> each.time() >= 1_000_000_000 && each.time() < 2_000_000_000));
-      assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 1, Long.MAX_VALUE), page))
+      assertThat(times(AuditFilter.ALL.from(1).to(Long.MAX_VALUE), page))
           .containsExactlyInAnyOrderElementsOf(times(all, _ -> true));
     }
   }

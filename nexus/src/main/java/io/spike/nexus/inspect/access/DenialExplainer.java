@@ -56,9 +56,8 @@ public final class DenialExplainer {
   public Result<WhyAnswer> explainDenial(Call call, String requestId) throws Exception {
     return trail.run(call, (indexReader, view) -> {
       List<IndexedRecord> denials = new ArrayList<>();
-      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
-          requestId,
-          "", 0, 0, 0, 0);
+      AuditFilter filter = AuditFilter.ALL.inTenant(trail.visibleTenant(call, null)).withOutcome(IndexedRecord.DENIED)
+          .withRequest(requestId);
       IndexedRecord.Position next = indexReader.scan(filter, null, MAX_SCANNED, denial -> !denials.add(denial));
       while (denials.isEmpty() && next != null) {
         if (Instant.now().isAfter(call.deadline())) {

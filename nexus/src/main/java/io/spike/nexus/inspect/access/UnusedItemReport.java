@@ -41,7 +41,7 @@ public final class UnusedItemReport {
   public Result<UnusedAnswer> find(Call call, UnusedRequest request) throws Exception {
     return trail.run(call, (indexReader, view) -> {
       Integer visibleTenant = trail.visibleTenant(call, null);
-      AuditFilter uses = AuditFilter.successful(visibleTenant, AuditTrail.nanos(request.since()), 0);
+      AuditFilter uses = AuditFilter.SUCCESSFUL.inTenant(visibleTenant).since(AuditTrail.nanos(request.since()));
       String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");
       long since = request.since() == null ? Long.MAX_VALUE : AuditTrail.nanos(request.since());
       List<UnusedAnswer.Unused> secrets = new ArrayList<>();

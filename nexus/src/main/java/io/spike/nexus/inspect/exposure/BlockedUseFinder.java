@@ -61,8 +61,8 @@ final class BlockedUseFinder {
 
   private Map<String, List<SecretUseSummary>> scan(String id) {
     IndexReader.Uses found = indexReader
-        .uses(new AuditFilter(tenant, id, "", "", "", AuditFilter.DONE, "", "", "", since, until, 0, 0,
-            login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)), null, MAX_RECORDS_PER_ID);
+        .uses(AuditFilter.SUCCESSFUL.inTenant(tenant).byActor(id).since(since).until(until)
+            .byLogin(login -> blockedByLogin.computeIfAbsent(login, callers::isBlocked)), null, MAX_RECORDS_PER_ID);
     isIncomplete |= found.next() != null;
     return found.uses().stream().filter(use -> use.identity().equals(id))
         .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));

@@ -50,8 +50,8 @@ final class ExportedSecretFinder {
     return tenant.isEmpty()
         ? List.of()
         : indexReader
-            .exports(new AuditFilter(null, "", "tenants/" + tenant + "/", "", Operation.TENANT_EXPORT.auditName(),
-                AuditFilter.DONE, "", "", "", since, until, 0, 0));
+            .exports(AuditFilter.SUCCESSFUL.onPath("tenants/" + tenant + "/")
+                .withOperation(Operation.TENANT_EXPORT.auditName()).since(since).until(until));
   }
 
   private Collection<SecretUseSummary> exportedVersions(TenantPath secretPath, Collection<IndexedRecord> exports) {

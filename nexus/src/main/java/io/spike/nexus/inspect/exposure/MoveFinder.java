@@ -52,8 +52,8 @@ final class MoveFinder {
       return Optional.empty();
     }
     List<IndexedRecord> lastWrite = new ArrayList<>();
-    indexReader.scan(new AuditFilter(tenant, mover, "", "", "secret put", AuditFilter.DONE, "", "", "",
-        delete.logTime() - MAX_MOVE_NANOS, delete.logTime() + 1, 0, 0), null, MAX_RECORDS, record -> {
+    indexReader.scan(AuditFilter.SUCCESSFUL.inTenant(tenant).byActor(mover).withOperation("secret put")
+        .since(delete.logTime() - MAX_MOVE_NANOS).until(delete.logTime() + 1), null, MAX_RECORDS, record -> {
           // A record that names a node is an access record, and not the entry of a write.
           if (record.node().isEmpty() && record.position().sequence() < delete.sequence()) {
             lastWrite.add(record);

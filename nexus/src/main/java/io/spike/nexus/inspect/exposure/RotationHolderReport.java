@@ -60,8 +60,8 @@ public final class RotationHolderReport {
           .limit(MAX_HOLDERS)
           .map(use -> new RotationHoldersResponse.Holder(use.identity(), version(use), Clocks.instant(time(use))))
           .toList();
-      AuditFilter reads = new AuditFilter(tenant, "", path, "", "secret", AuditFilter.DONE, "", "", "",
-          rotation.rotatedAt(), 0, 0, 0);
+      AuditFilter reads = AuditFilter.SUCCESSFUL.inTenant(tenant).onPath(path).withOperation("secret")
+          .since(rotation.rotatedAt());
       return new RotationHoldersResponse(holders, !trail.gapsInUses(reads, indexReader).isEmpty(), null);
     });
   }

@@ -27,7 +27,7 @@ final class UnknownIdentity {
   /** The same for a login pattern. */
   static Optional<AuditGap> findGapForLogin(EventStore store, IndexReader indexReader, @Nullable Integer tenant,
       String login) {
-    return isKnown(store, indexReader, tenant, "", SecretUsageReport.loginsMatching(login))
+    return isKnown(store, indexReader, tenant, "", ExposurePage.loginsMatching(login))
         ? Optional.empty()
         : gap(store, tenant, login, "login");
   }
@@ -35,7 +35,7 @@ final class UnknownIdentity {
   private static boolean isKnown(EventStore store, IndexReader indexReader, @Nullable Integer tenant, String id,
       @Nullable Predicate<String> logins) {
     List<IndexedRecord> found = new ArrayList<>();
-    indexReader.scan(new AuditFilter(tenant, id, "", "", "", "", "", "", "", 0, 0, 0, 0, logins), null, MAX_RECORDS,
+    indexReader.scan(AuditFilter.ALL.inTenant(tenant).byActor(id).byLogin(logins), null, MAX_RECORDS,
         record -> !found.add(record));
     // The summary remembers identities whose records are removed.
     return !found.isEmpty() || (tenant == null ? store.state().tenants().keySet() : Set.of(tenant)).stream()

@@ -41,7 +41,7 @@ final class ValueExposureCheck {
     }
   }
 
-  ValueExposureCheck(EventStore store, SecretUsageReport.ValueSplitter valueSplitter, SecretLookup secrets) {
+  ValueExposureCheck(EventStore store, ValueSplitter valueSplitter, SecretLookup secrets) {
     this.store = store;
     this.fingerprints = new ValueFingerprints(store, valueSplitter);
     this.secrets = secrets;

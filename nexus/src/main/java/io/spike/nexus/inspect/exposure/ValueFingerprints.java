@@ -12,13 +12,13 @@ import java.util.Optional;
 final class ValueFingerprints {
 
   private final EventStore store;
-  private final SecretUsageReport.ValueSplitter splitter;
+  private final ValueSplitter splitter;
   private final byte[] salt = Crypto.random(Crypto.KEY_BYTES);
 
   /** The digest of one string or number below a top-level key. */
   record Fingerprint(String key, ByteBuffer digest) {}
 
-  ValueFingerprints(EventStore store, SecretUsageReport.ValueSplitter splitter) {
+  ValueFingerprints(EventStore store, ValueSplitter splitter) {
     this.store = store;
     this.splitter = splitter;
   }

@@ -43,7 +43,7 @@ final class ValueIndex {
   record Candidate(long sequence, Origin origin) {}
 
   /** Decrypts the versions that the secrets of these tenants keep. */
-  ValueIndex(EventStore store, SecretUsageReport.ValueSplitter splitter, Set<Integer> tenants) {
+  ValueIndex(EventStore store, ValueSplitter splitter, Set<Integer> tenants) {
     this.store = store;
     this.tenants = tenants;
     this.fingerprints = new ValueFingerprints(store, splitter);

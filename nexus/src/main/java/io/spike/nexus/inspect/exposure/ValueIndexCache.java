@@ -23,7 +23,7 @@ final class ValueIndexCache {
   private static final long WAIT_SECONDS = 3;
 
   private final EventStore store;
-  private final SecretUsageReport.ValueSplitter splitter;
+  private final ValueSplitter splitter;
   private final Map<Optional<Integer>, Slot> slots = new ConcurrentHashMap<>();
 
   /** The index is still being built. */
@@ -31,7 +31,7 @@ final class ValueIndexCache {
     private static final long serialVersionUID = 1L;
   }
 
-  ValueIndexCache(EventStore store, SecretUsageReport.ValueSplitter splitter) {
+  ValueIndexCache(EventStore store, ValueSplitter splitter) {
     this.store = store;
     this.splitter = splitter;
   }

@@ -191,9 +191,11 @@ public final class AuditTrail {
   }
 
   private static AuditFilter filter(@Nullable Integer tenant, AuditQuery query) {
-    return new AuditFilter(tenant, query.actor(), query.path(), query.prefix(), query.operation(), query.outcome(),
-        query.policy(), query.request(), query.node(), nanos(query.since()), nanos(query.until()), query.from(),
-        query.to(), query.login().isEmpty() ? null : login -> LoginPattern.selects(query.login(), login));
+    return AuditFilter.ALL.inTenant(tenant).byActor(query.actor()).onPath(query.path()).underPrefix(query.prefix())
+        .withOperation(query.operation()).withOutcome(query.outcome()).withPolicy(query.policy())
+        .withRequest(query.request()).onNode(query.node()).since(nanos(query.since())).until(nanos(query.until()))
+        .from(query.from()).to(query.to())
+        .byLogin(query.login().isEmpty() ? null : login -> LoginPattern.selects(query.login(), login));
   }
 
   public static long nanos(@Nullable Instant time) {

@@ -129,10 +129,10 @@ class AuditCoverageTest {
     catchUpIndex();
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_expired acme");
-    assertThat(gaps(AuditFilter.successful(acme, 0, 0))).containsExactly("records_expired acme");
-    assertThat(gaps(AuditFilter.successful(null, later, 0))).isEmpty();
-    assertThat(gaps(new AuditFilter(null, "", "", "", "", IndexedRecord.DENIED, "", "", "", 0, 0, 0, 0))).isEmpty();
-    assertThat(gaps(new AuditFilter(null, "", "db/creds", "", "", "", "", "", "", 0, 0, 0, 0))).isEmpty();
+    assertThat(gaps(AuditFilter.SUCCESSFUL.inTenant(acme))).containsExactly("records_expired acme");
+    assertThat(gaps(AuditFilter.SUCCESSFUL.since(later))).isEmpty();
+    assertThat(gaps(AuditFilter.ALL.withOutcome(IndexedRecord.DENIED))).isEmpty();
+    assertThat(gaps(AuditFilter.ALL.onPath("db/creds"))).isEmpty();
   }
 
   @Test
@@ -142,8 +142,8 @@ class AuditCoverageTest {
     record(0, 1, IndexedRecord.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
     catchUpIndex();
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing acme", "records_missing other");
-    assertThat(gaps(AuditFilter.successful(other, 0, 0))).containsExactly("records_missing other");
-    assertThat(gaps(AuditFilter.successful(null, clock + 1, 0))).isEmpty();
+    assertThat(gaps(AuditFilter.SUCCESSFUL.inTenant(other))).containsExactly("records_missing other");
+    assertThat(gaps(AuditFilter.SUCCESSFUL.since(clock + 1))).isEmpty();
   }
 
   @Test
@@ -167,7 +167,7 @@ class AuditCoverageTest {
   }
 
   private boolean isIncomplete(@Nullable Integer tenant, String actor, String path) {
-    return !gaps(new AuditFilter(tenant, actor, path, "", "secret get", "", "", "", "", 0, 0, 0, 0)).isEmpty();
+    return !gaps(AuditFilter.ALL.inTenant(tenant).byActor(actor).onPath(path).withOperation("secret get")).isEmpty();
   }
 
   @Test
@@ -200,7 +200,7 @@ class AuditCoverageTest {
   void droppedDenialsMarkQueriesByLoginNameIncomplete() throws IOException {
     overflow(acme, new Caller(APP, DenialOverflows.IN_TENANT, ""));
     catchUpIndex();
-    assertThat(gaps(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "idp:alice"::equals)))
+    assertThat(gaps(AuditFilter.ALL.byLogin("idp:alice"::equals)))
         .containsExactly("denials_aggregated ");
     assertThat(gaps(AuditFilter.ALL)).isEmpty();
   }
@@ -212,7 +212,7 @@ class AuditCoverageTest {
     Caller app = new Caller(APP, DenialOverflows.IN_TENANT, "");
     overflow(acme, app);
     catchUpIndex();
-    AuditFilter earlier = new AuditFilter(null, "", "tenants/acme/db", "", "", "", "", "", "", 0, before, 0, 0);
+    AuditFilter earlier = AuditFilter.ALL.onPath("tenants/acme/db").until(before);
     assertThat(gaps(earlier)).isEmpty();
 
     for (int i = 0; i < 1000; i++) {
@@ -230,7 +230,7 @@ class AuditCoverageTest {
   }
 
   private static AuditFilter ofPath(String path, String outcome) {
-    return new AuditFilter(null, "", path, "", "", outcome, "", "", "", 0, 0, 0, 0);
+    return AuditFilter.ALL.onPath(path).withOutcome(outcome);
   }
 
   @Test
@@ -261,8 +261,8 @@ class AuditCoverageTest {
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing ", "records_missing acme",
         "records_missing strict-since");
-    assertThat(gaps(AuditFilter.successful(acme, 0, 0))).containsExactly("records_missing acme");
-    assertThat(gaps(AuditFilter.successful(null, clock + 1, 0))).isEmpty();
+    assertThat(gaps(AuditFilter.SUCCESSFUL.inTenant(acme))).containsExactly("records_missing acme");
+    assertThat(gaps(AuditFilter.SUCCESSFUL.since(clock + 1))).isEmpty();
   }
 
   private void setStrict(String name, int tenant) throws IOException {

@@ -1,0 +1,230 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.api.AuditGap;
+import io.spike.api.LoginPattern;
+import io.spike.api.Position;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesAnswer;
+import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.access.Principal;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.inspect.access.AccessEvaluator;
+import io.spike.nexus.inspect.access.AccessRequest;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.access.AllowingPolicyFinder;
+import io.spike.nexus.inspect.access.KnownIdentities;
+import io.spike.nexus.inspect.exposure.SecretLookup.VersionAt;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.move.TenantRestore;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.store.EventStore;
+import io.spike.store.audit.AccessRecord;
+import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.SecretUseSummary;
+import io.spike.store.policy.ActivePolicy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the exposure reports share while they compute one page: finding uses, and describing them. Not thread-safe. */
+final class ExposurePage {
+
+  /** Records counted per response. */
+  private static final int MAX_COUNTED_RECORDS = 100_000;
+  private static final Position NO_POSITION = new Position(0, 0);
+
+  /** The services that outlive a page. */
+  record Sources(AuditTrail trail, AccessRules rules, MetadataReader metadata, ValueSplitter values,
+      ValueIndexCache valueIndexes) {}
+
+  /** @param next the cursor of the next page; empty if there is none */
+  record Uses(Map<String, List<SecretUseSummary>> byPath, List<SecretUse> rows, String next) {}
+
+  final SecretUsesRequest request;
+  /** The successful requests of the requested period that the caller may see. */
+  final AuditFilter range;
+  final ExportedSecretFinder exports;
+  final CopyExposure copies;
+
+  private final EventStore store;
+  private final AuditTrail trail;
+  private final KnownCallers callers;
+  private final Call call;
+  private final AccessEvaluator access;
+  private final @Nullable Integer tenant;
+  private final IndexReader indexReader;
+  private final ValueExposureCheck exposure;
+  private final SecretLookup secrets;
+  private final AllowingPolicyFinder policyFinder;
+  private final Map<List<String>, Optional<KnownCallers.RecordedCaller>> callersByLogin = new HashMap<>();
+
+  ExposurePage(Sources sources, Call call, ReadView view, SecretUsesRequest request, IndexReader indexReader,
+      boolean isFirst) throws Exception {
+    this.store = sources.rules.store();
+    this.trail = sources.trail;
+    this.callers = sources.rules.callers();
+    this.call = call;
+    this.request = request;
+    this.indexReader = indexReader;
+    this.tenant = trail.visibleTenant(call, null);
+    this.access = sources.rules.evaluator(call, view);
+    this.range = AuditFilter.SUCCESSFUL.inTenant(tenant).since(AuditTrail.nanos(request.since()))
+        .until(AuditTrail.nanos(request.until()));
+    this.exports = new ExportedSecretFinder(store, indexReader, range.since(), range.until());
+    this.policyFinder = new AllowingPolicyFinder(store);
+    this.secrets = new SecretLookup(store, sources.metadata, request);
+    this.exposure = new ValueExposureCheck(store, sources.values, secrets);
+    this.copies = new CopyExposure(store, secrets, exposure, new MoveFinder(store, indexReader, tenant),
+        gaps -> new CopyFinder(store, sources.valueIndexes.get(tenant, isFirst),
+            new ComparisonRules(store, sources.rules.authorizer(), access, call.principal()), secrets, gaps,
+            request.path().isEmpty()),
+        this::usesInRange);
+  }
+
+  /** The page's uses that match the request's path, actor and login, together with {@code exported}. */
+  Uses findRequestedUses(Collection<SecretUseSummary> exported) throws Failure {
+    if (request.asCurrent() != 0 && secrets.find(request.path()).flatMap(secrets::current).isEmpty()) {
+      throw Failure.notFound("asCurrent must be a version of the secret that still has its values");
+    }
+    AuditFilter filter = range.byActor(request.actor()).onPath(request.path())
+        .byLogin(request.login().isEmpty() ? null : loginsMatching(request.login()));
+    IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED_RECORDS);
+    Map<String, List<SecretUseSummary>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
+        .filter(use -> tenant == null || use.newestRecord().tenant() == tenant)
+        .filter(this::isByRequestedActor)
+        .collect(Collectors.groupingBy(use -> use.newestRecord().access().path()));
+    List<SecretUse> all = new ArrayList<>();
+    byPath.forEach((path, pathUses) -> all.addAll(describeUsesOfPath(path, pathUses)));
+    return new Uses(byPath, all, trail.encodeCursor(uses.next()));
+  }
+
+  boolean isByRequestedActor(SecretUseSummary use) {
+    return request.actor().isEmpty() || use.identity().equals(request.actor());
+  }
+
+  /** Adds the copies that were followed, and their gaps. */
+  SecretUsesAnswer toResponse(List<SecretUse> direct, String next, List<AuditGap> directGaps) {
+    List<SecretUse> uses = Stream.concat(direct.stream(), copies.rows().stream().map(this::describeCopy)).toList();
+    List<AuditGap> gaps = new ArrayList<>(directGaps);
+    gaps.addAll(copies.gaps());
+    if (uses.isEmpty() && !request.actor().isEmpty() && request.after().isEmpty()) {
+      UnknownIdentity.findGap(store, indexReader, tenant, request.actor()).ifPresent(gaps::add);
+    }
+    if (uses.isEmpty() && !request.login().isEmpty() && request.after().isEmpty()) {
+      UnknownIdentity.findGapForLogin(store, indexReader, tenant, request.login()).ifPresent(gaps::add);
+    }
+    return new SecretUsesAnswer(uses, next, null, gaps, request.login(), request.followsCopies());
+  }
+
+  List<SecretUseSummary> usesInRange(String path) {
+    Stream<SecretUseSummary> direct = indexReader.usesOf(path).stream()
+        .filter(use -> use.newestRecord().position().time() >= range.since()
+            && (range.until() == 0 || use.firstTime() < range.until()));
+    return Stream.concat(direct, exports.of(path, _ -> true).stream()).toList();
+  }
+
+  /** A suspension or an expiry can be undone, so neither counts as a loss of access. */
+  boolean mayRead(Principal caller, String path) {
+    return access.decide(caller, AccessRequest.read(path)).isGranted();
+  }
+
+  /** Empty if the caller can no longer authenticate as it did. */
+  Optional<KnownCallers.RecordedCaller> callerOf(SecretUseSummary use) {
+    String login = use.byPresenter() ? "" : use.newestRecord().access().login();
+    return callersByLogin.computeIfAbsent(List.of(use.identity(), login), _ -> KnownIdentities.parseId(use.identity())
+        .map(id -> callers.ofRecord(id, login, store.state().sequence()))
+        .filter(KnownCallers.RecordedCaller::canAuthenticate));
+  }
+
+  List<AuditGap> gaps() {
+    // A copy's source can be in any tenant.
+    String path = request.followsCopies() ? "" : request.path();
+    return trail.gapsInUses(range.onPath(path).withOperation("secret"), indexReader);
+  }
+
+  List<SecretUse> describeUsesOfPath(String path, List<SecretUseSummary> uses) {
+    if (uses.isEmpty()) {
+      return List.of();
+    }
+    Map<Long, ValueExposureCheck.VersionExposure> versions = exposure.checkVersions(path, versions(uses));
+    return uses.stream().map(use -> describeUse(use, isTenantExport(use)
+        ? new ValueExposureCheck.VersionExposure(worstExportedState(path, use.identity()), null)
+        : Objects.requireNonNull(versions.get(use.newestRecord().access().version())), null)).toList();
+  }
+
+  /** The worst state among all versions that an actor exported from the tenant at {@code pathPrefix}. */
+  private State worstExportedState(String pathPrefix, String actor) {
+    Set<State> states = EnumSet.of(State.GONE);
+    store.secrets().hasMatchingPath(pathPrefix, path -> {
+      exposure.checkVersions(path, versions(exports.of(path, actor::equals))).values()
+          .forEach(each -> states.add(each.state()));
+      return states.contains(State.CURRENT);
+    });
+    return Collections.min(states);
+  }
+
+  private SecretUse describeCopy(CopyExposure.Exposed copy) {
+    List<String> keys = copy.assumed() ? List.of() : List.copyOf(copy.keys());
+    return describeUse(copy.use(), new ValueExposureCheck.VersionExposure(State.CURRENT,
+        new SecretUse.Carried(copy.holder().number(), keys.size(), keys, copy.assumed())), copy.holder());
+  }
+
+  /** @param copy the other secret to describe; null for the one that was used */
+  private SecretUse describeUse(SecretUseSummary use, ValueExposureCheck.VersionExposure exposed,
+      @Nullable VersionAt copy) {
+    AccessRecord newest = use.newestRecord().access();
+    String path = copy == null ? newest.path() : copy.path();
+    boolean exported = use.newestRecord().isExport();
+    SecretUse.Carried reusedValues = exposed.carried();
+    // Key names are part of a secret's content, which auditors do not get.
+    if (reusedValues != null && !mayRead(call.principal(), path)) {
+      reusedValues = new SecretUse.Carried(reusedValues.version(), reusedValues.keyCount(), List.of(),
+          reusedValues.assumed());
+    }
+    return new SecretUse(path, use.identity(), exported || use.newestRecord().isRead(), exported,
+        copy == null ? newest.version() : copy.number(), use.count(), Clocks.instant(use.firstTime()),
+        Clocks.instant(use.newestRecord().position().time()),
+        newest.policy(),
+        policyFinder.findPolicy(use.newestRecord()).map(this::position).orElse(NO_POSITION),
+        exposed.state(),
+        callerOf(use).filter(caller -> mayRead(caller.principal(),
+            isTenantExport(use) ? TenantRestore.representativePath(path) : path)).isPresent(),
+        reusedValues, use.tokenOwner(), copy == null ? null : new SecretUse.Source(newest.path(), newest.version()));
+  }
+
+  /** Ignores case, as a block does. */
+  static Predicate<String> loginsMatching(String pattern) {
+    String lower = pattern.toLowerCase(Locale.ROOT);
+    return login -> LoginPattern.selects(lower, login.toLowerCase(Locale.ROOT));
+  }
+
+  static boolean isTenantExport(SecretUseSummary use) {
+    return use.newestRecord().isExport() && use.newestRecord().access().version() == 0;
+  }
+
+  private static Set<Long> versions(Collection<SecretUseSummary> uses) {
+    return uses.stream().map(use -> use.newestRecord().access().version()).collect(Collectors.toSet());
+  }
+
+  private Position position(ActivePolicy policy) {
+    return new Position(store.state().position().clusterEpoch(), policy.sequence());
+  }
+}

@@ -1,0 +1,52 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.api.SecretUsesAnswer;
+import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.inspect.access.AccessRules;
+import io.spike.nexus.inspect.query.AuditTrail;
+import io.spike.nexus.secret.MetadataReader;
+import java.util.List;
+
+/**
+ * Runs the reports on who knows which secret, which share one route. A caller confined to a tenant sees only that
+ * tenant. Thread-safe.
+ */
+public final class ExposureReports {
+
+  /** Starts a cursor that repeats a page. */
+  private static final String REPEAT = "\0";
+
+  private final ExposurePage.Sources sources;
+
+  public ExposureReports(AuditTrail trail, AccessRules rules, MetadataReader metadata, ValueSplitter values) {
+    this.sources = new ExposurePage.Sources(trail, rules, metadata, values, new ValueIndexCache(rules.store(), values));
+  }
+
+  /** Returns a page of the report on the request's secret, on its identity or, without either, on rotation debt. */
+  public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
+    boolean namesSecret = !request.path().isEmpty();
+    boolean namesIdentity = !request.actor().isEmpty() || !request.login().isEmpty();
+    if (namesSecret) {
+      call.permissions().requireWithinScope(request.path());
+    }
+    return sources.trail().run(call, (indexReader, view) -> {
+      String after = request.after().startsWith(REPEAT) ? request.after().substring(1) : request.after();
+      ExposurePage page = new ExposurePage(sources, call, view, request.after(after), indexReader,
+          request.after().isEmpty());
+      try {
+        if (namesSecret) {
+          return new WhoReadReport(page).find();
+        }
+        return namesIdentity
+            ? new BlastRadiusReport(page, sources.rules().store()).find()
+            : new RotationDebtReport(page, sources.rules().callers(), indexReader).find(call, view);
+      } catch (ValueIndexCache.PendingException _) {
+        // An empty page keeps each request short, however many secrets there are.
+        return new SecretUsesAnswer(List.of(), REPEAT + after, null, List.of(), request.login(), true);
+      }
+    });
+  }
+
+}

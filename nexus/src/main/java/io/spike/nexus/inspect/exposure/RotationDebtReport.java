@@ -1,0 +1,94 @@
+package io.spike.nexus.inspect.exposure;
+
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUse.State;
+import io.spike.api.SecretUsesAnswer;
+import io.spike.identity.Role;
+import io.spike.nexus.access.Scope;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.inspect.access.UnconfirmedGroups;
+import io.spike.nexus.issuer.KnownCallers;
+import io.spike.nexus.log.ReadView;
+import io.spike.store.index.IndexReader;
+import io.spike.store.index.SecretUseSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the current values that are known to an identity that has lost read access. For one page; not thread-safe. */
+final class RotationDebtReport {
+
+  /** Secrets scanned per response. */
+  private static final int MAX_SECRETS = 5_000;
+
+  private final ExposurePage page;
+  private final KnownCallers callers;
+  private final BlockedUseFinder blockedUses;
+  private final UnconfirmedGroups unconfirmed = new UnconfirmedGroups();
+
+  RotationDebtReport(ExposurePage page, KnownCallers callers, IndexReader indexReader) {
+    this.page = page;
+    this.callers = callers;
+    this.blockedUses = new BlockedUseFinder(indexReader, page.range.tenant(), page.range.since(), page.range.until(),
+        callers);
+  }
+
+  SecretUsesAnswer find(Call call, ReadView view) {
+    String pathPrefix = call.principal().scope().map(Scope::pathPrefix).orElse("");
+    List<SecretUse> uses = new ArrayList<>();
+    String last = page.request.after();
+    for (int scanned = 0; scanned < MAX_SECRETS && !page.copies.isPageFull(); scanned++) {
+      Optional<String> next = view.firstPath(pathPrefix, last.isEmpty() ? pathPrefix : last + "\0");
+      if (next.isEmpty()) {
+        return toResponse(uses, "");
+      }
+      String path = next.get();
+      List<SecretUseSummary> revoked = new ArrayList<>();
+      List<SecretUseSummary> allowed = new ArrayList<>();
+      for (SecretUseSummary use : page.usesInRange(path)) {
+        KnownCallers.RecordedCaller caller = page.callerOf(use).orElse(null);
+        if (caller == null || !page.mayRead(caller.principal(), path)) {
+          revoked.add(use);
+          continue;
+        }
+        revoked.addAll(blockedUses.within(use, caller.principal()));
+        // A superuser may read every copy that a report can link.
+        if (!caller.principal().has(Role.SUPERUSER)) {
+          allowed.add(use);
+        }
+        if (dependsOnUnconfirmedGroups(caller, path) && !currentUses(path, List.of(use)).isEmpty()) {
+          unconfirmed.add(caller.principal());
+        }
+      }
+      uses.addAll(currentUses(path, revoked));
+      if (page.request.followsCopies()) {
+        page.copies.follow(path, revoked, this::lacksAccessToCopy);
+        page.copies.followIfDeleted(path, allowed, this::lacksAccessToCopy);
+      }
+      last = path;
+    }
+    return toResponse(uses, last);
+  }
+
+  /** Reports a gap if the identity's access to the copy depends on unconfirmed groups. */
+  private boolean lacksAccessToCopy(SecretUseSummary use, String path) {
+    Optional<KnownCallers.RecordedCaller> reader = page.callerOf(use)
+        .filter(caller -> page.mayRead(caller.principal(), path));
+    reader.filter(caller -> dependsOnUnconfirmedGroups(caller, path))
+        .ifPresent(caller -> unconfirmed.add(caller.principal()));
+    return reader.isEmpty();
+  }
+
+  private List<SecretUse> currentUses(String path, List<SecretUseSummary> uses) {
+    return page.describeUsesOfPath(path, uses).stream().filter(use -> use.state() == State.CURRENT).toList();
+  }
+
+  private boolean dependsOnUnconfirmedGroups(KnownCallers.RecordedCaller caller, String path) {
+    return !caller.hasConfirmedGroups() && caller.principal().grantees().size() > 1
+        && !page.mayRead(callers.assumingGroups(caller.principal(), List.of()), path);
+  }
+
+  private SecretUsesAnswer toResponse(List<SecretUse> uses, String next) {
+    return page.toResponse(uses, next, unconfirmed.appendTo(blockedUses.appendGapTo(page.gaps())));
+  }
+}
