@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.spike.api.Headers;
+import io.spike.api.RoleGrant;
 import io.spike.api.Routes;
 import io.spike.api.SecretUse;
+import io.spike.api.WhoCanAnswer;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.AuthEndpoints;
 import io.spike.nexus.RawHttps.Response;
@@ -20,6 +22,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(SharedCluster.class)
 class AppRoleIT {
@@ -149,6 +153,28 @@ class AppRoleIT {
     vault(pilot, 204, "POST", ROLE, "{'spiffe_id':'/tenant/approle-block/admin'}");
     assertThat(logIn(2, fresh).status()).isEqualTo(400);
     vault(replaced, 403, "GET", "auth/token/lookup-self", "");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void reportsDenyBlockedRole(boolean hasLoggedIn) throws Exception {
+    createRole("approle-report-" + hasLoggedIn, "");
+    String id = "spiffe://spike.ist/tenant/" + tenant + "/workload/approle/web";
+    String path = "{'path':'tenants/" + tenant + "/db'";
+    String explain = path + ",'action':'read','spiffeid':'" + id + "'}";
+    if (hasLoggedIn) {
+      loggedIn(secretId("")).read("tenants/" + tenant + "/db");
+    }
+    pilot.ok(AuthEndpoints.BLOCK_LOGIN.target(), "{'tenant':'" + tenant + "','issuer':'approle','subject':'web'}");
+    assertThat(pilot.ok("/v1/acl/explain", explain).body()).contains("\"allowed\":false", "the login is blocked");
+    WhoCanAnswer blocked = PeopleFixture.call(pilot, AuditEndpoints.AUDIT_WHO_CAN, path + "}");
+    assertThat(blocked.identities()).noneMatch(each -> each.actor().equals(id));
+    assertThat(blocked.roles()).noneMatch(each -> each.role().equals("web"));
+
+    vault(pilot, 204, "POST", "auth/approle/role/twin", "{'spiffe_id':'" + id + "'}");
+    assertThat(pilot.ok("/v1/acl/explain", explain).body()).contains("\"allowed\":true");
+    assertThat(PeopleFixture.call(pilot, AuditEndpoints.AUDIT_WHO_CAN, path + "}").roles()).extracting(RoleGrant::role)
+        .contains("twin").doesNotContain("web");
   }
 
   @Test

@@ -131,7 +131,7 @@ public final class CredentialFinder {
   /** The roles of a tenant's issuers that accept logins. */
   public List<RoleIds> rolesOf(String tenant) {
     return issuersOf(tenant).stream()
-        .flatMap(issuer -> issuer.enabledRoles().stream().map(role -> new RoleIds(
+        .flatMap(issuer -> issuer.rolesAcceptingLogins().stream().map(role -> new RoleIds(
             new LoginRole(issuer.definition(), role.binding().role()), role.ids(), role.binding().exampleId())))
         .toList();
   }

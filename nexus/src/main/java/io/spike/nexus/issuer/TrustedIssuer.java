@@ -118,8 +118,11 @@ public final class TrustedIssuer {
     return bindings.stream().filter(binding -> test.test(binding.role())).findFirst();
   }
 
-  List<EnabledRole> enabledRoles() {
-    return enabledRoles;
+  /** The subject of an AppRole login is its role, so a block closes the role. */
+  List<EnabledRole> rolesAcceptingLogins() {
+    return definition.isAppRole()
+        ? enabledRoles.stream().filter(role -> !isBlocked(role.binding.role().name())).toList()
+        : enabledRoles;
   }
 
   /** Whether some role could still give a login this ID. */
@@ -133,7 +136,7 @@ public final class TrustedIssuer {
    * @param knownSubject who last used the ID; empty if unknown
    */
   List<IssuerRole> rolesAdmitting(SpiffeId id, String knownSubject) {
-    return enabledRoles.stream().filter(role -> role.canYield(id)).map(EnabledRole::binding)
+    return rolesAcceptingLogins().stream().filter(role -> role.canYield(id)).map(EnabledRole::binding)
         .filter(binding -> knownSubject.isEmpty()
             ? definition.blockedSubjects().stream().noneMatch(subject -> binding.isIdOf(id, subjectClaim(), subject))
             : !(binding.identifiesSubject(subjectClaim()) && isBlocked(knownSubject)))
