@@ -11,6 +11,7 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.metadata.PruningProgress;
+import io.spike.store.metadata.RecordKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,19 +84,19 @@ class PruningIT {
   }
 
   private void assertProgressIsProvable(TestCluster cluster, RawHttps client) throws Exception {
-    long entry = cluster.node(0).store().metadata().sequence(0, PruningProgress.RECORD_NAME);
+    long entry = cluster.node(0).store().metadata().sequence(0, RecordKind.PRUNING.name());
     // The log is ahead of the node's clock, so only a later entry makes a checkpoint due.
     cluster.advanceClock(Duration.ofMinutes(1));
     put(cluster, client, "other");
     AuditSpan span = new AuditCaller(cluster, client).call(Routes.AUDIT_SPAN,
         "{'first':" + entry + ",'last':" + entry + ",'support':true}", AuditCodecs.SPAN);
     new BothVerifiers(client.get(Routes.AUDIT_KEY).body(), directory).accept(new AuditFindings(AuditFindings.FORMAT_2,
-        "--operation '" + PruningProgress.OPERATION + "' --from " + entry + " --to " + entry,
+        "--operation '" + RecordKind.PRUNING.auditName() + "' --from " + entry + " --to " + entry,
         List.of(new AuditFindings.Found(entry, 0)), span));
   }
 
   private static PruningProgress progress(TestCluster cluster) {
-    return cluster.node(0).store().metadata().find(0, PruningProgress.RECORD_NAME)
+    return cluster.node(0).store().metadata().find(0, RecordKind.PRUNING.name())
         .map(record -> PruningProgress.decode(record.content())).orElse(PruningProgress.NONE);
   }
 

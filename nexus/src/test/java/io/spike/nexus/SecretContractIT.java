@@ -9,8 +9,8 @@ import io.spike.api.Change;
 import io.spike.api.SecretDetails;
 import io.spike.api.wire.SecretNameCodecs;
 import io.spike.api.wire.WatchCodecs;
-import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.RawHttps.Lines;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.LogReader;
@@ -22,6 +22,7 @@ import io.spike.nexus.watch.Watch;
 import io.spike.nexus.watch.Watches;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.TenantPath;
 import java.io.IOException;
@@ -534,7 +535,7 @@ class SecretContractIT {
   private void writeMetadataRecord(Secret secret, byte[] content) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     int tenant = node.store().tenants().number(secret.tenant).orElseThrow();
-    String name = MetadataFields.recordName(secret.name);
+    String name = RecordKind.SECRET_METADATA.name(secret.name);
     new LogWriter(node.store(), node.raft()::submit, Instant::now).write(
         new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(Operation.SECRET_PUT, secret.path), tenant,
         Mutation.of(name, new MetadataCommand.WriteMetadata(node.store().metadata().sequence(tenant, name)), content));

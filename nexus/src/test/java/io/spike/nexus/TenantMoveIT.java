@@ -29,9 +29,10 @@ import io.spike.store.TenantChunks;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.move.ExportSource;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedPolicy;
-import io.spike.store.move.ExportSource;
 import io.spike.store.move.TenantChunk;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -218,8 +219,8 @@ class TenantMoveIT {
     EventStore store = targetCluster.node(0).store();
     int tenant = store.tenants().number("newer").orElseThrow();
     TestCluster.await("the metadata is applied",
-        () -> store.metadata().sequence(tenant, MetadataFields.recordName("db")) != 0);
-    byte[] moved = store.metadata().find(tenant, MetadataFields.recordName("db")).orElseThrow().content();
+        () -> store.metadata().sequence(tenant, RecordKind.SECRET_METADATA.name("db")) != 0);
+    byte[] moved = store.metadata().find(tenant, RecordKind.SECRET_METADATA.name("db")).orElseThrow().content();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
   }

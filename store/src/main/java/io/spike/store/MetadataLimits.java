@@ -2,14 +2,15 @@ package io.spike.store;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.codec.ProposalReader;
-import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Usage;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.UsageLimits;
 import io.spike.store.log.UsagePreview;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.MetadataUsage;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
@@ -52,7 +53,10 @@ public final class MetadataLimits {
   private static Optional<String> path(Mutation mutation) {
     return switch (mutation.command().kind().subject()) {
       case SECRET -> Optional.of(mutation.path());
-      case NOTE -> MetadataFields.secretPath(mutation.path());
+      case NOTE -> RecordKind.of(mutation.path()).flatMap(kind -> switch (kind.quota()) {
+        case SECRETS_AND_BYTES -> kind.keyOf(mutation.path());
+        case STORED_BYTES, SYSTEM_TENANT -> Optional.empty();
+      });
       default -> Optional.empty();
     };
   }

@@ -1,18 +1,20 @@
 package io.spike.store;
 
-import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.MetadataHead;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRecord;
 import io.spike.store.projection.UnsealedState;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads metadata records: named, encrypted documents in the log that hold secret metadata, token expiries or mount
- * aliases. Thread-safe; throws {@link SealedException} while sealed.
+ * Reads metadata records: named, encrypted documents in the log of a {@link RecordKind}.
+ * Thread-safe; throws {@link SealedException} while sealed.
  */
 public final class StoredMetadata {
 
@@ -72,6 +74,18 @@ public final class StoredMetadata {
   public Optional<VersionedRecord> find(int tenant, String name) {
     long sequence = sequence(tenant, name);
     return sequence == 0 ? Optional.empty() : Optional.of(new VersionedRecord(sequence, readContent(sequence)));
+  }
+
+  /** The current record with this key, decoded. */
+  public <T> StoredRecord<T> read(int tenant, RecordKind<T> kind, String key) {
+    return read(tenant, kind, key, Long.MAX_VALUE);
+  }
+
+  /** The same as of the entry at {@code upTo}, which only the kinds that are kept permanently support. */
+  public <T> StoredRecord<T> read(int tenant, RecordKind<T> kind, String key, long upTo) {
+    long sequence = sequence(tenant, kind.name(key), upTo);
+    return new StoredRecord<>(kind, key, sequence,
+        sequence == 0 ? Optional.empty() : Optional.of(kind.decode(readContent(sequence))));
   }
 
   /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */

@@ -1,10 +1,9 @@
 package io.spike.store;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRecord;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.proto.TransitKeyList;
 import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
 import java.util.List;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * names are blinded, so a further record lists the keys. Thread-safe; throws {@link SealedException} without the tenant's keys.
  */
 public final class StoredTransitKeys {
-
-  private static final String LIST_RECORD = TransitAction.LIST.path("");
 
   private final StoredMetadata metadata;
 
@@ -38,12 +35,11 @@ public final class StoredTransitKeys {
 
     /** Replaces the key, unless it has changed since. {@code next} must stay open until the write ends. */
     public Mutation replace(TransitKey next, String reason) {
-      return write(next.encoded(), reason);
+      return write(Optional.of(next), reason);
     }
 
-    private Mutation write(byte[] content, String reason) {
-      return Mutation.withReason(reason, TransitAction.MANAGE.path(name), new MetadataCommand.WriteMetadata(sequence),
-          content);
+    private Mutation write(Optional<TransitKey> next, String reason) {
+      return new StoredRecord<>(RecordKind.TRANSIT_KEY, name, sequence, Optional.empty()).replace(next, reason);
     }
 
     @Override
@@ -67,20 +63,17 @@ public final class StoredTransitKeys {
     public List<Mutation> remove(Slot slot) {
       NavigableSet<String> next = new TreeSet<>(names);
       next.remove(slot.name);
-      return List.of(slot.write(new byte[0], "delete"), write(next, "remove " + slot.name));
+      return List.of(slot.write(Optional.empty(), "delete"), write(next, "remove " + slot.name));
     }
 
     private Mutation write(NavigableSet<String> next, String reason) {
-      return Mutation.withReason(reason, LIST_RECORD, new MetadataCommand.WriteMetadata(sequence),
-          TransitKeyList.newBuilder().addAllNames(next).build().toByteArray());
+      return new StoredRecord<>(RecordKind.TRANSIT_KEY_NAMES, "", sequence, Optional.of(names)).replace(next, reason);
     }
   }
 
   public Slot find(int tenant, String name) {
-    return metadata.find(tenant, TransitAction.MANAGE.path(name))
-        .map(stored -> new Slot(name, stored.sequence(),
-            stored.content().length == 0 ? null : TransitKey.decode(stored.content())))
-        .orElseGet(() -> new Slot(name, 0, null));
+    StoredRecord<Optional<TransitKey>> stored = metadata.read(tenant, RecordKind.TRANSIT_KEY, name);
+    return new Slot(name, stored.sequence(), stored.value().flatMap(key -> key).orElse(null));
   }
 
   /** The full path of every action on the tenant's keys. */
@@ -90,14 +83,7 @@ public final class StoredTransitKeys {
   }
 
   public KeyList list(int tenant) {
-    Optional<StoredMetadata.VersionedRecord> stored = metadata.find(tenant, LIST_RECORD);
-    try {
-      return stored.isEmpty()
-          ? new KeyList(0, new TreeSet<>())
-          : new KeyList(stored.get().sequence(),
-              new TreeSet<>(TransitKeyList.parseFrom(stored.get().content()).getNamesList()));
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("the list of transit keys is malformed", e);
-    }
+    StoredRecord<NavigableSet<String>> stored = metadata.read(tenant, RecordKind.TRANSIT_KEY_NAMES, "");
+    return new KeyList(stored.sequence(), stored.value().orElseGet(TreeSet::new));
   }
 }

@@ -29,6 +29,7 @@ import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
@@ -227,7 +228,7 @@ public final class TestAuditLog implements AutoCloseable {
     }
     append(pepsi, write("it's --node 'x"));
     append(pepsi,
-        Mutation.of(MountTable.RECORD_NAME, new MetadataCommand.WriteMetadata(0),
+        Mutation.of(RecordKind.MOUNTS.name(), new MetadataCommand.WriteMetadata(0),
             MountTable.EMPTY.with("kv/", "kv/").encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",

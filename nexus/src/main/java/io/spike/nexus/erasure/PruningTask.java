@@ -1,15 +1,16 @@
 package io.spike.nexus.erasure;
 
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.PrunableValues;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.PruningProgress;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import java.time.Duration;
@@ -110,7 +111,7 @@ public final class PruningTask implements AutoCloseable {
   }
 
   private void loadProgress() {
-    long sequence = store.metadata().sequence(SYSTEM, PruningProgress.RECORD_NAME);
+    long sequence = store.metadata().sequence(SYSTEM, RecordKind.PRUNING.name());
     if (sequence > progressSequence) {
       progress = PruningProgress.decode(store.metadata().readContent(sequence));
       progressSequence = sequence;
@@ -119,10 +120,10 @@ public final class PruningTask implements AutoCloseable {
   }
 
   private void saveProgress() throws Exception {
-    if (unsavedSteps == 0 || store.state().requireCluster().featureLevel() < PruningProgress.MIN_FEATURE_LEVEL) {
+    if (unsavedSteps == 0 || store.state().requireCluster().featureLevel() < RecordKind.PRUNING.minFeatureLevel()) {
       return;
     }
-    Mutation record = Mutation.of(PruningProgress.RECORD_NAME, new MetadataCommand.WriteMetadata(progressSequence),
+    Mutation record = Mutation.of(RecordKind.PRUNING.name(), new MetadataCommand.WriteMetadata(progressSequence),
         progress.encode());
     progressSequence = writer.write(UUID.randomUUID().toString(), List.of(record), Instant.now().plus(WRITE_TIMEOUT),
         _ -> new LogWriter.Authorized(SYSTEM, self)).sequence();

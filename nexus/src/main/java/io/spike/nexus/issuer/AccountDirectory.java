@@ -4,24 +4,23 @@ import io.spike.api.Issuer;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogWriter;
-import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.LoginLinks;
-import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRecord;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Refusal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,23 +36,21 @@ public final class AccountDirectory {
   private static final int MAX_NAMED_IN_WARNING = 5;
 
   private final EventStore store;
-  private final LogWriter writer;
+  private final RecordUpdater updater;
   private final IssuerRegistry issuers;
   private final GroupDirectory groups;
 
-  /** One record as it was read; {@code sequence} is 0 if it was never written. */
-  private record Links(String recordName, long sequence, List<String> names) {
+  private record Links(StoredRecord<List<String>> stored, List<String> names) {
 
     Mutation adding(List<String> added) {
       List<String> all = Stream.concat(names.stream(), added.stream()).toList();
-      return Mutation.of(recordName, new MetadataCommand.WriteMetadata(sequence),
-          LoginLinks.encode(all.subList(Math.max(0, all.size() - MAX_LINKS), all.size())));
+      return stored.replace(all.subList(Math.max(0, all.size() - MAX_LINKS), all.size()), "");
     }
   }
 
   public AccountDirectory(EventStore store, LogWriter writer, IssuerRegistry issuers) {
     this.store = store;
-    this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
     this.issuers = issuers;
     this.groups = new GroupDirectory(store, writer, issuers);
   }
@@ -103,29 +100,19 @@ public final class AccountDirectory {
    */
   public void record(Call call, TrustedIssuer.Identity login) throws Exception {
     Credential caller = call.principal().credential();
-    while (isRecording()) {
-      TrustedIssuer issuer = currentIssuer(caller, login);
-      List<Mutation> mutations = newLinks(issuer, login);
+    updater.update(Cause.sideEffect(call), () -> {
+      List<Mutation> mutations = isRecording() ? newLinks(currentIssuer(caller, login), login) : List.of();
       if (mutations.isEmpty()) {
-        return;
+        return Plan.unchanged(false);
       }
       int tenant = store.tenants().number(caller.tenant()).orElseThrow(Tenants::notFound);
       call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
-      try {
-        // A block makes the proposal stale, so either this check sees the block, or the block sees these links.
-        Outcome.Accepted written = writer.write(UUID.randomUUID().toString(), mutations, call.deadline(), view -> {
-          requireAdmitted(currentIssuer(caller, login), login);
-          return new LogWriter.Authorized(tenant, call.permissions().authorize(view), true);
-        });
-        Await.on(store.log().await(written.sequence()), call.deadline());
-        return;
-      } catch (RefusedException e) {
-        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
-          throw e;
-        }
-        Await.on(store.log().await(e.sequence()), call.deadline());
-      }
-    }
+      // A block makes the proposal stale, so either this check sees the block, or the block sees these links.
+      return new Plan<>(true, mutations, view -> {
+        requireAdmitted(currentIssuer(caller, login), login);
+        return new LogWriter.Authorized(tenant, call.permissions().authorize(view), true);
+      });
+    });
   }
 
   private TrustedIssuer currentIssuer(Credential caller, TrustedIssuer.Identity login)
@@ -179,20 +166,21 @@ public final class AccountDirectory {
   }
 
   private Links subjectsOf(Issuer issuer, String account) {
-    return read(issuer, linksOf(issuer).accountRecord(account));
+    return read(issuer, RecordKind.ACCOUNT_SUBJECTS, linksOf(issuer).accountKey(account));
   }
 
   private Links accountsOf(Issuer issuer, String subject) {
-    return read(issuer, linksOf(issuer).subjectRecord(subject));
+    return read(issuer, RecordKind.SUBJECT_ACCOUNTS, linksOf(issuer).subjectKey(subject));
   }
 
   private static LoginLinks linksOf(Issuer issuer) {
     return new LoginLinks(issuer.name(), issuer.issuer(), IssuerNames.subjectClaimName(issuer));
   }
 
-  private Links read(Issuer issuer, String recordName) {
-    return store.tenants().number(issuer.tenant()).flatMap(tenant -> store.metadata().find(tenant, recordName))
-        .map(stored -> new Links(recordName, stored.sequence(), LoginLinks.decode(stored.content())))
-        .orElseGet(() -> new Links(recordName, 0, List.of()));
+  private Links read(Issuer issuer, RecordKind<List<String>> kind, String key) {
+    StoredRecord<List<String>> stored = store.tenants().number(issuer.tenant())
+        .map(tenant -> store.metadata().read(tenant, kind, key))
+        .orElseGet(() -> new StoredRecord<>(kind, key, 0, Optional.empty()));
+    return new Links(stored, stored.value().orElse(List.of()));
   }
 }

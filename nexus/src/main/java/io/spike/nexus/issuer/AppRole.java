@@ -45,7 +45,7 @@ record AppRole(int tenant, TrustedIssuer issuer, IssuerRoleBinding binding) {
     return Crypto.sha256(ByteBuffer.allocate(Long.BYTES).putLong(role().id()).array(), secretId.getBytes(UTF_8));
   }
 
-  String recordName(int bucket) {
-    return StoredSecretId.recordName(issuer.definition().name(), role().name(), role().id(), bucket);
+  String bucketKey(int bucket) {
+    return StoredSecretId.bucketKey(issuer.definition().name(), role().name(), role().id(), bucket);
   }
 }

@@ -14,9 +14,11 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.OperatorLockout;
 import io.spike.nexus.tenant.Tenants;
@@ -43,7 +45,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,7 @@ public final class Issuers {
   private final Tenants tenants;
   private final LogReader reader;
   private final LogWriter writer;
+  private final RecordUpdater updater;
   private final IssuerRegistry registry;
   private final AccountDirectory accounts;
   private final IssuerRules rules;
@@ -65,6 +67,7 @@ public final class Issuers {
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
     this.registry = registry;
     this.accounts = new AccountDirectory(store, writer, registry);
     this.rules = rules;
@@ -81,14 +84,25 @@ public final class Issuers {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     reader.catchUp(call.deadline());
-    int tenant = requireTenantWithKeys(draft.tenant());
+    return put(call, draft.tenant(), draft.name(), cas, _ -> draft);
+  }
+
+  /** Gives the valid definition to store, for the current one. */
+  @FunctionalInterface
+  private interface Draft {
+    Issuer replacing(@Nullable Issuer old) throws Failure;
+  }
+
+  private Result<Issuer> put(Call call, String tenantName, String name, OptionalLong cas, Draft draft)
+      throws Exception {
+    int tenant = requireTenantWithKeys(tenantName);
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
-    while (true) {
-      IssuerHead head = store.issuers().head(tenant, draft.name());
+    Result<Issuer> result = updater.update(Cause.request(call), () -> {
+      IssuerHead head = store.issuers().head(tenant, name);
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
-      Issuer requested = complete(call, draft, old);
+      Issuer requested = complete(call, draft.replacing(old), old);
       if (old != null && requested.equals(old.with(old.roles(), 0))) {
-        return new Result<>(ClientSecrets.redact(old), store.state().position());
+        return Plan.unchanged(old);
       }
       long version = old == null ? 0 : old.version();
       if (cas.orElse(version) != version) {
@@ -97,13 +111,10 @@ public final class Issuers {
       requireAllowed(call, tenant, old, requested);
       writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
       requireFetchableKeys(old, requested);
-      try {
-        LogPosition written = write(call, call.requestId(), tenant, head, old, requested);
-        return new Result<>(ClientSecrets.redact(requested.with(requested.roles(), written.sequence())), written);
-      } catch (RefusedException e) {
-        awaitConcurrentChange(call, e, tenant, draft.name(), head);
-      }
-    }
+      return planWrite(requested, call, tenant, head, old, requested);
+    });
+    return result.map(issuer -> ClientSecrets
+        .redact(issuer.version() == 0 ? issuer.with(issuer.roles(), result.position().sequence()) : issuer));
   }
 
   /** Adds to a draft what the server keeps or supplies. */
@@ -125,26 +136,16 @@ public final class Issuers {
 
   /** Changes an existing issuer, and starts again if another writer was faster. */
   public Result<Issuer> update(Call call, String tenant, String name, Change change) throws Exception {
-    while (true) {
-      Issuer current = get(call, tenant, name).value();
-      try {
-        return put(call, change.applyTo(current), OptionalLong.of(current.version()));
-      } catch (Failure e) {
-        if (e.currentVersion().isEmpty()) {
-          throw e;
-        }
+    Issuer existing = get(call, tenant, name).value();
+    reader.catchUp(call.deadline());
+    return put(call, existing.tenant(), name, OptionalLong.empty(), old -> {
+      if (old == null) {
+        throw issuerNotFound();
       }
-    }
-  }
-
-  /** After an earlier attempt of this request, or another writer, the issuer may already be as requested. */
-  private void awaitConcurrentChange(Call call, RefusedException refused, int tenant, String name, IssuerHead expected)
-      throws Exception {
-    Await.on(store.log().await(refused.sequence()), call.deadline());
-    if (!(refused.refusal() instanceof Refusal.VersionConflict || refused.refusal() instanceof Refusal.RequestReused)
-        || store.issuers().head(tenant, name).equals(expected)) {
-      throw refused;
-    }
+      Issuer draft = inTenant(change.applyTo(ClientSecrets.redact(old)), old.tenant());
+      rules.validate(draft);
+      return draft;
+    });
   }
 
   /**
@@ -160,45 +161,47 @@ public final class Issuers {
     reader.catchUp(call.deadline());
     int tenant = requireTenantWithKeys(login.tenant());
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
-    String requestId = call.requestId();
-    while (true) {
-      IssuerHead head = store.issuers().head(tenant, login.issuer());
-      if (!head.exists()) {
-        throw issuerNotFound();
-      }
-      TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
-      if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
-        throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
-      }
-      if (isBlocked && current.definition().isAppRole()
-          && current.findRole(role -> role.name().equalsIgnoreCase(login.subject())).isEmpty()) {
-        throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
-            + " ID, run 'spike auth secret-id revoke'");
-      }
-      Issuer old = current.definition();
-      List<String> others = accounts.otherSubjects(old, login.subject());
-      List<LoginBlock> changes = Stream.concat(Stream.of(login.subject()), isBlocked ? others.stream() : Stream.empty())
-          .filter(subject -> current.isBlocked(subject) != isBlocked)
-          .map(subject -> new LoginBlock(subject, isBlocked ? null : clock.instant())).toList();
-      // An unblock is not repeated, which would undo a block that has followed it.
-      if (changes.isEmpty() || (!isBlocked && !requestId.equals(call.requestId()))) {
-        return new Result<>(new BlockLoginResponse(others.stream().filter(current::isBlocked).toList(),
-            isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), null),
-            store.state().position());
-      }
-      Issuer requested = BlockedLogins.with(old.with(old.roles(), 0), changes);
-      if (!isBlocked) {
-        requireAllowed(call, tenant, old, requested);
-      }
-      writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
-      try {
-        // Then check again: the account may have logged in under a new subject just before this entry.
-        Await.on(store.log().await(write(call, requestId, tenant, head, old, requested).sequence()), call.deadline());
-        requestId = UUID.randomUUID().toString();
-      } catch (RefusedException e) {
-        awaitConcurrentChange(call, e, tenant, login.issuer(), head);
-      }
+    Result<Optional<BlockLoginResponse>> result = updater.update(Cause.request(call),
+        () -> planBlock(call, tenant, login, isBlocked, true));
+    // The account may have logged in under a new subject just before the entry. An unblock is not repeated, which would
+    // undo a block that has followed it.
+    while (result.value().isEmpty()) {
+      result = updater.update(Cause.sideEffect(call), () -> planBlock(call, tenant, login, isBlocked, isBlocked));
     }
+    return result.map(Optional::orElseThrow);
+  }
+
+  /** Has a response only if there is nothing left to write. */
+  private Plan<Optional<BlockLoginResponse>> planBlock(Call call, int tenant, BlockLoginRequest login,
+      boolean isBlocked, boolean mayWrite) throws Exception {
+    IssuerHead head = store.issuers().head(tenant, login.issuer());
+    if (!head.exists()) {
+      throw issuerNotFound();
+    }
+    TrustedIssuer current = registry.loadFromEntry(head.lastSequence());
+    if (!isBlocked && !current.isRevoked(login.subject(), Instant.EPOCH)) {
+      throw Failure.notFound("this login was never blocked; 'spike auth issuer get' lists the blocked ones");
+    }
+    if (isBlocked && current.definition().isAppRole()
+        && current.findRole(role -> role.name().equalsIgnoreCase(login.subject())).isEmpty()) {
+      throw Failure.badRequest("an AppRole login is ISSUER:ROLE, and the issuer has no such role; to end one secret"
+          + " ID, run 'spike auth secret-id revoke'");
+    }
+    Issuer old = current.definition();
+    List<String> others = accounts.otherSubjects(old, login.subject());
+    List<LoginBlock> changes = Stream.concat(Stream.of(login.subject()), isBlocked ? others.stream() : Stream.empty())
+        .filter(subject -> current.isBlocked(subject) != isBlocked)
+        .map(subject -> new LoginBlock(subject, isBlocked ? null : clock.instant())).toList();
+    if (changes.isEmpty() || !mayWrite) {
+      return Plan.unchanged(Optional.of(new BlockLoginResponse(others.stream().filter(current::isBlocked).toList(),
+          isBlocked ? accounts.warningAbout(old, List.of(login.subject())).stream().toList() : List.of(), null)));
+    }
+    Issuer requested = BlockedLogins.with(old.with(old.roles(), 0), changes);
+    if (!isBlocked) {
+      requireAllowed(call, tenant, old, requested);
+    }
+    writer.awaitFeatureLevel(rules.minFeatureLevel(requested), call.deadline());
+    return planWrite(Optional.empty(), call, tenant, head, old, requested);
   }
 
   /** Returns what {@link #put} would, with the old version. Fetches nothing, because an auditor may call it. */
@@ -270,20 +273,18 @@ public final class Issuers {
     }
   }
 
-  private LogPosition write(Call call, String requestId, int tenant, IssuerHead head, @Nullable Issuer old,
-      Issuer requested)
-      throws Exception {
+  private <R> Plan<R> planWrite(R result, Call call, int tenant, IssuerHead head, @Nullable Issuer old,
+      Issuer requested) {
     boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested);
     Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.lastSequence()),
         IssuerRegistry.encode(requested));
-    Outcome.Accepted accepted = writer.write(call, requestId, List.of(mutation), view -> {
+    return new Plan<>(result, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);
       if (!onlyRevokes) {
         requireOpenToCaller(call, view, tenant);
       }
       return new LogWriter.Authorized(tenant, caller, onlyRevokes);
     });
-    return new LogPosition(accepted.clusterEpoch(), accepted.sequence());
   }
 
   /** A role keeps its ID, and so its tokens, only while it accepts the same JWTs and yields the same identities. */

@@ -1,25 +1,23 @@
 package io.spike.nexus.issuer;
 
+import io.spike.api.Issuer;
+import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogWriter;
-import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
-import io.spike.store.crypto.DecryptionException;
-import io.spike.store.issuer.IssuerHead;
-import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.StoredSecretId;
-import io.spike.store.proposal.Mutation;
-import io.spike.store.proposal.Outcome;
-import io.spike.store.proposal.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -36,7 +34,8 @@ final class SecretIdTable {
   private static final int LOCKS = 256;
 
   private final EventStore store;
-  private final LogWriter writer;
+  private final RecordUpdater updater;
+  private final IssuerRegistry issuers;
   private final InstantSource clock;
   /** Only saves proposals: concurrent writers of one bucket would each conflict with all others. */
   private final List<Lock> locks = Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
@@ -45,105 +44,82 @@ final class SecretIdTable {
   @FunctionalInterface
   interface Edit {
     /** Returns false if there is nothing to write. Called again after a conflict. */
-    boolean applyTo(List<StoredSecretId> bucket) throws Failure;
+    boolean applyTo(AppRole current, List<StoredSecretId> bucket) throws Failure;
   }
 
-  /** Thrown if the role's issuer has changed, and with it possibly who may write and which secret IDs are valid. */
-  static final class IssuerChangedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    IssuerChangedException() {
-      super(null, null, false, false);
-    }
-  }
-
-  SecretIdTable(EventStore store, LogWriter writer, InstantSource clock) {
+  SecretIdTable(EventStore store, LogWriter writer, IssuerRegistry issuers, InstantSource clock) {
+    this.issuers = issuers;
     this.store = store;
-    this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
     this.clock = clock;
   }
 
   /** The valid secret ID with this hash. */
   Optional<StoredSecretId> find(AppRole role, byte[] hash) {
-    return read(role, sequence(role, StoredSecretId.bucketOf(hash))).stream().filter(each -> each.hasHash(hash))
+    return valid(role, read(role, StoredSecretId.bucketOf(hash))).stream().filter(each -> each.hasHash(hash))
         .findFirst();
   }
 
   /** All valid secret IDs. */
   Stream<StoredSecretId> all(AppRole role) {
     return IntStream.range(0, StoredSecretId.BUCKETS).boxed()
-        .flatMap(bucket -> read(role, sequence(role, bucket)).stream());
+        .flatMap(bucket -> valid(role, read(role, bucket)).stream());
   }
 
-  private long sequence(AppRole role, int bucket) {
-    return store.metadata().sequence(role.tenant(), role.recordName(bucket));
+  private StoredRecord<List<StoredSecretId>> read(AppRole role, int bucket) {
+    return store.metadata().read(role.tenant(), RecordKind.SECRET_IDS, role.bucketKey(bucket));
   }
 
-  private List<StoredSecretId> read(AppRole role, long sequence) {
-    if (sequence == 0) {
-      return List.of();
-    }
+  private List<StoredSecretId> valid(AppRole role, StoredRecord<List<StoredSecretId>> bucket) {
     Instant now = clock.instant();
-    try {
-      return StoredSecretId.decode(store.metadata().readContent(sequence)).stream()
-          .filter(each -> role.isValid(each.details(), now)).toList();
-    } catch (DecryptionException e) {
-      throw new IllegalStateException("metadata in entry " + sequence + ": " + e.getMessage(), e);
-    }
+    return bucket.value().orElse(List.of()).stream().filter(each -> role.isValid(each.details(), now)).toList();
   }
 
   /**
    * Edits the bucket of this hash, and waits until this node has the result.
    *
    * @param reason for the log entry
-   * @return false if the edit changed nothing
+   * @return false if the edit changed nothing, or the role has been removed or replaced
    */
   boolean change(Call call, AppRole role, byte[] hash, String reason, LogWriter.WriteAuthorizer authorizer, Edit edit)
       throws Exception {
     int bucket = StoredSecretId.bucketOf(hash);
-    Lock lock = locks.get(Math.floorMod(role.recordName(bucket).hashCode(), LOCKS));
+    Lock lock = locks.get(Math.floorMod(role.bucketKey(bucket).hashCode(), LOCKS));
     if (!lock.tryLock(Duration.between(Instant.now(), call.deadline()).toNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException("timed out waiting for other changes of secret IDs");
     }
     try {
-      while (true) {
-        long sequence = sequence(role, bucket);
-        List<StoredSecretId> secretIds = new ArrayList<>(read(role, sequence));
-        if (!edit.applyTo(secretIds)) {
-          return false;
+      return updater.update(Cause.sideEffect(call), () -> {
+        AppRole current = reload(role).orElse(null);
+        if (current == null) {
+          return Plan.unchanged(false);
         }
-        if (tryWrite(call, role, authorizer, Mutation.withReason(reason, role.recordName(bucket),
-            new MetadataCommand.WriteMetadata(sequence), StoredSecretId.encode(secretIds)))) {
-          return true;
-        }
-      }
+        StoredRecord<List<StoredSecretId>> stored = read(current, bucket);
+        List<StoredSecretId> secretIds = new ArrayList<>(valid(current, stored));
+        return edit.applyTo(current, secretIds)
+            ? new Plan<>(true, List.of(stored.replace(secretIds, reason)), whileUnchanged(current, authorizer))
+            : Plan.unchanged(false);
+      }).value();
     } finally {
       lock.unlock();
     }
   }
 
-  /** Returns false if another node has changed the bucket. */
-  private boolean tryWrite(Call call, AppRole role, LogWriter.WriteAuthorizer authorizer, Mutation mutation)
-      throws Exception {
-    try {
-      // Not the client's request ID: by repeating one, it could have the write skipped and keep its uses.
-      Outcome.Accepted written = writer.write(UUID.randomUUID().toString(), List.of(mutation), call.deadline(),
-          view -> {
-            LogWriter.Authorized authorized = authorizer.authorize(view);
-            IssuerHead head = store.issuers().head(role.tenant(), role.issuer().definition().name());
-            if (head.lastSequence() != role.issuer().definition().version()) {
-              throw new IssuerChangedException();
-            }
-            return authorized;
-          });
-      Await.on(store.log().await(written.sequence()), call.deadline());
-      return true;
-    } catch (RefusedException e) {
-      if (!(e.refusal() instanceof Refusal.VersionConflict)) {
-        throw e;
+  private Optional<AppRole> reload(AppRole role) throws TenantClosedException {
+    Issuer issuer = role.issuer().definition();
+    return issuers.find(issuer.tenant(), issuer.name()).flatMap(found -> found
+        .findRole(each -> each.id() == role.role().id()).map(binding -> new AppRole(role.tenant(), found, binding)));
+  }
+
+  /** A change of the issuer may change who can write, and which secret IDs are valid. */
+  private LogWriter.WriteAuthorizer whileUnchanged(AppRole role, LogWriter.WriteAuthorizer authorizer) {
+    Issuer issuer = role.issuer().definition();
+    return view -> {
+      LogWriter.Authorized authorized = authorizer.authorize(view);
+      if (store.issuers().head(role.tenant(), issuer.name()).lastSequence() != issuer.version()) {
+        throw new RecordUpdater.OutdatedPlanException();
       }
-      Await.on(store.log().await(e.sequence()), call.deadline());
-      return false;
-    }
+      return authorized;
+    };
   }
 }

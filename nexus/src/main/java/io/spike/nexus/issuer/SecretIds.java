@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** Creates, lists, revokes and verifies the secret IDs of AppRole roles. Thread-safe. */
@@ -81,17 +80,24 @@ public final class SecretIds {
     this.reader = reader;
     this.registry = registry;
     this.issuers = issuers;
-    this.table = new SecretIdTable(store, writer, clock);
+    this.table = new SecretIdTable(store, writer, registry, clock);
     this.clock = clock;
   }
 
   public Result<CreateSecretIdResponse> create(Call call, CreateSecretIdRequest request) throws Exception {
     reader.catchUp(call.deadline());
-    return untilIssuerIsStable(
-        () -> create(call, request, requireRole(request.tenant(), request.issuer(), request.role())));
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Optional<CreateSecretIdResponse> created = tryCreate(call, request,
+          requireRole(request.tenant(), request.issuer(), request.role()));
+      if (created.isPresent()) {
+        return new Result<>(created.get(), store.state().position());
+      }
+    }
+    throw Failure.badRequest("the role has too many secret IDs; revoke some, or give new ones a TTL");
   }
 
-  private Result<CreateSecretIdResponse> create(Call call, CreateSecretIdRequest request, AppRole role)
+  /** Empty if the bucket is full, or the role has changed meanwhile. */
+  private Optional<CreateSecretIdResponse> tryCreate(Call call, CreateSecretIdRequest request, AppRole role)
       throws Exception {
     AppRoleSettings settings = role.settings();
     AppRoleRules.validate(request, settings);
@@ -103,16 +109,14 @@ public final class SecretIds {
     Details details = new Details(UUID.randomUUID().toString(), call.principal().toString(), now, now,
         ttl == 0 ? null : now.plusSeconds(ttl), request.uses().orElse(settings.secretIdUses()), request.boundCidrs(),
         request.metadata());
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      String secretId = request.secretId().isEmpty() ? UUID.randomUUID().toString() : request.secretId();
-      StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
-      if (table.change(call, role, stored.hash(), "created secret ID " + details.accessor(),
-          view -> authorizeCreation(call, role, view), bucket -> add(bucket, stored))) {
-        return new Result<>(new CreateSecretIdResponse(settings.roleId(), secretId, describe(details), null),
-            store.state().position());
-      }
-    }
-    throw Failure.badRequest("the role has too many secret IDs; revoke some, or give new ones a TTL");
+    String secretId = request.secretId().isEmpty() ? UUID.randomUUID().toString() : request.secretId();
+    StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
+    LogWriter.WriteAuthorizer authorizer = view -> authorizeCreation(call, role, view);
+    boolean isCreated = table.change(call, role, stored.hash(), "created secret ID " + details.accessor(), authorizer,
+        (current, bucket) -> current.role().equals(role.role()) && !current.isBlocked() && add(bucket, stored));
+    return isCreated
+        ? Optional.of(new CreateSecretIdResponse(settings.roleId(), secretId, describe(details), null))
+        : Optional.empty();
   }
 
   private static boolean add(List<StoredSecretId> bucket, StoredSecretId added) throws Failure {
@@ -176,14 +180,13 @@ public final class SecretIds {
       throw Failure.badRequest("accessor is required");
     }
     reader.catchUp(call.deadline());
-    boolean isRevoked = untilIssuerIsStable(() -> {
-      // The pipeline may have used older permissions, and nothing checks them again if there is nothing to write.
-      call.permissions().authorize(store.state());
-      AppRole role = requireRole(request);
-      StoredSecretId found = select(role, request.accessor(), secretId).findFirst().orElse(null);
-      return found != null && table.change(call, role, found.hash(), "revoked secret ID " + found.details().accessor(),
-          view -> authorizeRemoval(call, role, view), bucket -> bucket.removeIf(each -> each.hasHash(found.hash())));
-    });
+    // The pipeline may have used older permissions, and nothing checks them again if there is nothing to write.
+    call.permissions().authorize(store.state());
+    AppRole role = requireRole(request);
+    StoredSecretId found = select(role, request.accessor(), secretId).findFirst().orElse(null);
+    boolean isRevoked = found != null && table.change(call, role, found.hash(),
+        "revoked secret ID " + found.details().accessor(),
+        view -> authorizeRemoval(call, role, view), (_, bucket) -> bucket.removeIf(each -> each.hasHash(found.hash())));
     return new Result<>(isRevoked, store.state().position());
   }
 
@@ -236,15 +239,13 @@ public final class SecretIds {
     }
     Credential caller = call.principal().credential();
     String issuer = Objects.requireNonNull(caller.login()).issuer();
-    return untilIssuerIsStable(() -> {
-      AppRole role = findRole(caller.tenant(), issuer, login.role.name()).orElse(null);
-      if (role == null) {
-        return false;
-      }
-      call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(role.tenant())));
-      return table.change(call, role, login.hash, "used secret ID " + login.details.accessor(),
-          view -> authorizeRemoval(call, role, view), bucket -> takeUse(bucket, login.hash));
-    });
+    AppRole role = findRole(caller.tenant(), issuer, login.role.name()).orElse(null);
+    if (role == null) {
+      return false;
+    }
+    call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(role.tenant())));
+    return table.change(call, role, login.hash, "used secret ID " + login.details.accessor(),
+        view -> authorizeRemoval(call, role, view), (_, bucket) -> takeUse(bucket, login.hash));
   }
 
   private boolean takeUse(List<StoredSecretId> bucket, byte[] hash) {
@@ -259,17 +260,6 @@ public final class SecretIds {
           clock.instant(), old.expiresAt(), Math.max(0, old.usesLeft() - 1), old.boundCidrs(), old.metadata())));
     }
     return true;
-  }
-
-  /** Each repetition follows another change of the issuer in the log. */
-  private static <T> T untilIssuerIsStable(Callable<T> write) throws Exception {
-    while (true) {
-      try {
-        return write.call();
-      } catch (SecretIdTable.IssuerChangedException _) {
-        // Start again with the new definition.
-      }
-    }
   }
 
   private AppRole requireRole(SecretIdsRequest request) throws Failure, TenantClosedException {

@@ -7,18 +7,18 @@ import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
-import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MountTable;
-import io.spike.store.proposal.Mutation;
-import io.spike.store.proposal.Refusal;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.Tenant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,13 +30,13 @@ public final class MountAliases {
   private final EventStore store;
   private final Tenants tenants;
   private final LogReader reader;
-  private final LogWriter writer;
+  private final RecordUpdater updater;
 
   public MountAliases(EventStore store, Tenants tenants, LogReader reader, LogWriter writer) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
-    this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
   }
 
   /** Computes the next table, or rejects the change. */
@@ -100,31 +100,23 @@ public final class MountAliases {
   private void catchUp(Call call) throws Exception {
     reader.catchUp(call.deadline());
     call.permissions().authorize(store.state());
-    if (store.state().requireCluster().featureLevel() < MountTable.MIN_FEATURE_LEVEL) {
+    if (store.state().requireCluster().featureLevel() < RecordKind.MOUNTS.minFeatureLevel()) {
       throw Failure.notReady(Reason.LAGGING,
-          "mount aliases require feature level " + MountTable.MIN_FEATURE_LEVEL
+          "mount aliases require feature level " + RecordKind.MOUNTS.minFeatureLevel()
               + ": all nodes must be upgraded and reachable first");
     }
   }
 
   /** @param description what the entry records, since it holds the whole table */
   private Result<Boolean> change(Call call, int tenant, String description, Edit edit) throws Exception {
-    while (true) {
+    return updater.update(Cause.request(call), () -> {
       StoredMounts current = StoredMounts.of(store, requireTenantKeys(tenant));
       MountTable next = edit.apply(current.table());
-      if (next.equals(current.table())) {
-        return new Result<>(false, store.state().position());
-      }
-      try {
-        return writer.write(call, tenant, Mutation.withReason(description, MountTable.RECORD_NAME,
-            new MetadataCommand.WriteMetadata(current.sequence()), next.encode())).map(_ -> true);
-      } catch (RefusedException e) {
-        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
-          throw e;
-        }
-        Await.on(store.log().await(e.sequence()), call.deadline());
-      }
-    }
+      return next.equals(current.table())
+          ? Plan.unchanged(false)
+          : new Plan<>(true, List.of(current.stored().replace(next, description)),
+              RecordUpdater.authorizedBy(call, tenant));
+    });
   }
 
   /** A system alias takes precedence over a namespace in the path, so it would capture that tenant's requests. */

@@ -18,8 +18,8 @@ import io.spike.store.StoredTransitKeys;
 import io.spike.store.audit.RetentionState;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.log.LogState;
-import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedControls;
@@ -108,7 +108,7 @@ public final class TenantExport {
     ChunkBuilder builder = new ChunkBuilder(exportSource, number, cursor);
     Optional<Cursor> next = builder.fill();
     TenantDescription description = cursor.chunkNumber == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
-    byte[] metadata = cursor.chunkNumber == 0 ? metadata(number, MetadataFields.TENANT_DEFAULTS) : new byte[0];
+    byte[] metadata = cursor.chunkNumber == 0 ? metadata(number, RecordKind.TENANT_DEFAULTS.name()) : new byte[0];
     try (TenantChunk chunk = new TenantChunk(exportSource, cursor.chunkNumber, next.isEmpty(), description, metadata,
         builder.secrets,
         builder.policies, next.isEmpty() ? exportedSettings(record) : TenantSettings.NONE,
@@ -124,7 +124,7 @@ public final class TenantExport {
 
   private List<TenantImport.Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory) {
     return ExportOmissions.of(tenant, view.logTime(), !store.issuers().definitionSequences(tenant.number()).isEmpty(),
-        MountTable.decode(metadata(tenant.number(), MountTable.RECORD_NAME)), lacksHistory);
+        MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory);
   }
 
   private Cursor initialCursor(Call call) throws Exception {
@@ -308,7 +308,7 @@ public final class TenantExport {
       String path = TenantPath.parse(fullPath).path();
       Secret secret = past.secret(tenant, path).orElseThrow();
       // In every part of a secret, because its attributes decide whether the versions may be imported.
-      byte[] metadata = metadata(tenant, MetadataFields.recordName(path));
+      byte[] metadata = metadata(tenant, RecordKind.SECRET_METADATA.name(path));
       bytes += fullPath.length() + metadata.length;
       List<MovedSecret.Version> exportedVersions = new ArrayList<>();
       secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, exportedVersions));

@@ -33,6 +33,7 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
@@ -214,7 +215,7 @@ public final class TenantImport {
       if (record != null) {
         TenantClosedException.requireKeys(record.state());
       }
-      importMetadata(tenantNumber, MetadataFields.TENANT_DEFAULTS, chunk.metadata(), "tenant-wide secret settings");
+      importMetadata(tenantNumber, RecordKind.TENANT_DEFAULTS.name(), chunk.metadata(), "tenant-wide secret settings");
       for (MovedSecret secret : chunk.secrets()) {
         importSecret(tenantNumber, secret);
       }
@@ -262,7 +263,8 @@ public final class TenantImport {
         return;
       }
       checkTrustDomain("secret " + fullPath, attributes.spiffeId());
-      importMetadata(tenant, MetadataFields.recordName(secret.path()), secret.metadata(), "metadata of " + fullPath);
+      importMetadata(tenant, RecordKind.SECRET_METADATA.name(secret.path()), secret.metadata(),
+          "metadata of " + fullPath);
       for (MovedSecret.Version version : secret.versions()) {
         try {
           versionCount.add(importVersion(tenant, secret, fullPath, version));
@@ -281,7 +283,7 @@ public final class TenantImport {
     /** Neither the imported nor the existing values may come under the other side's type or binding. */
     private boolean hasDifferentTypeOrBinding(int tenant, String path, SecretAttributes imported)
         throws DecryptionException {
-      long sequence = store.metadata().sequence(tenant, MetadataFields.recordName(path));
+      long sequence = store.metadata().sequence(tenant, RecordKind.SECRET_METADATA.name(path));
       if (sequence == 0) {
         return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
       }

@@ -6,9 +6,9 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.secret.Secret;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -84,11 +84,7 @@ public final class MetadataReader {
     }
     if (fields == null) {
       // Decrypt outside the lock: a listing may need many records.
-      try {
-        fields = MetadataFields.decode(store.metadata().readContent(sequence));
-      } catch (DecryptionException e) {
-        throw new IllegalStateException("cannot read the metadata in entry " + sequence + ": " + e.getMessage(), e);
-      }
+      fields = RecordKind.SECRET_METADATA.decode(store.metadata().readContent(sequence));
       synchronized (cache) {
         cache.put(sequence, fields);
       }
@@ -110,14 +106,14 @@ public final class MetadataReader {
 
     public SecretState secret(int tenant, String path) {
       // Metadata first: an update derived from metadata older than the versions is then refused by the log.
-      long sequence = metadataSequence(tenant, MetadataFields.recordName(path));
+      long sequence = metadataSequence(tenant, RecordKind.SECRET_METADATA.name(path));
       return state(tenant, sequence,
           (past == null ? store.secrets().find(tenant, path) : past.secret(tenant, path)).orElse(null));
     }
 
     /** The same without versions, which saves reading them. */
     public SecretState secretWithoutVersions(int tenant, String path) {
-      return state(tenant, metadataSequence(tenant, MetadataFields.recordName(path)), null);
+      return state(tenant, metadataSequence(tenant, RecordKind.SECRET_METADATA.name(path)), null);
     }
 
     /** The tenant's settings for all its secrets. */
@@ -126,7 +122,8 @@ public final class MetadataReader {
     }
 
     private long defaultsSequence(int tenant) {
-      return defaultsSequences.computeIfAbsent(tenant, _ -> metadataSequence(tenant, MetadataFields.TENANT_DEFAULTS));
+      return defaultsSequences.computeIfAbsent(tenant,
+          _ -> metadataSequence(tenant, RecordKind.TENANT_DEFAULTS.name()));
     }
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {

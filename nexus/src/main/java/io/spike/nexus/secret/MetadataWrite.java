@@ -6,6 +6,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import java.util.List;
 
@@ -38,7 +39,7 @@ record MetadataWrite(MetadataUpdate update, byte[] argumentsDigest, boolean isDe
     MetadataFields next = update.apply(old);
     MetadataRules.validate(old, next);
     return new WritePlan(List.of(isDefaults
-        ? Mutation.of(MetadataFields.TENANT_DEFAULTS, new MetadataCommand.WriteMetadata(secret.defaultsSequence()),
+        ? Mutation.of(RecordKind.TENANT_DEFAULTS.name(), new MetadataCommand.WriteMetadata(secret.defaultsSequence()),
             next.withUpdateTime(secret.time()).encode())
         : context.newMetadata(next.withUpdateTime(secret.time()))), false);
   }

@@ -3,6 +3,7 @@ package io.spike.nexus.secret;
 import io.spike.nexus.call.Failure;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -47,7 +48,8 @@ record WriteContext(String path, VersionSelection selection, SecretState secret,
   }
 
   Mutation newMetadata(MetadataFields next) {
-    return Mutation.of(MetadataFields.recordName(path), new MetadataCommand.WriteMetadata(secret.metadataSequence()),
+    return Mutation.of(RecordKind.SECRET_METADATA.name(path),
+        new MetadataCommand.WriteMetadata(secret.metadataSequence()),
         next.encode());
   }
 

@@ -4,12 +4,12 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogPosition;
-import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.RecordedRequest;
@@ -162,10 +162,11 @@ final class WriteExecutor {
   private List<Mutation> withPrecondition(Request request, SecretState secret, WritePlan plan) {
     int tenant = request.tenant();
     List<Revision> revisions = new ArrayList<>();
-    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.TENANT_DEFAULTS,
+    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, RecordKind.TENANT_DEFAULTS.name(),
         secret.defaultsSequence()));
-    revisions.add(store.requestProposals().revision(tenant, Subject.NOTE, MetadataFields.recordName(request.path()),
-        secret.metadataSequence()));
+    revisions
+        .add(store.requestProposals().revision(tenant, Subject.NOTE, RecordKind.SECRET_METADATA.name(request.path()),
+            secret.metadataSequence()));
     if (plan.dependsOnVersions()) {
       revisions.add(store.requestProposals().revision(tenant, Subject.SECRET, request.path(),
           secret.stored() == null ? 0 : secret.stored().lastSequence()));

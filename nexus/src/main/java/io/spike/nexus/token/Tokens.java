@@ -9,21 +9,19 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.issuer.GroupDirectory;
 import io.spike.nexus.issuer.IssuerRegistry;
 import io.spike.nexus.issuer.TrustedIssuer;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
-import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
-import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
-import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.TokenExpiry;
-import io.spike.store.proposal.Mutation;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Revision;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -31,6 +29,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ public final class Tokens {
 
   private final EventStore store;
   private final LogReader reader;
-  private final LogWriter writer;
+  private final RecordUpdater updater;
   private final IssuerRegistry issuers;
   private final GroupDirectory groups;
   private final InstantSource clock;
@@ -63,7 +62,7 @@ public final class Tokens {
       Duration defaultTtl) {
     this.store = store;
     this.reader = reader;
-    this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
     this.issuers = issuers;
     this.groups = new GroupDirectory(store, writer, issuers);
     this.clock = clock;
@@ -192,21 +191,21 @@ public final class Tokens {
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
     return parse(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-        new TokenValidity(token, TokenExpiry.recordName(hash(text))), new TokenGroups(store, groups, token)));
+        new TokenValidity(token, hash(text)), new TokenGroups(store, groups, token)));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
   private final class TokenValidity implements Credential.Validity {
 
     private final Token token;
-    private final String name;
+    private final String hash;
     private volatile @Nullable Lookup cachedLookup;
 
     private record Lookup(LogState state, long sequence, Optional<Long> expiresAt) {}
 
-    TokenValidity(Token token, String name) {
+    TokenValidity(Token token, String hash) {
       this.token = token;
-      this.name = name;
+      this.hash = hash;
     }
 
     @Override
@@ -216,7 +215,8 @@ public final class Tokens {
 
     @Override
     public Optional<Revision> revision() {
-      return Optional.of(store.requestProposals().revision(SYSTEM, Subject.NOTE, name, lookUp().sequence));
+      return Optional
+          .of(store.requestProposals().revision(SYSTEM, Subject.NOTE, RecordKind.TOKEN.name(hash), lookUp().sequence));
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
@@ -224,9 +224,8 @@ public final class Tokens {
       LogState state = store.state();
       Lookup lookup = cachedLookup;
       if (lookup == null || lookup.state != state) {
-        Optional<StoredMetadata.VersionedRecord> stored = store.metadata().find(SYSTEM, name);
-        lookup = new Lookup(state, stored.map(StoredMetadata.VersionedRecord::sequence).orElse(0L),
-            stored.map(Tokens::storedExpiry));
+        StoredRecord<TokenExpiry> stored = store.metadata().read(SYSTEM, RecordKind.TOKEN, hash);
+        lookup = new Lookup(state, stored.sequence(), stored.value().map(TokenExpiry::expiresAt));
         cachedLookup = lookup;
       }
       return lookup;
@@ -288,15 +287,7 @@ public final class Tokens {
   }
 
   private Optional<Long> storedExpiry(String hash) {
-    return store.metadata().find(SYSTEM, TokenExpiry.recordName(hash)).map(Tokens::storedExpiry);
-  }
-
-  private static long storedExpiry(StoredMetadata.VersionedRecord stored) {
-    try {
-      return TokenExpiry.decode(stored.content()).expiresAt();
-    } catch (DecryptionException e) {
-      throw new IllegalStateException("metadata in entry " + stored.sequence() + ": " + e.getMessage(), e);
-    }
+    return store.metadata().read(SYSTEM, RecordKind.TOKEN, hash).value().map(TokenExpiry::expiresAt);
   }
 
   private static String hash(String text) {
@@ -345,24 +336,12 @@ public final class Tokens {
 
   /** Returns false if the token was revoked meanwhile, which is irreversible. */
   private boolean writeExpiry(Call call, String text, long expiresAt) throws Exception {
-    String name = TokenExpiry.recordName(hash(text));
-    while (true) {
-      StoredMetadata.@Nullable VersionedRecord old = store.metadata().find(SYSTEM, name).orElse(null);
-      if (old != null && storedExpiry(old) == 0) {
-        return expiresAt == 0;
-      }
-      try {
-        Await.on(store.log().await(writer.write(call, SYSTEM, Mutation.of(name,
-            new MetadataCommand.WriteMetadata(old == null ? 0 : old.sequence()), new TokenExpiry(expiresAt).encode()))
-            .position()
-            .sequence()), call.deadline());
-        return true;
-      } catch (RefusedException e) {
-        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
-          throw e;
-        }
-        Await.on(store.log().await(e.sequence()), call.deadline());
-      }
-    }
+    return updater.update(Cause.request(call), () -> {
+      StoredRecord<TokenExpiry> old = store.metadata().read(SYSTEM, RecordKind.TOKEN, hash(text));
+      return old.value().filter(stored -> stored.expiresAt() == 0).isPresent()
+          ? Plan.unchanged(expiresAt == 0)
+          : new Plan<>(true, List.of(old.replace(new TokenExpiry(expiresAt), "")),
+              RecordUpdater.authorizedBy(call, SYSTEM));
+    }).value();
   }
 }

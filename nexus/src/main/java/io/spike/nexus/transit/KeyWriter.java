@@ -1,30 +1,31 @@
 package io.spike.nexus.transit;
 
 import io.spike.nexus.call.Call;
-import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogWriter;
-import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.RecordUpdater;
+import io.spike.nexus.log.RecordUpdater.Cause;
+import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
 import io.spike.store.StoredTransitKeys;
 import io.spike.store.StoredTransitKeys.Slot;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.proposal.Mutation;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.transit.TransitKey;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one transit key with check-and-set, and starts again if another write came first. Thread-safe. */
+/** Changes one transit key, together with the list of keys. Thread-safe. */
 final class KeyWriter {
 
-  private final EventStore store;
   private final StoredTransitKeys keys;
   private final LogWriter writer;
+  private final RecordUpdater updater;
 
   KeyWriter(EventStore store, LogWriter writer) {
-    this.store = store;
     this.keys = new StoredTransitKeys(store.metadata());
     this.writer = writer;
+    this.updater = new RecordUpdater(store, writer);
   }
 
   /** What becomes of a key. */
@@ -50,43 +51,40 @@ final class KeyWriter {
     Change plan(@Nullable TransitKey current) throws Exception;
   }
 
-  /** Writes mutations atomically, as some caller. */
-  @FunctionalInterface
-  interface Submitter {
-    /** Returns the sequence of the last entry. */
-    long submit(List<Mutation> mutations) throws Exception;
+  /** On whose behalf a change is written. */
+  record Author(Cause cause, LogWriter.WriteAuthorizer authorizer) {}
+
+  /** The caller of {@code call}. The entries are then its audit record. */
+  Author asRequest(Call call, String requestId, int tenant) {
+    return new Author(new Cause(call, requestId, true), RecordUpdater.authorizedBy(call, tenant));
   }
 
-  /** Writes as the caller of {@code call}. The entries are then its audit record. */
-  Submitter asRequest(Call call, String requestId, int tenant) {
-    return mutations -> writer.write(call, requestId, tenant, mutations).position().sequence();
-  }
-
-  /** Writes as a side effect of {@code call}, which still gets its own access record. */
-  Submitter asSideEffect(Call call, String requestId, LogWriter.WriteAuthorizer authorizer) {
-    return mutations -> writer.write(requestId, mutations, call.deadline(), authorizer).sequence() + mutations.size()
-        - 1;
+  /** A side effect of {@code call}, which still gets its own access record. */
+  Author asSideEffect(Call call, LogWriter.WriteAuthorizer authorizer) {
+    return new Author(Cause.sideEffect(call), authorizer);
   }
 
   /** Returns once this node has applied the change. The node must have caught up, because no change writes no entry. */
-  void change(Call call, int tenant, String name, Submitter submitter, Edit edit) throws Exception {
+  void change(Call call, int tenant, String name, Author author, Edit edit) throws Exception {
     // An older node would not serve the keys, and would leave them out of an export.
     writer.awaitFeatureLevel(FeatureLevel.TRANSIT_KEYS, call.deadline());
-    while (true) {
-      try (Slot slot = keys.find(tenant, name)) {
-        long last = switch (edit.plan(slot.key())) {
-          case Change.None _ -> 0;
-          case Change.Delete _ -> submitter.submit(keys.list(tenant).remove(slot));
-          case Change.Put put -> put(call, tenant, slot, put, submitter);
-        };
-        Await.on(store.log().await(last), call.deadline());
-        return;
-      } catch (RefusedException e) {
-        if (!(e.refusal() instanceof Refusal.VersionConflict)) {
-          throw e;
+    // A mutation refers to its key's material, so keys stay open until the write has ended.
+    List<TransitKey> open = new ArrayList<>();
+    try {
+      updater.update(author.cause, () -> {
+        try (Slot slot = keys.find(tenant, name)) {
+          return new Plan<>(name, switch (edit.plan(slot.key())) {
+            case Change.None _ -> List.of();
+            case Change.Delete _ -> keys.list(tenant).remove(slot);
+            case Change.Put put -> {
+              open.add(put.next());
+              yield put(call, tenant, slot, put);
+            }
+          }, author.authorizer);
         }
-        Await.on(store.log().await(e.sequence()), call.deadline());
-      }
+      });
+    } finally {
+      open.forEach(TransitKey::close);
     }
   }
 
@@ -95,16 +93,14 @@ final class KeyWriter {
     writer.awaitFeatureLevel(key.minFeatureLevel(), call.deadline());
   }
 
-  private long put(Call call, int tenant, Slot slot, Change.Put put, Submitter submitter) throws Exception {
-    try (TransitKey next = put.next()) {
-      requireSupported(call, next);
-      TransitKey current = slot.key();
-      if (current != null) {
-        return next.hasSameContentAs(current) ? 0 : submitter.submit(List.of(slot.replace(next, put.reason())));
-      }
-      StoredTransitKeys.KeyList list = keys.list(tenant);
-      TransitRules.requireRoom(list);
-      return submitter.submit(list.add(slot, next, put.reason()));
+  private List<Mutation> put(Call call, int tenant, Slot slot, Change.Put put) throws Exception {
+    requireSupported(call, put.next());
+    TransitKey current = slot.key();
+    if (current != null) {
+      return put.next().hasSameContentAs(current) ? List.of() : List.of(slot.replace(put.next(), put.reason()));
     }
+    StoredTransitKeys.KeyList list = keys.list(tenant);
+    TransitRules.requireRoom(list);
+    return list.add(slot, put.next(), put.reason());
   }
 }

@@ -16,7 +16,6 @@ import io.spike.store.transit.TransitAction;
 import io.spike.store.transit.TransitKey;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -99,7 +98,7 @@ public final class TransitCipher {
     }
     boolean isDerived = shouldDerive.call();
     int number = tenants.getOrCreate(call, tenant);
-    writer.change(call, number, name, writer.asSideEffect(call, UUID.randomUUID().toString(), view -> {
+    writer.change(call, number, name, writer.asSideEffect(call, view -> {
       Caller caller = call.permissions().authorize(view);
       String rule = call.permissions().allowingRule(Operation.TRANSIT_KEY_CHANGE, path, view)
           .orElseThrow(() -> call.permissions().denial("the permission to create the key was revoked"));
@@ -134,6 +133,6 @@ public final class TransitCipher {
   private void changeAsNode(Call call, String tenant, String name, KeyWriter.Edit edit) throws Exception {
     int number = tenants.requireNumber(tenant);
     writer.change(call, number, name,
-        writer.asSideEffect(call, UUID.randomUUID().toString(), _ -> new LogWriter.Authorized(number, self)), edit);
+        writer.asSideEffect(call, _ -> new LogWriter.Authorized(number, self)), edit);
   }
 }

@@ -12,7 +12,7 @@ import io.spike.nexus.secret.SecretState;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
-import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.time.Duration;
@@ -188,7 +188,7 @@ public final class CacheWatch implements AutoCloseable {
   private void dropIfDefaultsChanged() {
     Map<Integer, Long> sequences = new HashMap<>();
     dropIf((_, secret) -> secret.readAt < sequences.computeIfAbsent(secret.tenant,
-        tenant -> store.metadata().sequence(tenant, MetadataFields.TENANT_DEFAULTS)));
+        tenant -> store.metadata().sequence(tenant, RecordKind.TENANT_DEFAULTS.name())));
   }
 
   private void dropIf(BiPredicate<String, Watched> isOutdated) {

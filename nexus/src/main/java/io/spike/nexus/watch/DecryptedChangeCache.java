@@ -10,7 +10,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
-import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicySet;
 import io.spike.store.projection.DecryptedDescriptor;
@@ -117,7 +117,9 @@ final class DecryptedChangeCache {
       // Other metadata records belong to tokens, or hold a tenant's defaults.
       return store.history().descriptor(header.sequence()).map(DecryptedDescriptor::path)
           .flatMap(
-              name -> header.kind().subject() == Subject.NOTE ? MetadataFields.secretPath(name) : Optional.of(name))
+              name -> header.kind().subject() == Subject.NOTE
+                  ? RecordKind.SECRET_METADATA.keyOf(name)
+                  : Optional.of(name))
           .filter(_ -> header.kind().subject() != Subject.NOTE || !metadata.isPreconditionOnly(header))
           .map(name -> change(header, entry.event(), tenant, name));
     } catch (IllegalStateException e) {

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.index.OperationNames;
 import io.spike.store.metadata.MetadataEvent;
-import io.spike.store.metadata.MetadataFields;
-import io.spike.store.metadata.MountTable;
-import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -55,12 +53,12 @@ class OperationNamesTest {
             Operation.TENANT_BREAK_GLASS.auditName(), Operation.TENANT_UPDATE.auditName());
     MetadataEvent metadata = new MetadataEvent.MetadataWritten();
     assertThat(
-        List.of(OperationNames.of(metadata, MetadataFields.recordName("a")),
-            OperationNames.of(metadata, MetadataFields.TENANT_DEFAULTS),
-            OperationNames.of(metadata, TokenExpiry.recordName("a"))))
+        List.of(OperationNames.of(metadata, RecordKind.SECRET_METADATA.name("a")),
+            OperationNames.of(metadata, RecordKind.TENANT_DEFAULTS.name()),
+            OperationNames.of(metadata, RecordKind.TOKEN.name("a"))))
         .containsExactly(Operation.SECRET_METADATA_UPDATE.auditName(), Operation.TENANT_DEFAULTS_UPDATE.auditName(),
             Operation.TOKEN_CHANGE.auditName());
-    assertThat(OperationNames.of(metadata, MountTable.RECORD_NAME)).isEqualTo(Operation.MOUNT_CHANGE.auditName());
+    assertThat(OperationNames.of(metadata, RecordKind.MOUNTS.name())).isEqualTo(Operation.MOUNT_CHANGE.auditName());
     assertThat(List.of(OperationNames.of(moved(2), "acme"), OperationNames.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.auditName(), Operation.TENANT_RETURN_KEY.auditName());
   }

@@ -12,6 +12,7 @@ import io.spike.nexus.secret.VersionChange.Action;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
@@ -206,10 +207,10 @@ class SecretWriteTest {
     defaults = defaults.withCasRequired(true);
     MetadataUpdate update = old -> old.withMaxVersions(4);
     WritePlan own = plan(NEWEST, new MetadataWrite(update, new byte[0], false));
-    assertThat(own.mutations().getFirst().path()).isEqualTo(MetadataFields.recordName("db"));
+    assertThat(own.mutations().getFirst().path()).isEqualTo(RecordKind.SECRET_METADATA.name("db"));
     assertThat(lastMetadata(own)).isEqualTo(metadata.withMaxVersions(4).withUpdateTime(NOW));
     WritePlan shared = plan(NEWEST, new MetadataWrite(update, new byte[0], true));
-    assertThat(shared.mutations().getFirst().path()).isEqualTo(MetadataFields.TENANT_DEFAULTS);
+    assertThat(shared.mutations().getFirst().path()).isEqualTo(RecordKind.TENANT_DEFAULTS.name());
     assertThat(lastMetadata(shared)).isEqualTo(defaults.withMaxVersions(4).withUpdateTime(NOW));
   }
 

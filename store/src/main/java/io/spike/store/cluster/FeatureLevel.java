@@ -51,6 +51,8 @@ public final class FeatureLevel {
   public static final int APP_ROLE = 5;
   /** From this level on, a transit key can derive a key for each context. */
   public static final int DERIVED_KEYS = 6;
+  /** From this level on, replaced metadata records are removed, and an issuer can be stored as a difference. */
+  public static final int RECORD_REMOVAL = 6;
   /** From this level on, the state tracks tenant usage. */
   public static final int USAGE_TRACKING = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

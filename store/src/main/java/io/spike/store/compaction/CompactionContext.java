@@ -7,7 +7,7 @@ import io.spike.store.history.AuditLog;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.index.AuditRecordExtractor;
 import io.spike.store.log.LogStore;
-import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
@@ -55,7 +55,7 @@ public record CompactionContext(AuditLog auditLog, Supplier<UnsealedState> unsea
   boolean isTokenRecord(Entry entry) {
     try {
       return entry.header().kind() == EntryKind.NOTE_WRITTEN && entry.header().tenant() == 0 && auditLog.load(entry)
-          .decryptDescriptor().filter(descriptor -> TokenExpiry.isRecordName(descriptor.path())).isPresent();
+          .decryptDescriptor().filter(descriptor -> RecordKind.TOKEN.keyOf(descriptor.path()).isPresent()).isPresent();
     } catch (DecryptionException _) {
       return false;
     }

@@ -12,14 +12,12 @@ import io.spike.store.history.AuditLogReader;
 import io.spike.store.history.BlockId;
 import io.spike.store.history.LoggedEntry;
 import io.spike.store.history.Segment;
-import io.spike.store.metadata.MetadataFields;
-import io.spike.store.policy.ReservedPaths;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.segment.Section;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
-import io.spike.store.transit.TransitAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -154,12 +152,7 @@ public final class AuditRecordExtractor {
   private String path(Header header, boolean denied, String recordedPath) {
     Optional<String> relativePath = switch (header.kind().subject()) {
       case SECRET, SCOPE -> Optional.of(recordedPath);
-      // Tenant-wide metadata is authorized, and denied, by the reserved path that represents all secrets.
-      case NOTE -> recordedPath.equals(MetadataFields.TENANT_DEFAULTS)
-          ? Optional.of(ReservedPaths.SECRETS)
-          : recordedPath.startsWith(TransitAction.PREFIX)
-              ? Optional.of(recordedPath)
-              : MetadataFields.secretPath(recordedPath);
+      case NOTE -> RecordKind.of(recordedPath).flatMap(kind -> kind.auditPath(recordedPath));
       default -> denied ? Optional.of(recordedPath) : Optional.empty();
     };
     return relativePath

@@ -2,7 +2,7 @@ package io.spike.store.index;
 
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.log.LogStore;
-import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.metadata.RecordKind;
 import java.util.Comparator;
 
 /**
@@ -90,8 +90,8 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   }
 
   private boolean isTokenChange() {
-    return tenant == 0 && TokenExpiry.isRecordName(access.path())
-        && access.operation().equals(OperationNames.TOKEN_CHANGE);
+    return tenant == 0 && RecordKind.TOKEN.keyOf(access.path()).isPresent()
+        && access.operation().equals(RecordKind.TOKEN.auditName());
   }
 
   /**

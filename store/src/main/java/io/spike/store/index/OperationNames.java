@@ -4,13 +4,10 @@ import io.spike.store.audit.RetentionState;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Subject;
-import io.spike.store.metadata.MetadataFields;
-import io.spike.store.metadata.MountTable;
-import io.spike.store.metadata.PruningProgress;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.transit.TransitAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -23,12 +20,6 @@ import java.util.stream.Stream;
  * cannot change: {@code terms} means metadata, and {@code tenant part} a folder with its own quotas.
  */
 public final class OperationNames {
-
-  /** A token was renewed or revoked. */
-  static final String TOKEN_CHANGE = "token change";
-  private static final String TRANSIT_KEY_CHANGE = "transit key change";
-  /** Accompanies the creation or deletion of a transit key. */
-  private static final String TRANSIT_LIST_CHANGE = "transit list change";
 
   private OperationNames() {}
 
@@ -44,13 +35,12 @@ public final class OperationNames {
 
   public static Set<String> all() {
     Set<String> names = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
-        "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", TOKEN_CHANGE,
-        "mount change", TRANSIT_KEY_CHANGE, TRANSIT_LIST_CHANGE));
+        "tenant unseal", "tenant close", "tenant open", "tenant break-glass"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && kind != EntryKind.ACCESS_BATCH
         && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
-    names.add(PruningProgress.OPERATION);
+    RecordKind.ALL.forEach(kind -> names.add(kind.auditName()));
     return names;
   }
 
@@ -70,15 +60,7 @@ public final class OperationNames {
   }
 
   private static String ofMetadataRecord(String name) {
-    if (name.startsWith(TransitAction.PREFIX)) {
-      return name.equals(TransitAction.LIST.path("")) ? TRANSIT_LIST_CHANGE : TRANSIT_KEY_CHANGE;
-    }
-    return switch (name) {
-      case PruningProgress.RECORD_NAME -> PruningProgress.OPERATION;
-      case MetadataFields.TENANT_DEFAULTS -> "tenant terms";
-      case MountTable.RECORD_NAME -> "mount change";
-      default -> MetadataFields.secretPath(name).isPresent() ? of(EntryKind.NOTE_WRITTEN) : TOKEN_CHANGE;
-    };
+    return RecordKind.of(name).map(RecordKind::auditName).orElse(RecordKind.TOKEN_CHANGE);
   }
 
   /** The usual operation name for a kind. Entries that nodes write automatically are named after their kind. */
@@ -102,7 +84,7 @@ public final class OperationNames {
       case SECRET_UNDELETED -> "secret undelete";
       case SECRET_DESTROYED, SECRET_DESTROYED_BY_ENTRY -> "secret destroy";
       case SECRET_IMPORTED -> "secret import";
-      case NOTE_WRITTEN -> "secret terms";
+      case NOTE_WRITTEN -> RecordKind.SECRET_METADATA.auditName();
       case POLICY_WRITTEN -> "policy put";
       case POLICY_DELETED -> "policy delete";
       case ISSUER_WRITTEN -> "issuer put";

@@ -20,8 +20,8 @@ import java.util.List;
 public record GroupMembership(String issuer, long role, List<String> groups, Instant confirmedAt, String subject) {
 
   /** Hashed, because an ID can be longer than a record's name. */
-  public static String recordName(String spiffeId) {
-    return "groups/" + HexFormat.of().formatHex(Crypto.sha256(spiffeId.getBytes(UTF_8)));
+  public static String key(String spiffeId) {
+    return HexFormat.of().formatHex(Crypto.sha256(spiffeId.getBytes(UTF_8)));
   }
 
   public static byte[] encode(List<GroupMembership> memberships) {

@@ -18,19 +18,18 @@ import java.util.stream.Collectors;
  */
 public record LoginLinks(String issuer, String provider, String subjectClaim) {
 
-  /** The record that lists an account's subjects. */
-  public String accountRecord(String account) {
-    return recordName("accounts/", account);
+  public String accountKey(String account) {
+    return key(account);
   }
 
-  /** The record that lists a subject's accounts. Ignores case as {@link String#equalsIgnoreCase} does. */
-  public String subjectRecord(String subject) {
-    return recordName("subjects/", subject.codePoints().map(c -> Character.toLowerCase(Character.toUpperCase(c)))
+  /** Ignores case as {@link String#equalsIgnoreCase} does. */
+  public String subjectKey(String subject) {
+    return key(subject.codePoints().map(c -> Character.toLowerCase(Character.toUpperCase(c)))
         .mapToObj(Character::toString).collect(Collectors.joining()));
   }
 
-  private String recordName(String prefix, String name) {
-    return prefix + HexFormat.of()
+  private String key(String name) {
+    return HexFormat.of()
         .formatHex(Crypto.sha256(String.join("\n", issuer, provider, subjectClaim, name).getBytes(UTF_8)));
   }
 

@@ -18,18 +18,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata of a secret or, under {@link #TENANT_DEFAULTS}, the defaults for all secrets of a tenant. Immutable. Times and durations are in
+ * The metadata of a secret or, under {@link RecordKind#TENANT_DEFAULTS}, the defaults for all secrets of a tenant. Immutable. Times and durations are in
  * nanoseconds, times since 1970.
  *
  * <p>Every update starts from the stored protobuf message, so fields that a newer version has written survive it.
  */
 public final class MetadataFields {
 
-  /** The name of the metadata record that holds a tenant's defaults. */
-  public static final String TENANT_DEFAULTS = "secrets";
   public static final MetadataFields NONE = new MetadataFields(SecretTerms.getDefaultInstance());
-
-  private static final String SECRET_PREFIX = "secret/";
 
   private final SecretTerms message;
   private final SortedMap<String, String> customMetadata = new TreeMap<>();
@@ -54,16 +50,6 @@ public final class MetadataFields {
 
   private MetadataFields(SecretTerms.Builder message) {
     this(message.build());
-  }
-
-  /** The name of the metadata record of the secret at a path inside its tenant. */
-  public static String recordName(String path) {
-    return SECRET_PREFIX + path;
-  }
-
-  /** The inverse of {@link #recordName}; empty for a record that does not belong to a secret. */
-  public static Optional<String> secretPath(String name) {
-    return name.startsWith(SECRET_PREFIX) ? Optional.of(name.substring(SECRET_PREFIX.length())) : Optional.empty();
   }
 
   /** What deleting a secret with all its metadata leaves behind: the highest version number that it had. */

@@ -17,10 +17,6 @@ import java.util.TreeMap;
  */
 public record MountTable(NavigableMap<String, String> folders) {
 
-  /** The name of the metadata record. */
-  public static final String RECORD_NAME = "mounts";
-  /** The feature level from which all nodes serve aliases. */
-  public static final int MIN_FEATURE_LEVEL = 4;
   public static final MountTable EMPTY = new MountTable(new TreeMap<>());
 
   public MountTable {

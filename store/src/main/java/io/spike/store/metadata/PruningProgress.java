@@ -17,11 +17,6 @@ import java.util.function.IntFunction;
  */
 public record PruningProgress(long scannedUpTo, Map<Integer, Long> deferred) {
 
-  public static final String RECORD_NAME = "pruning";
-  /** The name of its entries in audit queries. */
-  public static final String OPERATION = "pruning progress";
-  /** Earlier versions would report the record as a token's. */
-  public static final int MIN_FEATURE_LEVEL = 5;
   public static final PruningProgress NONE = new PruningProgress(0, Map.of());
   private static final int FORMAT = 1;
 

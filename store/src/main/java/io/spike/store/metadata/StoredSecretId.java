@@ -33,8 +33,8 @@ public record StoredSecretId(byte[] hash, Details details) {
   }
 
   /** @param roleKey the role's internal ID, so that a changed or recreated role inherits no secret IDs */
-  public static String recordName(String issuer, String role, long roleKey, int bucket) {
-    return "secret-ids/" + issuer + "/" + role + "/" + roleKey + "/" + bucket;
+  public static String bucketKey(String issuer, String role, long roleKey, int bucket) {
+    return issuer + "/" + role + "/" + roleKey + "/" + bucket;
   }
 
   /** Compares in constant time. */

@@ -10,17 +10,6 @@ import io.spike.store.crypto.DecryptionException;
  */
 public record TokenExpiry(long expiresAt) {
 
-  private static final String TOKEN_PREFIX = "token/";
-
-  /** The name of the metadata record for the token with this hash. */
-  public static String recordName(String hash) {
-    return TOKEN_PREFIX + hash;
-  }
-
-  public static boolean isRecordName(String name) {
-    return name.startsWith(TOKEN_PREFIX);
-  }
-
   /** The record's text: protobuf. */
   public byte[] encode() {
     return io.spike.store.proto.TokenTerm.newBuilder().setUntil(expiresAt).build().toByteArray();

@@ -14,6 +14,7 @@ import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MetadataHead;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
@@ -200,8 +201,8 @@ public final class MetadataUsage extends SynchronousProjection {
       Header header = entry.get().header();
       long sequence = header.sequence();
       try {
-        Optional<String> path = MetadataFields
-            .secretPath(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());
+        Optional<String> path = RecordKind.SECRET_METADATA
+            .keyOf(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());
         Optional<TenantKeys> tenantKeys = keys.of(tenant);
         if (path.isPresent() && tenantKeys.isPresent()) {
           BlindedName secret = tenantKeys.get().blindPath(Subject.SECRET, path.get());

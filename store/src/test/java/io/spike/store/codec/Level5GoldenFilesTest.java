@@ -24,6 +24,7 @@ import io.spike.store.index.SecretUseSummary;
 import io.spike.store.metadata.GroupMembership;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.PruningProgress;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredSecretId;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
@@ -108,7 +109,7 @@ class Level5GoldenFilesTest {
         GroupMembership::confirmedAt, GroupMembership::subject)
         .containsExactly("sso", 7L, List.of("dev", "ops"), Instant.ofEpochSecond(8), "ann");
     assertThat(GroupMembership.encode(groups)).isEqualTo(golden("level-5-groups"));
-    assertThat(GroupMembership.recordName("spiffe://a/b"))
+    assertThat(RecordKind.GROUPS.name(GroupMembership.key("spiffe://a/b")))
         .isEqualTo("groups/90bfce725fbbe1f44e56d1b52d7fb3fb1547b9bf5c4290f891437afff5fe9ad6");
 
     List<StoredSecretId> ids = StoredSecretId.decode(golden("level-5-secret-ids"));
@@ -116,7 +117,8 @@ class Level5GoldenFilesTest {
         Instant.ofEpochSecond(1), Instant.ofEpochSecond(2), Instant.ofEpochSecond(3), 4, List.of("10.0.0.0/8"),
         Map.of("host", "a")));
     assertThat(StoredSecretId.encode(ids)).isEqualTo(golden("level-5-secret-ids"));
-    assertThat(StoredSecretId.recordName("approle", "web", 1, 2)).isEqualTo("secret-ids/approle/web/1/2");
+    assertThat(RecordKind.SECRET_IDS.name(StoredSecretId.bucketKey("approle", "web", 1, 2)))
+        .isEqualTo("secret-ids/approle/web/1/2");
 
     Issuer issuer = Codecs.of(Issuer.class).decode(golden("level-5-issuer"));
     assertThat(issuer.blocks()).containsExactly(new LoginBlock("ann", null),

@@ -16,8 +16,9 @@ class LoginLinksTest {
     LoginLinks links = new LoginLinks("sso", "https://x", "email");
     byte[] content = LoginLinks.encode(List.of("a", "b"));
     try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("login-links.txt"))) {
-      assertThat(new String(in.readAllBytes(), UTF_8).lines()).containsExactly(links.accountRecord("U1"),
-          links.subjectRecord("Ann@x"), HexFormat.of().formatHex(content));
+      assertThat(new String(in.readAllBytes(), UTF_8).lines()).containsExactly(
+          RecordKind.ACCOUNT_SUBJECTS.name(links.accountKey("U1")),
+          RecordKind.SUBJECT_ACCOUNTS.name(links.subjectKey("Ann@x")), HexFormat.of().formatHex(content));
     }
     assertThat(LoginLinks.decode(content)).containsExactly("a", "b");
   }

@@ -10,6 +10,7 @@ import io.spike.api.endpoint.MountEndpoints;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class MountAliasRoutes {
   }
 
   private static String resource(String tenant) {
-    return new TenantPath(tenant, MountTable.RECORD_NAME).fullPath();
+    return new TenantPath(tenant, RecordKind.MOUNTS.name()).fullPath();
   }
 
   private static @Nullable String validationError(String tenant) {

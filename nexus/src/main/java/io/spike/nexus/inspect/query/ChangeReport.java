@@ -20,7 +20,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
-import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
@@ -143,7 +143,7 @@ public final class ChangeReport {
       String described = descriptor == null ? "" : descriptor.path();
       String tenant = logEntry.tenantName() == null ? "" : logEntry.tenantName();
       boolean isMetadata = entry.header().kind().subject() == Subject.NOTE;
-      Optional<String> metadataPath = isMetadata ? MetadataFields.secretPath(described) : Optional.empty();
+      Optional<String> metadataPath = isMetadata ? RecordKind.SECRET_METADATA.keyOf(described) : Optional.empty();
       if (isMetadata && metadataPath.isEmpty()) {
         return;
       }

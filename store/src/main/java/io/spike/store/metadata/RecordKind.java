@@ -1,0 +1,330 @@
+package io.spike.store.metadata;
+
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.policy.ReservedPaths;
+import io.spike.store.proto.TransitKeyList;
+import io.spike.store.transit.TransitAction;
+import io.spike.store.transit.TransitKey;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * The kinds of metadata record. They share one entry kind, and only their encrypted names tell them apart. Code that
+ * treats them differently reads a property or switches without a default branch, so that a new kind does not compile
+ * until it is handled.
+ *
+ * @param <T> the decoded content
+ */
+public abstract sealed class RecordKind<T> {
+
+  /** Released verifiers derive this operation name for every record that they do not know, so new kinds must use it. */
+  public static final String TOKEN_CHANGE = "token change";
+
+  public static final SecretMetadata SECRET_METADATA = new SecretMetadata();
+  public static final TenantDefaults TENANT_DEFAULTS = new TenantDefaults();
+  public static final Mounts MOUNTS = new Mounts();
+  public static final TransitKeys TRANSIT_KEY = new TransitKeys();
+  public static final TransitKeyNames TRANSIT_KEY_NAMES = new TransitKeyNames();
+  public static final Token TOKEN = new Token();
+  public static final SecretIds SECRET_IDS = new SecretIds();
+  public static final SecretIdCreator SECRET_ID_CREATOR = new SecretIdCreator();
+  public static final Groups GROUPS = new Groups();
+  public static final NewestLogin NEWEST_LOGIN = new NewestLogin();
+  public static final AccountSubjects ACCOUNT_SUBJECTS = new AccountSubjects();
+  public static final SubjectAccounts SUBJECT_ACCOUNTS = new SubjectAccounts();
+  public static final Pruning PRUNING = new Pruning();
+
+  public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
+      TRANSIT_KEY_NAMES, TOKEN, SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
+      PRUNING);
+
+  /** The limits that a record counts toward. */
+  public enum Quota {
+    /** Those of its secret, and its tenant's stored bytes. */
+    SECRETS_AND_BYTES,
+    /** Only its tenant's stored bytes. */
+    STORED_BYTES,
+    /** It is stored in the system tenant, whoever writes it. */
+    SYSTEM_TENANT
+  }
+
+  /** How long a record is kept after a newer one has replaced it. */
+  public enum Retention {
+    /** As long as its tenant, for as-of reads and reports. */
+    PERMANENT,
+    /** Its content is erased after the history period. */
+    HISTORY_PERIOD,
+    /** Compaction removes its entry. */
+    TEMPORARY,
+    /** Either of the last two, as its writer chooses. */
+    TEMPORARY_OR_HISTORY_PERIOD;
+
+    public boolean allowsTemporaryEntries() {
+      return this == TEMPORARY || this == TEMPORARY_OR_HISTORY_PERIOD;
+    }
+
+    public boolean erasesAfterHistoryPeriod() {
+      return this == HISTORY_PERIOD || this == TEMPORARY_OR_HISTORY_PERIOD;
+    }
+  }
+
+  /** What a tenant's move to another cluster does with a record. */
+  public enum Export {
+    /** The destination gets it. */
+    INCLUDED,
+    /** It stays behind, and the export says so. */
+    OMITTED,
+    /** It has no meaning in another cluster. */
+    INTERNAL
+  }
+
+  /** What a record means once the identity that wrote it has left. */
+  public enum CreatorLeaves {
+    /** It is configuration that others rely on. */
+    STAYS_IN_FORCE,
+    /** It gives that identity access, which a block of its login ends. */
+    ENDS_WITH_BLOCK,
+    /** It is a credential that the identity knows, and that a block of its login does not end. */
+    MUST_BE_REVOKED,
+    /** It only records what happened. */
+    GRANTS_NOTHING
+  }
+
+  /** A secret's settings, attributes and rotation rule, by its path. */
+  public static final class SecretMetadata extends RecordKind<MetadataFields> {
+    private SecretMetadata() {
+      super("secret metadata", "secret/", 3, "secret terms", Quota.SECRETS_AND_BYTES, Retention.PERMANENT,
+          Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
+          MetadataFields::decode, MetadataFields::encode);
+    }
+  }
+
+  /** The settings for all secrets of a tenant. */
+  public static final class TenantDefaults extends RecordKind<MetadataFields> {
+    private TenantDefaults() {
+      super("tenant defaults", "secrets", 3, "tenant terms", Quota.STORED_BYTES, Retention.PERMANENT,
+          Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
+          MetadataFields::decode, MetadataFields::encode);
+    }
+  }
+
+  /** A tenant's mount aliases. */
+  public static final class Mounts extends RecordKind<MountTable> {
+    private Mounts() {
+      super("mount aliases", "mounts", 4, "mount change", Quota.STORED_BYTES, Retention.PERMANENT,
+          Export.OMITTED, CreatorLeaves.STAYS_IN_FORCE,
+          MountTable::decode, MountTable::encode);
+    }
+  }
+
+  /** One transit key, by its name; empty once it is deleted. The reader closes it. */
+  public static final class TransitKeys extends RecordKind<Optional<TransitKey>> {
+    private TransitKeys() {
+      super("transit key", TransitAction.MANAGE.path(""), FeatureLevel.TRANSIT_KEYS, "transit key change",
+          Quota.STORED_BYTES, Retention.HISTORY_PERIOD, Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
+          content -> content.length == 0 ? Optional.empty() : Optional.of(TransitKey.decode(content)),
+          key -> key.map(TransitKey::encoded).orElse(new byte[0]));
+    }
+  }
+
+  /** Lists a tenant's transit keys, because record names are blinded. */
+  public static final class TransitKeyNames extends RecordKind<NavigableSet<String>> {
+    private TransitKeyNames() {
+      super("transit key list", TransitAction.LIST.path(""), FeatureLevel.TRANSIT_KEYS, "transit list change",
+          Quota.STORED_BYTES, Retention.HISTORY_PERIOD, Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
+          content -> new TreeSet<>(TransitKeyList.parseFrom(content).getNamesList()),
+          names -> TransitKeyList.newBuilder().addAllNames(names).build().toByteArray());
+    }
+  }
+
+  /** The renewal or revocation of a token, by its hash. */
+  public static final class Token extends RecordKind<TokenExpiry> {
+    private Token() {
+      super("token", "token/", 3, TOKEN_CHANGE, Quota.SYSTEM_TENANT, Retention.TEMPORARY,
+          Export.OMITTED, CreatorLeaves.ENDS_WITH_BLOCK,
+          TokenExpiry::decode, TokenExpiry::encode);
+    }
+  }
+
+  /** One bucket of a role's secret IDs, by {@link StoredSecretId#bucketKey}. */
+  public static final class SecretIds extends RecordKind<List<StoredSecretId>> {
+    private SecretIds() {
+      super("secret IDs", "secret-ids/", FeatureLevel.APP_ROLE, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.TEMPORARY_OR_HISTORY_PERIOD, Export.OMITTED, CreatorLeaves.MUST_BE_REVOKED,
+          StoredSecretId::decode, StoredSecretId::encode);
+    }
+  }
+
+  /** Says that a caller creates a role's secret IDs, by {@link SecretIdCreation#key}. */
+  public static final class SecretIdCreator extends RecordKind<SecretIdCreation> {
+    private SecretIdCreator() {
+      super("secret ID creator", "secret-id-creators/", FeatureLevel.RECORD_REMOVAL, TOKEN_CHANGE,
+          Quota.STORED_BYTES, Retention.PERMANENT, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          SecretIdCreation::decode, SecretIdCreation::encode);
+    }
+  }
+
+  /** The groups of a SPIFFE ID, by {@link GroupMembership#key}. */
+  public static final class Groups extends RecordKind<List<GroupMembership>> {
+    private Groups() {
+      super("groups", "groups/", FeatureLevel.GROUPS, TOKEN_CHANGE, Quota.STORED_BYTES, Retention.PERMANENT,
+          Export.OMITTED, CreatorLeaves.ENDS_WITH_BLOCK,
+          GroupMembership::decode, GroupMembership::encode);
+    }
+  }
+
+  /** Like {@link Groups}, but written for every newer JWT, so that older ones can be recognized. */
+  public static final class NewestLogin extends RecordKind<List<GroupMembership>> {
+    private NewestLogin() {
+      super("newest login", "newest-login/", FeatureLevel.RECORD_REMOVAL, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.TEMPORARY, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          GroupMembership::decode, GroupMembership::encode);
+    }
+  }
+
+  /** The subjects that an account has used, by {@link LoginLinks#accountKey}. */
+  public static final class AccountSubjects extends RecordKind<List<String>> {
+    private AccountSubjects() {
+      super("account subjects", "accounts/", FeatureLevel.LOGIN_ACCOUNTS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.OMITTED, CreatorLeaves.GRANTS_NOTHING,
+          LoginLinks::decode, LoginLinks::encode);
+    }
+  }
+
+  /** The accounts that have used a subject, by {@link LoginLinks#subjectKey}. */
+  public static final class SubjectAccounts extends RecordKind<List<String>> {
+    private SubjectAccounts() {
+      super("subject accounts", "subjects/", FeatureLevel.LOGIN_ACCOUNTS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.PERMANENT, Export.OMITTED, CreatorLeaves.GRANTS_NOTHING,
+          LoginLinks::decode, LoginLinks::encode);
+    }
+  }
+
+  /** How far leaders have scanned the log for values to prune. */
+  public static final class Pruning extends RecordKind<PruningProgress> {
+    private Pruning() {
+      super("pruning progress", "pruning", 5, "pruning progress", Quota.SYSTEM_TENANT, Retention.PERMANENT,
+          Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          PruningProgress::decode, PruningProgress::encode);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Decoder<T> {
+    T decode(byte[] content) throws DecryptionException, IOException;
+  }
+
+  private final String label;
+  private final String prefix;
+  private final int minFeatureLevel;
+  private final String auditName;
+  private final Quota quota;
+  private final Retention retention;
+  private final Export export;
+  private final CreatorLeaves creatorLeaves;
+  private final Decoder<T> decoder;
+  private final Function<T, byte[]> encoder;
+
+  /** @param prefix the start of its records' names if it ends with a slash; otherwise the name of its only record */
+  private RecordKind(String label, String prefix, int minFeatureLevel, String auditName, Quota quota,
+      Retention retention, Export export, CreatorLeaves creatorLeaves, Decoder<T> decoder,
+      Function<T, byte[]> encoder) {
+    this.label = label;
+    this.prefix = prefix;
+    this.minFeatureLevel = minFeatureLevel;
+    this.auditName = auditName;
+    this.quota = quota;
+    this.retention = retention;
+    this.export = export;
+    this.creatorLeaves = creatorLeaves;
+    this.decoder = decoder;
+    this.encoder = encoder;
+  }
+
+  /** Empty for a name that no version writes. */
+  public static Optional<RecordKind<?>> of(String name) {
+    return ALL.stream().filter(kind -> kind.keyOf(name).isPresent()).findFirst();
+  }
+
+  /** The stored name of a record. The key is empty for a kind that has one record per tenant. */
+  public String name(String key) {
+    return prefix + key;
+  }
+
+  /** The stored name of a kind's only record. */
+  public String name() {
+    return prefix;
+  }
+
+  /** The inverse of {@link #name(String)}; empty for a record of another kind. */
+  public Optional<String> keyOf(String name) {
+    boolean matches = prefix.endsWith("/") ? name.startsWith(prefix) : name.equals(prefix);
+    return matches ? Optional.of(name.substring(prefix.length())) : Optional.empty();
+  }
+
+  /** The path inside its tenant under which a record is audited; empty if its audit records show its name. */
+  public Optional<String> auditPath(String name) {
+    RecordKind<?> kind = this;
+    return switch (kind) {
+      case SecretMetadata _ -> keyOf(name);
+      // Defaults are authorized, and denied, by the reserved path that represents all secrets.
+      case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
+      case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
+      case Mounts _,Token _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,Pruning _ ->
+        Optional.empty();
+    };
+  }
+
+  /** Throws {@link IllegalStateException} for malformed content. */
+  public T decode(byte[] content) {
+    try {
+      return decoder.decode(content);
+    } catch (DecryptionException | IOException e) {
+      throw new IllegalStateException("a stored record (" + label + ") is malformed: " + e.getMessage(), e);
+    }
+  }
+
+  public byte[] encode(T value) {
+    return encoder.apply(value);
+  }
+
+  /** What users see as its kind. */
+  public String label() {
+    return label;
+  }
+
+  public int minFeatureLevel() {
+    return minFeatureLevel;
+  }
+
+  /** The operation of its entries in audit queries. Verifiers derive it too, so it never changes. */
+  public String auditName() {
+    return auditName;
+  }
+
+  public Quota quota() {
+    return quota;
+  }
+
+  public Retention retention() {
+    return retention;
+  }
+
+  public Export export() {
+    return export;
+  }
+
+  public CreatorLeaves creatorLeaves() {
+    return creatorLeaves;
+  }
+
+  @Override
+  public String toString() {
+    return label;
+  }
+}
