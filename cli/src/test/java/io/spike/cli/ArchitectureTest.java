@@ -45,7 +45,8 @@ class ArchitectureTest {
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
       .that(resideInAPackage("io.spike.cli..")
           .and(not(belongToAnyOf(BootstrapRunner.class)))
-          .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey"))))
+          .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey")))
+          .and(not(simpleName("BackupUnsealer"))))
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",
           "io.spike.identity.http..",
           "io.spike.identity.dev..", "org.eclipse..", "io.spiffe..", "io.grpc..", "org.bouncycastle..", "ch.qos..",

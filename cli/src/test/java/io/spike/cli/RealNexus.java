@@ -9,6 +9,7 @@ import io.spike.client.SpikeClient;
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.SvidSource;
+import io.spike.identity.Tls;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.keeper.Bootstrap;
 import io.spike.keeper.KeeperServer;
@@ -16,9 +17,13 @@ import io.spike.nexus.NexusNode;
 import io.spike.nexus.config.NexusConfig;
 import io.spike.testkit.InProcessCluster;
 import io.spike.testkit.SharedFixture;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,6 +97,17 @@ final class RealNexus implements AutoCloseable {
   SpikeClient client(String path) {
     return SpikeClient.open(ClientSettings.of(List.of(address), identity(path).current(), FakeNexus.NEXUS::equals)
         .withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT));
+  }
+
+  /** Sends a request of a superuser to the Vault API, which must succeed; {@code '} stands for a double quote. */
+  void callVault(String method, String path, String body) throws IOException, InterruptedException {
+    try (HttpClient http = HttpClient.newBuilder().sslContext(Tls.client(identity(SUPERUSER), FakeNexus.NEXUS::equals))
+        .build()) {
+      HttpResponse<String> response = http.send(HttpRequest.newBuilder(address.resolve("/v1/" + path))
+          .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(),
+          HttpResponse.BodyHandlers.ofString());
+      assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+    }
   }
 
   /** A new shell of a superuser. */

@@ -5,6 +5,9 @@ import io.spike.api.wire.RecoveryText;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +45,23 @@ public final class ShardReader {
 
   /** Reads all whitespace-separated shards from standard input; the caller closes them. */
   public static List<RestoreRequest> readAll(Console console) throws CommandException {
-    byte[] text = readStdin(console);
+    return parseAll(readStdin(console));
+  }
+
+  /** The same for a file, or for standard input if its name is {@code -}. */
+  public static List<RestoreRequest> readAll(Console console, String file) throws CommandException {
+    if (file.equals("-"))
+      return readAll(console);
+    try (InputStream in = Files.newInputStream(console.directory().resolve(file))) {
+      return parseAll(in.readNBytes(MAX_INPUT_BYTES));
+    } catch (IOException | InvalidPathException _) {
+      // The name may be a shard that was pasted by mistake.
+      throw CommandException.usage("cannot read a shard file; check its path and permissions.");
+    }
+  }
+
+  /** Wipes {@code text}. */
+  private static List<RestoreRequest> parseAll(byte[] text) throws CommandException {
     List<RestoreRequest> shards = new ArrayList<>();
     try {
       for (int offset = 0; offset < text.length; offset++) {
