@@ -216,7 +216,7 @@ def verify(data, key):
     bundle = json.loads(data.decode("utf-8"), object_pairs_hook=once)
     if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-span/1", "spike-audit-span/2", "spike-audit-span/3"):
         return verify_span(bundle, key), False
-    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-findings/1", "spike-audit-findings/2"):
+    if isinstance(bundle, dict) and bundle.get("format") in ("spike-audit-findings/1", "spike-audit-findings/2", "spike-audit-findings/3"):
         return verify_findings(bundle, key)
     need(isinstance(bundle, dict) and set(bundle) == BUNDLE, "the bundle has other fields than a bundle has")
     need(bundle["format"] == "spike-audit-bundle/1", "the bundle is not of the form this verifier knows")
@@ -388,24 +388,33 @@ def operation_of(kind, facts, path):
         return named.get(path, "secret terms" if path.startswith("secret/") else "token change")
     return OPERATIONS.get(kind) or re.sub(r"\B([A-Z])", r" \1", KINDS[kind]).lower()
 
-def records_of(one):
+def target_of(form, tenant, operation, path, actor="", login="", policy=""):
+    """The tenant that a request in the system tenant is about. A denial has only an operation and a path."""
+    if tenant or form != "spike-audit-findings/3":
+        return tenant_of(path) if tenant == 0 and operation.startswith("secret ") else ""
+    after = lambda start, text: (re.match(start + r"([a-z0-9][a-z0-9-]{0,62})(/|\Z)", text) or ("", ""))[1]
+    cipher = operation in ("cipher encrypt", "cipher decrypt")
+    return (tenant_of(login) or after("scope tenants/", policy) or cipher and after("spiffe://[^/]*/tenant/", actor)
+            or (cipher or policy == "any identity") and after(".*?/spike/pilot/scope/tenants/", actor) or tenant_of(path))
+
+def records_of(one, form):
     """The records of an entry as a query sees them."""
     data = unbase64(one["entry"])
     (sequence, _, commitments), facts = entry(data), facts_of(data)
     tenant, subject, kind = struct.unpack_from(">IBH", data, 28)
-    target = lambda tenant, operation, path: tenant_of(path) if tenant == 0 and operation.startswith("secret ") else ""
     for section in sections_of(one, data):
         for ordinal, answer in enumerate(map(unbase64, section.records), section.index * 32768):
             if answer:
                 (actor, operation, path, policy, _, request), fields = descriptor(answer), message(answer)
                 time = int.from_bytes(fields.get(11, b""), "little") or int.from_bytes(fields.get(7, b""), "little")
-                yield Record((sequence, ordinal), section.tenant, target(section.tenant, operation, path), actor, operation, path, False, policy,
+                target = target_of(form, section.tenant, operation, path, actor, fields.get(13, b"").decode(), policy)
+                yield Record((sequence, ordinal), section.tenant, target, actor, operation, path, False, policy,
                              fields.get(8, b"").decode(), section.node.decode(), request or None, time, fields.get(12, b"").decode(), fields.get(13, b"").decode())
     if one["parts"] and kind not in (66, 67) and subject not in (7, 8):
         actor, path, policy, reason, _, operation = opened(one["parts"], commitments)
         presenter, login = (descriptor_field(one["parts"], field) for field in (7, 8))
         if kind in (64, 65):
-            yield Record((sequence, 0), tenant, target(tenant, operation, path), actor, operation, path, True, policy, "denied",
+            yield Record((sequence, 0), tenant, target_of(form, tenant, operation, path), actor, operation, path, True, policy, "denied",
                          facts[22:].decode(), reason or None, struct.unpack_from(">Q", facts, 12)[0], presenter, login)
             return
         operation, inner = operation_of(kind, facts, path), subject in (3, 5) or kind == 39 and path.startswith("spike/system/transit/")
@@ -477,7 +486,7 @@ def verify_findings(findings, key):
     need(all(set(one) == {"sequence", "ordinal"} and all(map(whole, one.values())) for one in findings["found"]), "what is found has other fields")
     listed = {(one["sequence"], one["ordinal"]) for one in findings["found"]}
     need(len(listed) == len(findings["found"]), "a record is said to be found twice")
-    records = [record for one in span["entries"] for record in records_of(one)]
+    records = [record for one in span["entries"] for record in records_of(one, findings["format"])]
     names, undecided = tenant_names(span, records), []
     need(not span.get("tenant") or tenant_names(span, []).get(span["tenant"]) == query["tenant"],
          "the span covers only one tenant, but the query is not limited to it")

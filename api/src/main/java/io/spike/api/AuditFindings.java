@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The result of an audit query with the whole span of the log that it covers, so that any omission is detectable.
  *
- * @param format {@link #FORMAT_2} or {@link #FORMAT}
+ * @param format {@link #FORMAT_3}, {@link #FORMAT_2} or {@link #FORMAT}
  * @param query the filter as flags; verifiers recompute {@code found} from it
  * @param found the matching records in the span, newest first
  */
@@ -14,8 +14,10 @@ public record AuditFindings(String format, String query, List<Found> found, Audi
 
   /** The format of older versions: no tenant names, and quotes in the query are not escaped. */
   public static final String FORMAT = "spike-audit-findings/1";
-  /** The current format. */
+  /** Counts the system tenant's records of a request toward another tenant only for operations on secrets. */
   public static final String FORMAT_2 = "spike-audit-findings/2";
+  /** Does so for every operation. Written only if that changes the result. */
+  public static final String FORMAT_3 = "spike-audit-findings/3";
 
   public AuditFindings {
     found = List.copyOf(found);

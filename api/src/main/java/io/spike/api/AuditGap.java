@@ -5,6 +5,7 @@ package io.spike.api;
  *
  * @param reason {@link #TENANT_SEALED}, {@link #TENANT_ERASED}, {@link #TENANT_UNAVAILABLE}, {@link #RECORDS_EXPIRED},
  *     {@link #RECORDS_TRIMMED}, {@link #ARCHIVE_UNAVAILABLE}, {@link #RECORDS_MISSING}, {@link #GROUPS_UNCONFIRMED}, {@link #SHARED_IDENTITY},
+ *     {@link #BACKUP_RESTORED}, {@link #TENANT_MOVED},
  *     {@link #VALUES_NOT_COMPARED}, {@link #VALUES_REMOVED}, {@link #COPIES_TRUNCATED}, {@link #IDENTITY_UNKNOWN} or {@link #DENIALS_AGGREGATED}; later versions may add others
  * @param tenant the tenant's name; empty for the system tenant
  * @param message one sentence that names the tenant, the cause and the next step
@@ -26,6 +27,10 @@ public record AuditGap(String reason, String tenant, String message) {
   public static final String ARCHIVE_UNAVAILABLE = "archive_unavailable";
   /** Records never reached the log, may have been lost with a node, or cannot be decrypted. */
   public static final String RECORDS_MISSING = "records_missing";
+  /** A restore or a quorum recovery discarded the records of a period. */
+  public static final String BACKUP_RESTORED = "backup_restored";
+  /** The tenant's records from before an import are in another cluster. */
+  public static final String TENANT_MOVED = "tenant_moved";
   /** Some secrets were not searched for copies, because a match could confirm a guess or the node is too old. */
   public static final String VALUES_NOT_COMPARED = "values_not_compared";
   /** An exposed value was destroyed or pruned, so it cannot be searched for. */

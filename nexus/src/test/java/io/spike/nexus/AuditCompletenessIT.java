@@ -2,20 +2,30 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.AuditFindings;
 import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
+import io.spike.api.AuditSpan;
+import io.spike.api.Routes;
 import io.spike.api.UnusedAnswer;
+import io.spike.api.endpoint.AuthEndpoints;
+import io.spike.api.endpoint.SecretEndpoints;
+import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.api.wire.SimulateCodecs;
 import io.spike.nexus.RawHttps.Response;
+import io.spike.store.policy.ReservedPaths;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,7 +44,7 @@ class AuditCompletenessIT {
     this.admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
   }
 
-  private static Map<String, List<AuditGap>> gapsOfAllQueries(AuditCaller client, String path, String from)
+  static Map<String, List<AuditGap>> gapsOfAllQueries(AuditCaller client, String path, String from)
       throws Exception {
     return Map.of("query", client.query("{}").gaps(),
         "count", client.query("{'groupBy':'all'}").gaps(),
@@ -118,6 +128,52 @@ class AuditCompletenessIT {
     Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(
         () -> assertThat(auditor.query("{'operation':'secret get'}").records()).extracting(AuditRecord::outcome)
             .containsExactlyInAnyOrder("tenant_suspended", "tenant_sealed"));
+  }
+
+  @Test
+  void sealingHidesNoOperationFromTenant(@TempDir Path directory) throws Exception {
+    String tenant = "complete-all";
+    String workload = "spiffe://spike.ist/tenant/" + tenant + "/app";
+    admin.put("tenants/" + tenant + "/db", "{}");
+    admin.put("tenants/complete-other/db", "{}");
+    admin.ok(Routes.POLICIES,
+        PeopleFixture.policy(tenant, "^" + workload + "$", "^" + ReservedPaths.CIPHER + "$", "execute"));
+    AuditCaller pilot = new AuditCaller(cluster, AuditCaller.SCOPED + tenant);
+    AuditCaller app = new AuditCaller(cluster, workload);
+    admin.tenant("seal", tenant);
+    long first = cluster.node(0).store().state().sequence();
+    List<Response> requests = new ArrayList<>();
+    for (AuditCaller caller : List.of(admin, pilot, app)) {
+      requests.add(caller.post("/v1/" + tenant + "/transit/decrypt/k", "{'ciphertext':'vault:v1:AAAA'}"));
+      requests.add(caller.post(AuthEndpoints.CREATE_SECRET_ID.target(),
+          "{'tenant':'" + tenant + "','issuer':'approle','role':'web'}"));
+      requests.add(caller.post(AuthEndpoints.DELETE_ISSUER.target(), "{'tenant':'" + tenant + "','name':'sso'}"));
+    }
+    requests.add(pilot.post(Routes.POLICIES + "?action=delete", "{'id':'reader'}"));
+    requests.add(pilot.post(Routes.AUDIT_QUERY, "{}"));
+    requests.add(pilot.post(SecretEndpoints.SECRET_NAMES.target(), "{'prefix':'tenants/complete-other/'}"));
+    requests.add(app.post(Routes.CIPHER_ENCRYPT, "{'plaintext':'AAAA'}"));
+    admin.tenant("unseal", tenant);
+    admin.read("tenants/" + tenant + "/db");
+    long last = cluster.node(0).store().state().sequence();
+
+    String range = "'from':" + first + ",'to':" + last + "}";
+    List<String> ids = requests.stream().map(each -> each.header("X-Spike-Request-Id")).toList();
+    List<AuditRecord> found = pilot.query("{" + range).records();
+    assertThat(admin.query("{" + range).records()).filteredOn(each -> ids.contains(each.request()))
+        .hasSameSizeAs(ids).isSubsetOf(found);
+    assertThat(admin.query("{'tenant':'" + tenant + "'," + range).records()).isEqualTo(found);
+    assertThat(pilot.query("{'path':'reader'}").records()).hasSize(1);
+    assertThat(admin.query("{'tenant':'complete-other'," + range).records()).isEmpty();
+
+    AuditSpan span = admin.call(Routes.AUDIT_SPAN, "{'first':" + first + ",'last':" + last + ",'support':true}",
+        AuditCodecs.SPAN);
+    String query = "--tenant '" + tenant + "' --from " + first + " --to " + last;
+    List<AuditFindings.Found> listed = found.stream()
+        .map(each -> new AuditFindings.Found(each.position().sequence(), each.ordinal())).toList();
+    BothVerifiers verifiers = new BothVerifiers(admin.client().get(Routes.AUDIT_KEY).body(), directory);
+    verifiers.accept(new AuditFindings(AuditFindings.FORMAT_3, query, listed, span));
+    verifiers.reject(new AuditFindings(AuditFindings.FORMAT_2, query, listed, span), "does not match the query");
   }
 
   @Test

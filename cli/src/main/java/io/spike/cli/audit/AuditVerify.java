@@ -64,7 +64,8 @@ public final class AuditVerify implements Verb {
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
       boolean isLegacyFormat = ProofFiles.hasFormat(AuditFindings.FORMAT, proof);
-      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, proof)) {
+      if (isLegacyFormat || ProofFiles.hasFormat(AuditFindings.FORMAT_2, proof)
+          || ProofFiles.hasFormat(AuditFindings.FORMAT_3, proof)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(proof, key);
         requireNoRemovals("span", findings.span().closed(), parsed);
         String cosignature = verifyCosignature(witness, findings.span().head());

@@ -58,7 +58,8 @@ public final class FindingsVerifier {
       throw new UnprovenException("cannot parse the query proof: " + e.getMessage());
     }
     boolean isLegacyFormat = decoded.format().equals(AuditFindings.FORMAT);
-    if (!isLegacyFormat && !decoded.format().equals(AuditFindings.FORMAT_2)) {
+    boolean isFormat3 = decoded.format().equals(AuditFindings.FORMAT_3);
+    if (!isLegacyFormat && !isFormat3 && !decoded.format().equals(AuditFindings.FORMAT_2)) {
       throw new UnprovenException("this version does not support the format of the query proof");
     }
     SpanVerifier.Proven span = SpanVerifier.verify(decoded.span(), key);
@@ -76,7 +77,8 @@ public final class FindingsVerifier {
         throw new UnprovenException(describe(found) + " is listed twice in the results");
       }
     }
-    return new Proven(decoded.query(), Set.copyOf(listed), span, checkListedRecords(query, decoded.span(), listed));
+    return new Proven(decoded.query(), Set.copyOf(listed), span,
+        checkListedRecords(query, decoded.span(), listed, isFormat3));
   }
 
   /** The name of the tenant that a span is limited to, which a query over it must select. Does not verify the span. */
@@ -84,12 +86,21 @@ public final class FindingsVerifier {
     return span.tenant() == 0 ? Optional.empty() : Optional.ofNullable(tenantNames(span, List.of()).get(span.tenant()));
   }
 
+  /** The records whose content a span has. Does not verify the span. */
+  public static Set<Found> findDisclosedRecords(AuditSpan span) throws UnprovenException {
+    Set<Found> disclosed = new HashSet<>();
+    for (AuditSpan.Entry entry : span.entries()) {
+      SpanRecord.of(entry, true).forEach(record -> disclosed.add(record.position()));
+    }
+    return disclosed;
+  }
+
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */
-  private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed)
+  private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed, boolean isFormat3)
       throws UnprovenException {
     List<SpanRecord> records = new ArrayList<>();
     for (AuditSpan.Entry entry : span.entries()) {
-      records.addAll(SpanRecord.of(entry));
+      records.addAll(SpanRecord.of(entry, isFormat3));
     }
     Map<Long, String> names = tenantNames(span, records);
     Set<String> unprovenNames = new HashSet<>(query.tenantNames());

@@ -2,6 +2,7 @@ package io.spike.client.audit;
 
 import io.spike.api.AuditFindings.Found;
 import io.spike.api.AuditSpan;
+import io.spike.api.AuditTarget;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,14 +44,14 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     return named.lookingAt() ? named.group(1) : "";
   }
 
-  /** The records of one entry. */
-  static List<SpanRecord> of(AuditSpan.Entry entry) throws UnprovenException {
+  /** The records of one entry; {@code isFormat3} selects the rule for their target tenants. */
+  static List<SpanRecord> of(AuditSpan.Entry entry, boolean isFormat3) throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry.entry());
     List<AccessSection> sections = AccessSection.of(entry, stored);
     if (!sections.isEmpty()) {
       List<SpanRecord> records = new ArrayList<>();
       for (AccessSection section : sections) {
-        records.addAll(accessRecords(section, stored.sequence()));
+        records.addAll(accessRecords(section, stored.sequence(), isFormat3));
       }
       return records;
     }
@@ -58,17 +59,21 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     if (descriptor == null || stored.subject() == LOG_SUBJECT || stored.subject() == NODE_SUBJECT) {
       return List.of();
     }
-    return List.of(isDenial(stored) ? fromDenial(stored, descriptor) : fromChange(stored, descriptor));
+    return List.of(isDenial(stored) ? fromDenial(stored, descriptor, isFormat3) : fromChange(stored, descriptor));
   }
 
-  private static List<SpanRecord> accessRecords(AccessSection section, long sequence) throws UnprovenException {
+  private static List<SpanRecord> accessRecords(AccessSection section, long sequence, boolean isFormat3)
+      throws UnprovenException {
     List<SpanRecord> records = new ArrayList<>();
     for (int i = 0; i < section.records().size(); i++) {
       if (section.records().get(i).length > 0) {
         ProtobufFields fields = ProtobufFields.read(section.records().get(i));
         long lastRequestTime = fields.numbers().getOrDefault(11L, 0L);
-        records.add(new SpanRecord(new Found(sequence, section.ordinal(i)), section.tenant(),
-            targetTenantOf(section.tenant(), fields.text(2), fields.text(3)), fields.text(1), fields.text(2),
+        String target = isFormat3 && section.tenant() == 0
+            ? AuditTarget.ofAccess(fields.text(1), fields.text(13), fields.text(4), fields.text(2), fields.text(3))
+            : targetTenantOf(section.tenant(), fields.text(2), fields.text(3));
+        records.add(new SpanRecord(new Found(sequence, section.ordinal(i)), section.tenant(), target, fields.text(1),
+            fields.text(2),
             fields.text(3),
             false,
             fields.text(4),
@@ -80,11 +85,13 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     return records;
   }
 
-  private static SpanRecord fromDenial(StoredEntry stored, Descriptor descriptor) {
+  private static SpanRecord fromDenial(StoredEntry stored, Descriptor descriptor, boolean isFormat3) {
     ByteBuffer eventData = stored.eventData().position(4 + 8);
     long lastRequestTime = eventData.getLong();
-    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        targetTenantOf(stored.tenant(), descriptor.operation(), descriptor.path()), descriptor.actor(),
+    String target = isFormat3 && stored.tenant() == 0
+        ? AuditTarget.ofDenial(descriptor.path())
+        : targetTenantOf(stored.tenant(), descriptor.operation(), descriptor.path());
+    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), target, descriptor.actor(),
         descriptor.operation(),
         descriptor.path(), true, descriptor.policy(),
         "denied", stored.kind() == DENIED ? "" : stored.nodeNameAt(eventData.position()),

@@ -49,7 +49,7 @@ public final class AuditFeature {
             new RecordRetention(store, node.tenants(), reader, node.writer())));
     routes.addAll(
         ReportRoutes
-            .of(new Reports(new ChangeReport(store, reader),
+            .of(new Reports(new ChangeReport(store, reader, trail),
                 new DenialExplainer(trail, rules),
                 new PolicySimulation(trail, rules))));
     routes.add(RotationRoutes.of(new RotationHolderReport(trail, rules, node.newMetadataReader())));

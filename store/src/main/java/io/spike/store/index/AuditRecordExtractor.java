@@ -1,9 +1,11 @@
 package io.spike.store.index;
 
+import io.spike.api.AuditTarget;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
@@ -100,7 +102,7 @@ public final class AuditRecordExtractor {
         AccessRecord record = AccessRecord.decode(encoded.get(i));
         records.add(new IndexedRecord(
             new IndexedRecord.Position(record.lastTime(), entry.header().sequence(), firstOrdinal + i), tenant, node,
-            record, targetTenantOfPath(tenant, record), tenant));
+            record, targetTenantOfAccess(tenant, record), tenant, ""));
       }
     }
     long missing = reader.missingBefore(entry, tenant);
@@ -131,7 +133,8 @@ public final class AuditRecordExtractor {
         denied == null ? "" : IndexedRecord.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
         descriptor.presenter(), descriptor.login());
     return new IndexedRecord(new IndexedRecord.Position(last, header.sequence(), 0), header.tenant(),
-        denied == null ? "" : denied.node(), access, targetTenant(header, event, access), header.tenant());
+        denied == null ? "" : denied.node(), access, targetTenant(header, event, access), header.tenant(),
+        recordKind(header.kind(), descriptor.path(), descriptor.reason()));
   }
 
   /** The name of the tenant that a record of the system tenant is about; empty if none. */
@@ -139,14 +142,24 @@ public final class AuditRecordExtractor {
     if (event instanceof TenantEvent) {
       return TenantPath.NAME.matcher(access.path()).matches() ? access.path() : "";
     }
-    return event instanceof AuditEvent.AccessDenied ? targetTenantOfPath(header.tenant(), access) : "";
+    return event instanceof AuditEvent.AccessDenied && header.tenant() == SYSTEM
+        ? AuditTarget.ofDenial(access.path())
+        : "";
   }
 
-  /** Requests for a tenant's secrets are recorded in the system tenant while that tenant has no keys. */
-  private static String targetTenantOfPath(int tenant, AccessRecord access) {
-    return tenant == SYSTEM && access.operation().startsWith("secret ")
-        ? TenantPath.tenantOfPrefix(access.path())
+  private static String targetTenantOfAccess(int tenant, AccessRecord access) {
+    return tenant == SYSTEM
+        ? AuditTarget.ofAccess(access.actor(), access.login(), access.policy(), access.operation(), access.path())
         : "";
+  }
+
+  /** What an entry stores, where its entry kind does not show that; otherwise empty. */
+  public static String recordKind(EntryKind kind, String path, String reason) {
+    if (kind == EntryKind.SECRET_IMPORTED) {
+      // Only a tenant move names the version's entry in another log.
+      return reason.isEmpty() ? "" : IndexedRecord.MOVED_VERSION;
+    }
+    return kind.subject() == Subject.NOTE ? RecordKind.of(path).map(RecordKind::label).orElse("") : "";
   }
 
   private String path(Header header, boolean denied, String recordedPath) {

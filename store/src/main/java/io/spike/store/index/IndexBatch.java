@@ -69,6 +69,10 @@ final class IndexBatch {
     if (!first.node().isEmpty()) {
       totals.merge(ByteBuffer.wrap(Totals.nodeKey(first.node())), new Totals(1, 0, first.position()), Totals::plus);
     }
+    if (!first.recordKind().isEmpty()) {
+      totals.merge(ByteBuffer.wrap(Totals.kindKey(first.tenant(), first.recordKind(), names)),
+          new Totals(1, 0, first.position()), Totals::plus);
+    }
     blocks.forEach((key, block) -> rows.add(new IndexDatabase.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
     secondaryIndexRows

@@ -220,6 +220,11 @@ public final class IndexReader {
     return use.newestRecord().isRead() ? use.without(0, summary.expiredUntil(use.newestRecord().tenant())) : use;
   }
 
+  /** A tenant's newest entry with this {@link IndexedRecord#recordKind}. It may miss those that compaction removes. */
+  public Optional<IndexedRecord.Position> newestOfKind(int tenant, String recordKind) {
+    return index.newestOfKind(tenant, recordKind);
+  }
+
   /** All nodes that records have ever named. */
   public List<String> nodes() {
     return Stream.concat(index.nodes().stream(),

@@ -362,6 +362,11 @@ final class IndexScanner {
     return row == null ? 0 : Totals.decode(row).newestPosition().time();
   }
 
+  Optional<IndexedRecord.Position> newestOfKind(int tenant, String recordKind) {
+    return Optional.ofNullable(rows.get(Totals.kindKey(tenant, recordKind, names)))
+        .map(row -> Totals.decode(row).newestPosition());
+  }
+
   private List<SecretUseSummary> uses(byte[] prefix, Function<IndexedRecord.Position, Optional<IndexedRecord>> packed) {
     record Row(Totals totals, boolean presented) {}
     List<Row> found = new ArrayList<>();

@@ -13,14 +13,18 @@ import java.util.Comparator;
  * @param targetTenant for a system tenant record about another tenant, such as one that an operator sealed, that
  *     tenant's name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
+ * @param recordKind the label of a metadata record's kind, or {@link #MOVED_VERSION}; otherwise empty
  */
 public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String targetTenant,
-    int policyOwner) {
+    int policyOwner, String recordKind) {
 
   /** A record about its own tenant. */
   public IndexedRecord(Position position, int tenant, String node, AccessRecord access) {
-    this(position, tenant, node, access, "", tenant);
+    this(position, tenant, node, access, "", tenant, "");
   }
+
+  /** The record kind of a secret version that a tenant move brought. */
+  public static final String MOVED_VERSION = "moved version";
 
   /** The operation of gap records, which mark audit records missing from the log. */
   public static final String GAP = "record answers";
@@ -75,12 +79,11 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
             access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.lastTime(),
             access.presenter(),
             access.login()),
-        targetTenant,
-        policyOwner);
+        targetTenant, policyOwner, recordKind);
   }
 
   IndexedRecord withPolicyOwner(int owner) {
-    return new IndexedRecord(position, tenant, node, access, targetTenant, owner);
+    return new IndexedRecord(position, tenant, node, access, targetTenant, owner, recordKind);
   }
 
   /** Whether a segment has this record in place of the index, once the log is packed up to this sequence. */

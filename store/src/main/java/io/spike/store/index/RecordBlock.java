@@ -3,8 +3,8 @@ package io.spike.store.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.store.audit.AccessRecord;
-import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.RowCipher;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.function.IntPredicate;
  * records of one log entry, encrypted together, since the overhead of a row exceeds the size of a record.
  *
  * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 slots ‖ encrypted}, with one bit per
- * slot that has a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u32
- * length ‖ record)*}.
+ * slot that has a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u8 length ‖
+ * kind ‖ u32 length ‖ record)*}.
  */
 final class RecordBlock {
 
@@ -66,8 +66,11 @@ final class RecordBlock {
     for (IndexedRecord record : records) {
       byte[] access = record.access().encode();
       byte[] target = record.targetTenant().getBytes(UTF_8);
-      byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 4 + access.length).putInt(record.policyOwner())
-          .put((byte) target.length).put(target).putInt(access.length).put(access).array();
+      byte[] kind = record.recordKind().getBytes(UTF_8);
+      byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 1 + kind.length + 4 + access.length)
+          .putInt(record.policyOwner())
+          .put((byte) target.length).put(target).put((byte) kind.length).put(kind).putInt(access.length).put(access)
+          .array();
       contents.add(content);
       size += content.length;
       occupied |= 1 << record.position().ordinal() % SLOTS;
@@ -92,6 +95,7 @@ final class RecordBlock {
       if ((occupied >> i & 1) != 0) {
         int policyOwner = in.getInt();
         byte[] target = readBytes(in, in.get());
+        byte[] kind = readBytes(in, in.get());
         byte[] content = readBytes(in, in.getInt());
         int ordinal = firstOrdinal(key) + i;
         if (selected.test(ordinal)) {
@@ -99,7 +103,7 @@ final class RecordBlock {
           records.add(
               new IndexedRecord(new IndexedRecord.Position(access.lastTime(), sequence(key), ordinal), tenant, node,
                   access,
-                  new String(target, UTF_8), policyOwner));
+                  new String(target, UTF_8), policyOwner, new String(kind, UTF_8)));
         }
       }
     }

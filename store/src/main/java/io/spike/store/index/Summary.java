@@ -67,7 +67,7 @@ public final class Summary {
     AccessRecord access = AccessRecord.decode(value.getRecord().toByteArray());
     return new SecretUseSummary(
         new IndexedRecord(new IndexedRecord.Position(access.lastTime(), row.sequence(), value.getOrdinal()),
-            keys.tenant(), value.getNode(), access, value.getTargetTenant(), value.getPolicyOwner()),
+            keys.tenant(), value.getNode(), access, value.getTargetTenant(), value.getPolicyOwner(), ""),
         value.getCount(), value.getFirstTime(), value.getByPresenter());
   }
 

@@ -22,6 +22,8 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
 
   /** Nodes that records name, former members too: {@code u8 table ‖ name}. */
   static final byte NODES_TABLE = 'n';
+  /** Entries by tenant and record kind. Like those of nodes, the rows outlive their records. */
+  static final byte KINDS_TABLE = 'k';
 
   private static final int BYTES = 8 * 4 + 4;
   private static final int USE_KEY_BYTES = 1 + 8 + 8 + 1 + 8;
@@ -48,6 +50,10 @@ record Totals(long count, long firstTime, IndexedRecord.Position newestPosition)
   static byte[] nodeKey(String name) {
     byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
     return ByteBuffer.allocate(1 + ascii.length).put(NODES_TABLE).put(ascii).array();
+  }
+
+  static byte[] kindKey(int tenant, String kind, IndexNameBlinder names) {
+    return ByteBuffer.allocate(1 + 8).put(KINDS_TABLE).putLong(names.blind(KINDS_TABLE, tenant + " " + kind)).array();
   }
 
   static byte[] grantKey(long rule) {

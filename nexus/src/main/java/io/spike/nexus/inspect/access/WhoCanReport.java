@@ -1,5 +1,7 @@
 package io.spike.nexus.inspect.access;
 
+import io.spike.api.AsOf;
+import io.spike.api.AuditGap;
 import io.spike.api.Position;
 import io.spike.api.RoleGrant;
 import io.spike.api.WhoCanAnswer;
@@ -10,6 +12,7 @@ import io.spike.nexus.inspect.access.AccessEvaluator.Verdict;
 import io.spike.nexus.inspect.query.AuditCoverage;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.issuer.CredentialFinder.RoleIds;
+import io.spike.store.index.AuditFilter;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.IdShape;
 import io.spike.store.policy.Permission;
@@ -38,7 +41,8 @@ public final class WhoCanReport {
     call.permissions().requireWithinScope(path);
     List<AccessRequest> requests = AccessRequest.exercising(permission, path);
     return trail.runAsOf(call, (indexReader, view) -> {
-      trail.visibleTenant(call, null);
+      AuditFilter secret = AuditFilter.SUCCESSFUL.inTenant(trail.visibleTenant(call, null)).onPath(path)
+          .withOperation("secret");
       long epoch = view.position().clusterEpoch();
       AccessEvaluator evaluator = rules.evaluator(call, view);
       List<WhoCanAnswer.Able> identities = new ArrayList<>();
@@ -70,9 +74,15 @@ public final class WhoCanReport {
         }
       }
       // The patterns and roles define who has access; the identities are only those seen so far. So only unreadable
-      // policies make the result incomplete.
-      return new WhoCanAnswer(identities, List.copyOf(patterns), null,
-          new AuditCoverage(rules.store()).gapIfUnavailable(evaluator.tenantOf(path)).stream().toList(),
+      // policies make the result incomplete, or a time at which another cluster had them.
+      AuditCoverage coverage = new AuditCoverage(rules.store());
+      List<AuditGap> gaps = new ArrayList<>();
+      coverage.gapIfUnavailable(evaluator.tenantOf(path)).ifPresent(gaps::add);
+      AsOf asOf = call.mode().asOf();
+      if (asOf != null) {
+        gaps.addAll(coverage.historyGaps(secret, asOf, Optional.of(asOf), indexReader));
+      }
+      return new WhoCanAnswer(identities, List.copyOf(patterns), null, gaps,
           List.copyOf(grants), evaluator.unavailable(requests.getFirst()));
     });
   }

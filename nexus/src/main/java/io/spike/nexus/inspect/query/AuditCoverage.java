@@ -1,6 +1,8 @@
 package io.spike.nexus.inspect.query;
 
+import io.spike.api.AsOf;
 import io.spike.api.AuditGap;
+import io.spike.api.Position;
 import io.spike.nexus.journal.LostJournal;
 import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Clocks;
@@ -16,6 +18,8 @@ import io.spike.store.tenant.PastSetting;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,13 +35,16 @@ import java.util.stream.Stream;
 
 /**
  * Finds the reasons why an audit query's result may be incomplete ("gaps"): sealed or erased tenants, expired or lost
- * records, and denials that were only counted. Thread-safe.
+ * records, moves and restores, and denials that were only counted. Thread-safe.
  */
 public final class AuditCoverage {
 
   private static final int SYSTEM = 0;
   /** A node reports lost records in the system tenant, and names their tenant in this form. */
   private static final Pattern LOST_RECORDS_TENANT = Pattern.compile(" of tenant (\\d{1,9}) ");
+
+  /** Requests from shortly before a backup's last entry may still have been in a node's journal. */
+  private static final long JOURNAL_DELAY_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final EventStore store;
 
@@ -93,12 +100,41 @@ public final class AuditCoverage {
     if (!summarySuffices) {
       trimmedGap(filter, state).ifPresent(gaps::add);
     }
-    // The cause names the archive's location, which is not for a tenant's users.
-    indexReader.archiveFailure()
-        .ifPresent(cause -> gaps.add(new AuditGap(AuditGap.ARCHIVE_UNAVAILABLE, filteredTenant(filter),
-            "archived records are omitted: " + (filter.tenant() == null ? cause : "the audit archive is unavailable")
-                + "; retry later, or use a later --since")));
+    gaps.addAll(historyGaps(
+        filter.until() == 0
+            ? filter
+            : filter.until(Math.min(filter.until(), Long.MAX_VALUE - JOURNAL_DELAY_NANOS) + JOURNAL_DELAY_NANOS),
+        indexReader));
+    indexReader.archiveFailure().ifPresent(cause -> gaps.add(archiveGap(filter, cause)));
     return gaps;
+  }
+
+  /** The cause names the archive's location, which is not for a tenant's users. */
+  AuditGap archiveGap(AuditFilter filter, String cause) {
+    return new AuditGap(AuditGap.ARCHIVE_UNAVAILABLE, filteredTenant(filter),
+        "archived records are omitted: " + (filter.tenant() == null ? cause : "the audit archive is unavailable")
+            + "; retry later, or use a later --since");
+  }
+
+  /** The gaps that moves and restores leave in the changes, or states, between two points in time. */
+  public List<AuditGap> historyGaps(AuditFilter filter, AsOf from, Optional<AsOf> to, IndexReader indexReader) {
+    AuditFilter started = switch (from) {
+      case AsOf.At(Position position) -> filter.from(position.sequence() + 1);
+      case AsOf.When(Instant time) -> filter.since(Clocks.nanos(time));
+    };
+    return historyGaps(to.map(end -> switch (end) {
+      case AsOf.At(Position position) -> started.to(Math.max(1, position.sequence()));
+      case AsOf.When(Instant time) -> started.until(Math.max(1, Clocks.nanos(time)));
+    }).orElse(started), indexReader);
+  }
+
+  private List<AuditGap> historyGaps(AuditFilter filter, IndexReader indexReader) {
+    LogState state = store.state();
+    HistoryGaps history = new HistoryGaps(store);
+    List<Tenant> tenants = affectedTenants(filter, state).stream()
+        .flatMap(number -> Stream.ofNullable(state.tenants().get(number))).toList();
+    return Stream.concat(tenants.stream().flatMap(tenant -> history.beforeMove(tenant, filter, indexReader).stream()),
+        history.beforeRestores(tenants, filter, filteredTenant(filter)).stream()).toList();
   }
 
   private Optional<AuditGap> trimmedGap(AuditFilter filter, LogState state) {

@@ -19,6 +19,7 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
+import io.spike.store.index.AuditFilter;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.ActivePolicy;
@@ -58,10 +59,12 @@ public final class ChangeReport {
 
   private final EventStore store;
   private final LogReader reader;
+  private final AuditTrail trail;
   private final EntryDescriber describer;
   private final AuditCoverage coverage;
 
-  public ChangeReport(EventStore store, LogReader reader) {
+  public ChangeReport(EventStore store, LogReader reader, AuditTrail trail) {
+    this.trail = trail;
     this.store = store;
     this.reader = reader;
     this.describer = new EntryDescriber(store);
@@ -75,13 +78,18 @@ public final class ChangeReport {
    * @param next where the page begins; 0 for the first
    */
   public Result<DiffAnswer> between(Call call, AsOf from, Optional<AsOf> to, long next) throws Exception {
-    Result<DiffAnswer> page = reader.read(call, view -> {
+    Result<DiffAnswer> page = trail.runAsOf(call, (indexReader, view) -> {
       long first = sequenceAt(view.state(), from);
       long last = to.isEmpty() ? view.state().sequence() : sequenceAt(view.state(), to.get());
       if (first > last) {
         throw Failure.badRequest("'from' must not be later than 'to'");
       }
-      return new PageBuilder(first, last, VisibleEntries.filterFor(call.principal(), store)).fill(next);
+      PageBuilder builder = new PageBuilder(first, last, VisibleEntries.filterFor(call.principal(), store));
+      // A caller whose tenant does not exist gets the gaps of the system tenant, which name no other.
+      AuditFilter visible = AuditFilter.ALL.inTenant(
+          call.principal().scope().map(scope -> store.tenants().number(scope.tenant()).orElse(0)).orElse(null));
+      builder.gaps.addAll(coverage.historyGaps(visible, from, to, indexReader));
+      return builder.fill(next);
     });
     call.audit().setNamesDecrypted();
     return page;
