@@ -345,6 +345,19 @@ tests:
             exp_annotations:
               summary: "The disk of a is nearly full, or will be within four days"
               description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+  - name: refused writes alert before reads are refused
+    interval: 1m
+    input_series:
+      - {series: 'spike_disk_refusing_writes{instance="a", tenants="fastest_growing"}', values: '1x10'}
+      - {series: 'spike_disk_refusing_writes{instance="a", tenants="all"}', values: '0x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SpikeDiskRefusesWrites
+        exp_alerts:
+          - exp_labels: {severity: critical, tenants: fastest_growing}
+            exp_annotations:
+              summary: "The disks are filling up, and the writes of these tenants are refused: fastest_growing"
+              description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
   - name: the disk reserve and storage problems alert
     interval: 1m
     input_series:

@@ -115,7 +115,7 @@ groups:
         # With a size limit growth is not linear, and only the node's own forecast is right.
         expr: >-
           spike_disk_free_bytes / spike_disk_size_bytes < 0.15
-          or spike_disk_free_bytes < 1.5 * spike_disk_reserve_bytes
+          or spike_disk_free_bytes < 2 * spike_disk_reserve_bytes
           or spike_disk_remaining_seconds < 4 * 86400
           or (predict_linear(spike_disk_free_bytes[6h], 4 * 86400) < 0 unless spike_audit_size_limit_bytes > 0)
         for: 10m
@@ -123,6 +123,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be within four days"
           description: "Limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space."
+      - alert: SpikeDiskRefusesWrites
+        expr: max by (cluster, namespace, tenants) (spike_disk_refusing_writes) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disks are filling up, and the writes of these tenants are refused: {{ $labels.tenants }}"
+          description: "Find the largest tenants with 'spike tenant usage' and free their space, limit the audit log, or add disk space."
       - alert: SpikeDiskReserveReached
         expr: max by (cluster, namespace) (spike_disk_refusing_requests) == 1
         for: 1m

@@ -71,6 +71,7 @@ components:
         versions: { type: integer, format: int64, description: Total of all secrets }
         bytes: { type: integer, format: int64, description: Total size of all versions }
         policies: { type: integer, format: int64 }
+        stored-bytes: { type: integer, format: int64, description: Size of all of a tenant's data with its history }
         value-bytes: { type: integer, format: int64, description: Size of one value }
         requests: { type: integer, format: int64, description: Requests per second on each node }
 # Keywords that are added to generated fields whose Java type does not say what they contain.

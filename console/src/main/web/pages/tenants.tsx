@@ -37,6 +37,7 @@ export function TenantsPage({ route }: { route: Route }) {
                 Secrets: (tenant) => <Usage tenant={tenant} limit="secrets" format={number} />,
                 Versions: (tenant) => <Usage tenant={tenant} limit="versions" format={number} />,
                 Storage: (tenant) => <Usage tenant={tenant} limit="bytes" format={bytes} />,
+                "With history": (tenant) => <Usage tenant={tenant} limit="stored-bytes" format={bytes} />,
                 Policies: (tenant) => (
                   <>
                     <Usage tenant={tenant} limit="policies" format={number} />{" "}

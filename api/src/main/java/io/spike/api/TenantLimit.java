@@ -17,7 +17,9 @@ public enum TenantLimit {
   /** The size of one value in bytes. */
   VALUE_BYTES,
   /** Requests per second and node. */
-  REQUESTS;
+  REQUESTS,
+  /** The total size in bytes of everything that the tenant stores, history included. */
+  STORED_BYTES;
 
   private final String wire = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -145,7 +145,7 @@ class TenantCommandsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      tenant create acme --limit widgets=3   | unknown limit 'widgets': expected one of secrets, versions, bytes, policies, value-bytes, requests.
+      tenant create acme --limit widgets=3   | unknown limit 'widgets': expected one of secrets, versions, bytes, policies, value-bytes, requests, stored-bytes.
       tenant create acme --limit secrets=-1 | limit secrets must be a whole number of 0 or more, not '-1'.
       tenant update acme --limit secrets    | --limit takes NAME=VALUE.
       tenant update acme --part team-a      | --part requires at least one --limit and cannot be used with other tenant settings.

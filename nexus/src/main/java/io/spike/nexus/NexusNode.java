@@ -12,6 +12,8 @@ import io.spike.identity.http.TlsProvider;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.ShardCollector;
 import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.admission.TenantGrowth;
+import io.spike.nexus.admission.WriteAdmission;
 import io.spike.nexus.api.probe.ProbeHandler;
 import io.spike.nexus.api.spike.AuditStorageRoutes;
 import io.spike.nexus.api.spike.BackupRoutes;
@@ -200,6 +202,8 @@ public final class NexusNode implements AutoCloseable {
     AuditIndex index = components
         .add(store.auditIndex(directory(config, "audit"), AllowingPolicyFinder.policyOwners(store)));
 
+    TenantGrowth growth = TenantGrowth.track(store.log());
+
     // Raft, and the readers and writers that use it.
     ReplicaComparisons comparisons = new ReplicaComparisons(self.name(), () -> raft().members(),
         ThreadLocalRandom.current().nextLong(), () -> store.state().raftPosition().index());
@@ -213,7 +217,7 @@ public final class NexusNode implements AutoCloseable {
     PeerStatusCache peers = components.add(new PeerStatusCache(raft));
     state.usePeerAddresses(peers);
     DiskReserve reserve = new DiskReserve(config.dataDirectory());
-    state.useDiskReserve(components.add(new DiskReserveTask(raft, peers, reserve)));
+    state.useDiskReserve(components.add(new DiskReserveTask(raft, peers, reserve, store.log())));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
     components.add(store.projections()).add(index);
     LogReader reader = new LogReader(store, deadline -> raft.confirmRead(raft.shortenDeadlineIfLeaderless(deadline)),
@@ -221,6 +225,10 @@ public final class NexusNode implements AutoCloseable {
     LogWriter writer = new LogWriter(store,
         (proposal, deadline) -> raft.submit(proposal, raft.shortenDeadlineIfLeaderless(deadline)), clock,
         reader::catchUp);
+    WriteAdmission admission = new WriteAdmission(store, reader::catchUp, growth, state::quorumDiskSpace);
+    writer.setGate(admission);
+    RunningTask allowances = admission.startAging();
+    components.<AutoCloseable>add(allowances::stop);
 
     // Audit records. The journal keeps records of reads on this node's disk until they are in the log.
     JournalMarkers markers = components.add(JournalMarkers.open(directory(config, "journal")));

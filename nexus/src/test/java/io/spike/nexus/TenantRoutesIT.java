@@ -108,7 +108,7 @@ class TenantRoutesIT {
             + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use())
         .containsEntry("policies", 1L);
     assertThat(tenantAction("?action=get", "{\"name\":\"limited\"}").use())
-        .isEqualTo(Map.of("secrets", 1L, "versions", 1L, "bytes", 64L, "policies", 0L));
+        .containsAllEntriesOf(Map.of("secrets", 1L, "versions", 1L, "bytes", 64L, "policies", 0L));
   }
 
   @Test

@@ -22,7 +22,8 @@ public final class TenantEndpoints {
 
   /**
    * Create a tenant. The limits are {@code secrets}, {@code policies}, {@code versions} and {@code bytes} (totals of
-   * all secrets), {@code value-bytes} (per value) and {@code requests} (per node and second); 0 means no limit.
+   * all secrets), {@code stored-bytes} (everything stored, history included), {@code value-bytes} (per value)
+   * and {@code requests} (per node and second); 0 means no limit.
    */
   public static final Endpoint<TenantRequest, TenantAnswer> CREATE_TENANT = Endpoint
       .write(Routes.TENANTS, TenantRequest.class, TenantAnswer.class, "tenant create")

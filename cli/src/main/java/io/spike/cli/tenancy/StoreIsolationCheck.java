@@ -60,12 +60,12 @@ enum StoreIsolationCheck {
       return violations;
     }
   },
-  /** No tenant can fill the shared store. */
+  /** Every tenant has a quota on its size. */
   TENANT_WITHOUT_STORAGE_LIMIT("tenant-without-storage-limit", "fairness", 1,
-      "spike tenant update NAME --limit bytes=N") {
+      "spike tenant update NAME --limit stored-bytes=N") {
     @Override
     List<String> findViolations(StoreState store) {
-      return store.tenantsWithoutLimit(TenantLimit.BYTES);
+      return store.tenantsWithoutLimit(TenantLimit.BYTES, TenantLimit.STORED_BYTES);
     }
   },
   /** No tenant can monopolize the nodes. */
@@ -175,8 +175,10 @@ enum StoreIsolationCheck {
       }
     }
 
-    private List<String> tenantsWithoutLimit(TenantLimit limit) {
-      return tenants.stream().filter(tenant -> !tenant.limits().containsKey(limit.wire())).map(TenantDetails::name)
+    private List<String> tenantsWithoutLimit(TenantLimit... anyOf) {
+      return tenants.stream()
+          .filter(tenant -> Stream.of(anyOf).map(TenantLimit::wire).noneMatch(tenant.limits()::containsKey))
+          .map(TenantDetails::name)
           .toList();
     }
 

@@ -30,8 +30,12 @@ final class TenantArguments {
             .allowingEmpty())
         .with(Flag.value("NAME=TEXT", "set a label; repeatable; replaces all existing labels", LABEL).repeatable())
         .with(Flag.value("NAME=N", "set a quota on one of: "
-            + Arrays.stream(TenantLimit.values()).map(TenantLimit::wire).collect(Collectors.joining(", "))
-            + " (per second on each node); 0 for unlimited; repeatable", LIMIT).repeatable())
+            + Arrays.stream(TenantLimit.values()).map(limit -> limit.wire() + switch (limit) {
+              case REQUESTS -> " (per second on each node)";
+              case STORED_BYTES -> " (with history)";
+              default -> "";
+            }).collect(Collectors.joining(", "))
+            + "; 0 for unlimited; repeatable", LIMIT).repeatable())
         .with(Flag.value("BOOL", "require a break-glass grant before superusers can read the tenant's values", CLOSED)
             .withChoices("true", "false"));
   }

@@ -324,7 +324,7 @@ public enum Operation {
   }
 
   /**
-   * Whether it is refused while the cluster is in its disk reserve: the traffic of workloads, and bulk writes. Removing
+   * Whether it is refused while the disks have no room even for reads: the traffic of workloads, and bulk writes. Removing
    * data, revoking access and administration are not.
    */
   public boolean needsDiskSpace() {

@@ -97,7 +97,8 @@ final class DiskForecast {
   /** A warning for the operator, as a clause; empty while there is ample space. */
   Optional<String> warning() {
     Optional<Duration> timeLeft = timeUntilFull();
-    boolean nearReserve = !samples.isEmpty() && samples.getLast().freeBytes < reserveBytes + reserveBytes / 2;
+    boolean nearReserve = !samples.isEmpty()
+        && samples.getLast().freeBytes < DiskSpace.Level.LOW.threshold(reserveBytes);
     if (!nearReserve && freeFraction() >= WARN_FRACTION
         && timeLeft.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
       return Optional.empty();

@@ -1,6 +1,7 @@
 package io.spike.nexus.cluster;
 
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,11 +14,13 @@ public final class DiskReserve {
   public static final long START_BYTES = 16L << 20;
   /** The next step in every message about a full disk. */
   public static final String ADVICE = "limit the audit log with 'spike audit storage set --size-limit SIZE', or add disk space";
+  /** The next step when writes are refused, for which a tenant's data may be the cause. */
+  public static final String WRITE_ADVICE = "free the space of the largest tenants in 'spike tenant usage', " + ADVICE;
   private static final long MAX_BYTES = 1L << 30;
 
   private final LongSupplier freeBytes;
   private final LongSupplier totalBytes;
-  private volatile boolean reached;
+  private volatile DiskSpace space = DiskSpace.AMPLE;
 
   public DiskReserve(Path directory) {
     this(directory.toFile()::getUsableSpace, directory.toFile()::getTotalSpace);
@@ -42,17 +45,35 @@ public final class DiskReserve {
 
   /** Whether space should be freed without delay, so that the reserve is not reached. */
   public boolean isNear() {
-    return freeBytes() < 2 * bytes();
+    return space.hasReached(DiskSpace.Level.LOW);
+  }
+
+  /** Whether a fast writer could soon change the level. */
+  boolean needsFrequentChecks() {
+    return space.freeBytes() < 3 * space.reserveBytes();
   }
 
   /** The result of the last {@link #measure}. Never blocks. */
-  public boolean isReached() {
-    return reached;
+  DiskSpace space() {
+    return space;
   }
 
-  /** Leaving the reserve takes a margin, so that service does not flap. */
-  synchronized void measure() {
+  /**
+   * Leaving a level takes a margin, so that service does not flap.
+   *
+   * @param unflushedBytes an upper estimate, which therefore stops only writes
+   */
+  synchronized DiskSpace measure(long unflushedBytes) {
     long reserve = bytes();
-    reached = freeBytes() < (reached ? reserve + reserve / 16 : reserve);
+    long free = freeBytes();
+    long freeAfterFlush = Math.max(Math.min(free, reserve + reserve / 16), free - unflushedBytes);
+    DiskSpace.Level reached = DiskSpace.Level.AMPLE;
+    for (DiskSpace.Level level : EnumSet.range(DiskSpace.Level.LOW, DiskSpace.Level.EXHAUSTED)) {
+      if (freeAfterFlush < level.threshold(reserve) + (space.hasReached(level) ? reserve / 16 : 0)) {
+        reached = level;
+      }
+    }
+    space = new DiskSpace(reached, freeAfterFlush, reserve);
+    return space;
   }
 }

@@ -130,6 +130,11 @@ public final class NodeState {
     return diskReserve.flatMap(DiskReserveTask::failure);
   }
 
+  /** The disk space that a quorum has. */
+  public DiskSpace quorumDiskSpace() {
+    return diskReserve.map(DiskReserveTask::quorumSpace).orElse(DiskSpace.AMPLE);
+  }
+
   /** Uses {@code peers} to look up the nodes' client addresses from now on. */
   public void usePeerAddresses(PeerStatusCache peers) {
     peerAddress = peers::address;
@@ -252,7 +257,7 @@ public final class NodeState {
         : Optional.empty();
     return Stream.of(Optional.of(notServingReason()).filter(reason -> !reason.isEmpty()),
         history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()),
-        diskFullFailure().map(_ -> "refusing reads and writes until a quorum has disk space"),
+        diskReserve.flatMap(DiskReserveTask::warning),
         components.warnings.get(),
         pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
@@ -280,7 +285,7 @@ public final class NodeState {
     return new NodeStatus(sealState(), self.address().toString(), version, reasonWithWarnings(), keepers,
         store.sealManager().isUnsealed(),
         maxFeatureLevel, zone, components.freeDiskBytes.getAsLong(), secondsUntilFull.getAsLong(),
-        diskReserve.filter(DiskReserveTask::isNodeInReserve).isPresent(),
+        diskReserve.map(DiskReserveTask::nodeSpace).orElse(DiskSpace.AMPLE),
         reports.stream().map(KeeperReport::storage).toList(), upgradeHold);
   }
 

@@ -26,14 +26,14 @@ import java.util.List;
  * @param zone its availability zone; empty if not reported
  * @param freeDiskBytes usable disk space in bytes; -1 if not reported
  * @param secondsUntilDiskFull its forecast for that disk; -1 if it has none
- * @param inDiskReserve whether that disk has only its {@link DiskReserve} left
+ * @param diskSpace how near that disk is to its {@link DiskReserve}
  * @param keeperStorage whether each Keeper has saved its shard, like {@code keeperStates}; empty if not reported
  * @param upgradeHold whether it is configured to hold the feature level after an upgrade
  */
 public record NodeStatus(SealState sealState, String clientAddress, String version, String problems,
     List<KeeperState> keeperStates,
     boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes, long secondsUntilDiskFull,
-    boolean inDiskReserve, List<StorageReport> keeperStorage, boolean upgradeHold) {
+    DiskSpace diskSpace, List<StorageReport> keeperStorage, boolean upgradeHold) {
 
   /** The status of a node whose report is missing or unreadable. */
   public static final NodeStatus UNKNOWN = new NodeStatus(SealState.UNKNOWN, "", "", "", List.of(), false, 0, "", -1);
@@ -48,7 +48,7 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       List<KeeperState> keeperStates, boolean hasRootKey, int maxFeatureLevel, String zone, long freeDiskBytes,
       long secondsUntilDiskFull) {
     this(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel, zone, freeDiskBytes,
-        secondsUntilDiskFull, false, List.of(), false);
+        secondsUntilDiskFull, DiskSpace.AMPLE, List.of(), false);
   }
 
   /** Without a disk forecast. */
@@ -91,13 +91,16 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       out.writeUTF(zone);
       out.writeLong(freeDiskBytes);
       out.writeLong(secondsUntilDiskFull);
-      out.writeBoolean(inDiskReserve);
+      out.writeBoolean(diskSpace.hasReached(DiskSpace.Level.RESERVE));
       out.writeByte(keeperStorage.size());
       for (StorageReport storage : keeperStorage) {
         out.writeUTF(storage.state().wire());
         out.writeUTF(storage.problem());
       }
       out.writeBoolean(upgradeHold);
+      out.writeUTF(diskSpace.level().name());
+      out.writeLong(diskSpace.freeBytes());
+      out.writeLong(diskSpace.reserveBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -115,12 +118,20 @@ public record NodeStatus(SealState sealState, String clientAddress, String versi
       for (int n = in.readUnsignedByte(); n > 0; n--) {
         keeperStates.add(KeeperState.fromWire(in.readUTF()));
       }
-      return new NodeStatus(sealState, clientAddress, version, problems, keeperStates,
-          in.available() > 0 && in.readBoolean(),
-          in.available() > 0 ? in.readUnsignedShort() : 0, in.available() > 0 ? in.readUTF() : "",
-          in.available() > 0 ? in.readLong() : -1, in.available() > 0 ? in.readLong() : -1,
-          in.available() > 0 && in.readBoolean(), readKeeperStorage(in), in.available() > 0 && in.readBoolean());
-    } catch (IOException _) {
+      boolean hasRootKey = in.available() > 0 && in.readBoolean();
+      int maxFeatureLevel = in.available() > 0 ? in.readUnsignedShort() : 0;
+      String zone = in.available() > 0 ? in.readUTF() : "";
+      long freeDiskBytes = in.available() > 0 ? in.readLong() : -1;
+      long secondsUntilDiskFull = in.available() > 0 ? in.readLong() : -1;
+      boolean inDiskReserve = in.available() > 0 && in.readBoolean();
+      List<StorageReport> keeperStorage = readKeeperStorage(in);
+      boolean upgradeHold = in.available() > 0 && in.readBoolean();
+      DiskSpace diskSpace = in.available() > 0
+          ? new DiskSpace(DiskSpace.Level.valueOf(in.readUTF()), in.readLong(), in.readLong())
+          : DiskSpace.ofOlderNode(inDiskReserve);
+      return new NodeStatus(sealState, clientAddress, version, problems, keeperStates, hasRootKey, maxFeatureLevel,
+          zone, freeDiskBytes, secondsUntilDiskFull, diskSpace, keeperStorage, upgradeHold);
+    } catch (IOException | IllegalArgumentException _) {
       return UNKNOWN;
     }
   }

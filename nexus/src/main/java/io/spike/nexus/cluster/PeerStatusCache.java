@@ -31,7 +31,7 @@ public final class PeerStatusCache implements AutoCloseable {
   private final RunningTask running;
   private volatile List<PeerReport> reports = List.of();
   private volatile String addresses = "";
-  private volatile Map<String, Boolean> inDiskReserve = Map.of();
+  private volatile Map<String, DiskSpace> diskSpace = Map.of();
 
   /** Starts immediately. */
   public PeerStatusCache(RaftNode raft) {
@@ -54,8 +54,8 @@ public final class PeerStatusCache implements AutoCloseable {
             ? status.clientAddress()
             : status.clientAddress() + ";zone=" + status.zone())
         .collect(Collectors.joining(","));
-    inDiskReserve = peers.stream().filter(PeerReport::reachable).collect(
-        Collectors.toMap(PeerReport::id, peer -> NodeStatus.decode(peer.status()).inDiskReserve(), Boolean::logicalOr));
+    diskSpace = peers.stream().filter(PeerReport::reachable).collect(
+        Collectors.toMap(PeerReport::id, peer -> NodeStatus.decode(peer.status()).diskSpace(), (first, _) -> first));
     reports = peers;
     return INTERVAL;
   }
@@ -65,9 +65,14 @@ public final class PeerStatusCache implements AutoCloseable {
     return reports;
   }
 
-  /** For each node that responded to the last poll, whether it has reached its disk reserve. */
-  Map<String, Boolean> inDiskReserve() {
-    return inDiskReserve;
+  /** The disk space of each node that responded to the last poll. */
+  Map<String, DiskSpace> diskSpace() {
+    return diskSpace;
+  }
+
+  /** Polls without waiting for the interval to end. Never blocks. */
+  void pollSoon() {
+    running.wake();
   }
 
   /** The client address of the named node; empty if not yet reported. */

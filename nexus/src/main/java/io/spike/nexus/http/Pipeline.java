@@ -237,6 +237,7 @@ final class Pipeline {
         counted -> throttle.acquire(counted, permissions.access()),
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     context.setCall(call);
+    RequestScope.setAccess(permissions.access());
     return throttle.run(call, () -> route.handler().handle(call, request));
   }
 

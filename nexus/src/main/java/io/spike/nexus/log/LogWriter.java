@@ -1,6 +1,7 @@
 package io.spike.nexus.log;
 
 import io.spike.api.Reason;
+import io.spike.nexus.access.Access;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
@@ -48,6 +50,7 @@ public final class LogWriter {
   private final TenantNumberAllocator tenantNumbers;
   private final MetadataQuota quota;
   private final CatchUp catchUp;
+  private volatile WriteGate gate = WriteGate.OPEN;
   private volatile IntFunction<Optional<String>> requiredUpgradeAction = _ -> Optional.empty();
 
   /** Catches this node up with the cluster. */
@@ -122,7 +125,7 @@ public final class LogWriter {
         requireRevocation(authorized, deadline);
       }
       long attemptValidUntil = validUntil;
-      Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
+      Callable<Outcome> attempt = () -> mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? tenantNumbers.createWithNextNumber(number -> submission.apply(
               store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view,
                   number, mutations),
@@ -131,6 +134,10 @@ public final class LogWriter {
               store.requestProposals().encrypt(authorized.tenant, authorized.caller, requestId, attemptValidUntil, view,
                   mutations),
               deadline);
+      Optional<Access> request = RequestScope.access();
+      Outcome outcome = request.isEmpty()
+          ? attempt.call()
+          : gate.pass(new WriteGate.Write(request.get(), authorized, requestId, mutations, deadline), attempt);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
           RequestScope.markWritten();
@@ -167,6 +174,11 @@ public final class LogWriter {
   private Outcome submit(int tenant, List<Mutation> mutations, byte[] proposal, Instant deadline) throws Exception {
     return quota.submit(tenant, mutations, proposal, deadline,
         () -> Outcome.decode(Await.on(submission.apply(proposal, deadline))));
+  }
+
+  /** From now on, the writes of requests must pass {@code next}. */
+  public void setGate(WriteGate next) {
+    gate = next;
   }
 
   /** From now on, a write fails at once if {@code action} says what an operator must do for its feature level. */

@@ -1,9 +1,11 @@
 package io.spike.nexus.log;
 
+import io.spike.nexus.access.Access;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Remembers that a request has caught up with the quorum. One round after its arrival makes the whole request linearizable, so
+ * Remembers who made a request, and that it has caught up with the quorum. One round after its arrival makes the whole request linearizable, so
  * authentication, routing and the service share it. Background tasks and streamed responses run outside any scope.
  */
 public final class RequestScope {
@@ -11,12 +13,23 @@ public final class RequestScope {
   private static final ScopedValue<RequestScope> CURRENT = ScopedValue.newInstance();
 
   private boolean caughtUp;
+  private Optional<Access> access = Optional.empty();
 
   private RequestScope() {}
 
   /** Handles one request on the calling thread. */
   public static <T> T run(Supplier<T> handling) {
     return ScopedValue.where(CURRENT, new RequestScope()).call(handling::get);
+  }
+
+  /** Attributes the writes that follow, side effects included, to this authorized request. */
+  public static void setAccess(Access authorized) {
+    CURRENT.get().access = Optional.of(authorized);
+  }
+
+  /** Empty outside a request, and before it is authorized. */
+  static Optional<Access> access() {
+    return CURRENT.isBound() ? CURRENT.get().access : Optional.empty();
   }
 
   static boolean hasCaughtUp() {

@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.nexus.cluster.DiskReserve;
+import io.spike.nexus.cluster.DiskSpace;
 import io.spike.nexus.cluster.NodeState;
 import io.spike.nexus.storage.StorageMonitor;
 import io.spike.store.log.LogStore;
@@ -27,6 +28,11 @@ public record StorageMetrics(NodeState node, LogStore log, DiskReserve reserve, 
     all.add(StateMetrics.gauge("spike_disk_refusing_requests",
         "1 while reads and writes are refused because no quorum has disk space beyond its reserve.",
         node.diskFullFailure().isPresent() ? 1 : 0));
+    DiskSpace space = node.quorumDiskSpace();
+    all.add(GaugeSnapshot.builder().name("spike_disk_refusing_writes")
+        .help("1 while the writes of these tenants are refused because a quorum is short of disk space.")
+        .dataPoint(point("tenants", "fastest_growing", space.hasReached(DiskSpace.Level.LOW) ? 1 : 0))
+        .dataPoint(point("tenants", "all", space.hasReached(DiskSpace.Level.READ_ONLY) ? 1 : 0)).build());
     long secondsLeft = node.status().secondsUntilDiskFull();
     all.add(StateMetrics.gauge("spike_disk_remaining_seconds", "Forecast time until only the reserve is free.",
         secondsLeft < 0 ? Double.POSITIVE_INFINITY : (double) secondsLeft));

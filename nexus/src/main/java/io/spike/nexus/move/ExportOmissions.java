@@ -19,7 +19,7 @@ final class ExportOmissions {
   static boolean isExported(TenantSetting setting) {
     return switch (setting) {
       case CLOSED_TO_OPERATOR, MAX_SECRETS, MAX_VERSIONS, MAX_BYTES, MAX_POLICIES, MAX_VALUE_BYTES, MAX_REQUESTS,
-          RECORDING ->
+          MAX_STORED_BYTES, RECORDING ->
         true;
       case SUSPENDED, SEALED, GRANTED_UNTIL -> false;
     };

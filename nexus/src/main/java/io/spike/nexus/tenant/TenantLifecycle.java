@@ -6,20 +6,20 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantMutation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -191,7 +191,7 @@ public final class TenantLifecycle {
 
   private TenantView view(String name, Tenant tenant) {
     return new TenantView(name, tenant, store.tenants().describe(tenant),
-        store.metadataLimits().usage(tenant.number()));
+        store.metadataLimits().usage(tenant.number()), store.log().storedBytes(tenant.number()));
   }
 
   private static Tenant tenantRecord(LogState state, int number) throws Failure {

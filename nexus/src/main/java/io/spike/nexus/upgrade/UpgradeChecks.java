@@ -7,6 +7,7 @@ import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.cluster.DiskReserve;
+import io.spike.nexus.cluster.DiskSpace;
 import io.spike.nexus.cluster.NodeStatus;
 import io.spike.nexus.issuer.Issuers;
 import io.spike.nexus.log.LogReader;
@@ -60,9 +61,9 @@ public final class UpgradeChecks {
       return Optional.of(new UpgradeFinding(UpgradeFinding.NOT_CHECKED, "", peer.id(),
           "the node is unreachable; start it, or remove it from the cluster"));
     }
-    return NodeStatus.decode(peer.status()).inDiskReserve()
+    return NodeStatus.decode(peer.status()).diskSpace().hasReached(DiskSpace.Level.LOW)
         ? Optional.of(new UpgradeFinding("disk-reserve", "", peer.id(),
-            "the node has reached its disk reserve; " + DiskReserve.ADVICE))
+            "the node is so near its disk reserve that writes may be refused; " + DiskReserve.ADVICE))
         : Optional.empty();
   }
 

@@ -35,18 +35,22 @@ class TenantMetricsTest {
     List<Tenant> tenants = IntStream.rangeClosed(1, MANY)
         .mapToObj(i -> tenant(i, i == MANY ? TenantSetting.MAX_SECRETS : TenantSetting.MAX_BYTES, 1000)).toList();
     TenantMetrics metrics = new TenantMetrics(() -> tenants, number -> new Usage(number, number, number, 0),
+        number -> number == 1 ? 9000 : number,
         number -> Optional.of("t" + number));
 
     assertThat(points(metrics, "spike_tenant_bytes")).hasSize(RequestMetrics.MAX_TENANTS)
         .extracting(point -> point.getLabels().get("tenant")).contains("t" + MANY, "t51").doesNotContain("t50");
+    assertThat(points(metrics, "spike_tenant_stored_bytes")).hasSize(RequestMetrics.MAX_TENANTS + 1)
+        .extracting(point -> point.getLabels().get("tenant")).contains("t1", "t51");
     assertThat(points(metrics, "spike_tenant_limit_secrets")).singleElement()
         .returns("t" + MANY, point -> point.getLabels().get("tenant")).returns(1000.0, point -> point.getValue());
   }
 
   @ParameterizedTest
-  @CsvSource({"MAX_SECRETS, 0.1", "MAX_VERSIONS, 0.2", "MAX_BYTES, 0.3", "MAX_POLICIES, 0.4", "MAX_REQUESTS, 0.0"})
+  @CsvSource({"MAX_SECRETS, 0.1", "MAX_VERSIONS, 0.2", "MAX_BYTES, 0.3", "MAX_POLICIES, 0.4", "MAX_STORED_BYTES, 0.5",
+      "MAX_REQUESTS, 0.0"})
   void quotaUsageRatioIsReportedForEveryStorageLimit(TenantSetting limit, double share) {
-    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Usage(1, 2, 3, 4),
+    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Usage(1, 2, 3, 4), _ -> 5,
         _ -> Optional.of("t"));
     assertThat(points(metrics, "spike_tenant_limit_used_ratio")).singleElement()
         .returns(share, GaugeDataPointSnapshot::getValue);
@@ -55,6 +59,7 @@ class TenantMetricsTest {
   @Test
   void sealedNodeReportsNoTenants() {
     TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, TenantSetting.MAX_BYTES, 1)), _ -> Usage.NONE,
+        _ -> 0,
         _ -> {
           throw new SealedException("sealed");
         });

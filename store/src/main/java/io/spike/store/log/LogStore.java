@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -73,6 +74,7 @@ public final class LogStore extends LogReads implements Replica {
   private volatile CachedOrigin cachedOrigin = new CachedOrigin(List.of(), Origin.BOOTSTRAP);
   /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
   private volatile LogState pendingState = LogState.EMPTY;
+  private volatile StoredBytes storedBytes = new StoredBytes(Map.of());
   private volatile long lastRemovalIndex = -1;
   private volatile long reclaimedUpTo;
   private volatile Consumer<DamagedException> damageListener = _ -> {};
@@ -152,6 +154,7 @@ public final class LogStore extends LogReads implements Replica {
       requestFilter = new RequestBloomFilter(state.sequence());
       lastRemovalIndex = state.raftPosition().index();
       MerkleTreeWriter.backfill(database, state.sequence());
+      storedBytes = StoredBytes.load(rows, state.sequence());
     } catch (NewerLogException e) {
       throw new IOException("store " + directory + " was written by a newer version: " + e.getMessage(), e);
     } catch (IllegalArgumentException | IllegalStateException e) {
@@ -184,6 +187,11 @@ public final class LogStore extends LogReads implements Replica {
 
   public LogState state() {
     return state;
+  }
+
+  /** The size of everything that a tenant has stored, with its history but without audit records. Never blocks. */
+  public long storedBytes(int tenant) {
+    return storedBytes.of(tenant);
   }
 
   /**
@@ -297,6 +305,7 @@ public final class LogStore extends LogReads implements Replica {
     if (next.cluster() == state.cluster() && next.tenants() == state.tenants()) {
       onDecided.accept(reply);
     }
+    storedBytes.update(changes, state.sequence(), next.sequence());
     write(changes);
     applyListeners.forEach(each -> each.onApplied(applier.appliedEntries()));
     if (lastRemovalSequence(next) != lastRemovalSequence(state)) {
@@ -333,6 +342,8 @@ public final class LogStore extends LogReads implements Replica {
       LogState next = applier.state().withRaftPosition(at);
       changes.stage(BackupRestore.completionChange());
       changes.stage(Change.put(Family.META, RowKeys.STATE, next.encode()));
+      storedBytes = StoredBytes.load(rows, restored.sequence());
+      storedBytes.update(changes, restored.sequence(), next.sequence());
       pendingState = next;
       write(changes);
       lastRemovalIndex = at.index();

@@ -1,8 +1,8 @@
 package io.spike.store.log;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.DecryptionException;
+import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.PayloadLayout;
 import io.spike.store.entry.PayloadType;
@@ -39,13 +39,18 @@ final class ProposalValidator {
     }
     for (int ordinal = 0; ordinal < proposal.commands().size(); ordinal++) {
       EncryptedCommand command = proposal.commands().get(ordinal);
-      if (command.command().kind().minFeatureLevel() > level || !hasValidPayloads(command, control, ordinal)
+      if (levelToRead(command.command()) > level || !hasValidPayloads(command, control, ordinal)
           || level >= FeatureLevel.STRICT_VALIDATION
               && !command.command().passesStrictValidation(ordinal == proposal.commands().size() - 1)) {
         return false;
       }
     }
     return true;
+  }
+
+  /** A version cannot decode a tenant setting that it does not know. */
+  private static int levelToRead(Command command) {
+    return command.kind().subject() == Subject.TENANT ? command.minFeatureLevel() : command.kind().minFeatureLevel();
   }
 
   private static boolean hasValidPayloads(EncryptedCommand encrypted, boolean control, int ordinal) {

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -46,6 +47,11 @@ final class Transaction implements Rows {
   public byte @Nullable [] get(Family family, byte[] key) {
     Change change = staged.getOrDefault(family, Map.of()).get(ByteBuffer.wrap(key));
     return change == null ? base.apply(family, key) : change.value();
+  }
+
+  /** The row as it was before the transaction. */
+  byte @Nullable [] getOriginal(Family family, byte[] key) {
+    return base.apply(family, key);
   }
 
   @Override
@@ -101,6 +107,11 @@ final class Transaction implements Rows {
   /** Merges in everything that a nested transaction staged. */
   void merge(Transaction nested) {
     nested.staged.values().forEach(changes -> changes.values().forEach(this::stage));
+  }
+
+  /** A view of the last change to each row of a family. */
+  Collection<Change> changes(Family family) {
+    return staged.getOrDefault(family, Map.of()).values();
   }
 
   /** Sorted by family and key, which memtables insert faster. */

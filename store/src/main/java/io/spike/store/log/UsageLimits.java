@@ -48,7 +48,9 @@ public final class UsageLimits {
       case MAX_VERSIONS -> usage.versions();
       case MAX_BYTES -> usage.bytes();
       case MAX_POLICIES -> usage.policies();
-      case SUSPENDED, SEALED, CLOSED_TO_OPERATOR, GRANTED_UNTIL, MAX_VALUE_BYTES, MAX_REQUESTS, RECORDING -> 0;
+      case SUSPENDED, SEALED, CLOSED_TO_OPERATOR, GRANTED_UNTIL, MAX_VALUE_BYTES, MAX_REQUESTS, MAX_STORED_BYTES,
+          RECORDING ->
+        0;
     };
   }
 }

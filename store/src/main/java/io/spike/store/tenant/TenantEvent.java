@@ -1,15 +1,16 @@
 package io.spike.store.tenant;
 
-import io.spike.store.entry.Usage;
-import io.spike.store.entry.Subject;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
-import io.spike.store.entry.MutableState;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.MutableState;
 import io.spike.store.entry.PayloadKey;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.Subject;
+import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.EncryptionContext;
 import java.nio.ByteBuffer;
@@ -159,6 +160,13 @@ public sealed interface TenantEvent extends Event {
     @Override
     public EntryKind kind() {
       return EntryKind.TENANT_CHANGED;
+    }
+
+    @Override
+    public int minFeatureLevel() {
+      return changes.values().containsKey(TenantSetting.MAX_STORED_BYTES)
+          ? FeatureLevel.STORED_BYTES_LIMIT
+          : kind().minFeatureLevel();
     }
 
     @Override

@@ -25,6 +25,8 @@ public enum TenantSetting {
   MAX_VALUE_BYTES(20, false),
   /** Maximum requests per second on each node, 0 for unlimited. */
   MAX_REQUESTS(21, false),
+  /** Maximum bytes of everything that it stores, history included, 0 for unlimited. Proposers enforce it. */
+  MAX_STORED_BYTES(22, false),
   /**
    * How access is recorded. 0 (folded): equivalent responses beyond ten per second share a record; 1 (full): one record
    * each; 2 (strict): each is recorded before the response is sent.

@@ -61,9 +61,13 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
   private int requests;
 
   CompactedStore(Path directory) throws IOException {
+    this(directory, FeatureLevel.NEWEST);
+  }
+
+  CompactedStore(Path directory, int featureLevel) throws IOException {
     fixture = StoreFixture.initialized(directory.resolve("store"));
     store = fixture.store;
-    while (store.state().requireCluster().featureLevel() < FeatureLevel.NEWEST) {
+    while (store.state().requireCluster().featureLevel() < featureLevel) {
       fixture.accept(store.controlProposals().raiseFeatureLevel(NODE));
     }
     acme = fixture.createTenant("acme");

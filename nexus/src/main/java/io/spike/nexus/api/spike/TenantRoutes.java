@@ -175,15 +175,17 @@ public final class TenantRoutes {
       case POLICIES -> TenantSetting.MAX_POLICIES;
       case VALUE_BYTES -> TenantSetting.MAX_VALUE_BYTES;
       case REQUESTS -> TenantSetting.MAX_REQUESTS;
+      case STORED_BYTES -> TenantSetting.MAX_STORED_BYTES;
     };
   }
 
   private static TenantDetails details(TenantView tenant) {
     TenantSettings settings = tenant.record().settings();
+    Map<String, Long> used = usageByLimit(tenant.usage(), List.of(TenantLimit.values()));
+    used.put(TenantLimit.STORED_BYTES.wire(), tenant.storedBytes());
     return new TenantDetails(tenant.name(), Integer.toUnsignedLong(tenant.record().number()),
         tenant.record().state().name().toLowerCase(Locale.ROOT), Clocks.instant(tenant.record().created()),
-        tenant.description().tenantClass(), tenant.description().labels(), limits(settings),
-        usageByLimit(tenant.usage(), List.of(TenantLimit.values())),
+        tenant.description().tenantClass(), tenant.description().labels(), limits(settings), used,
         settings.isEnabled(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().lifecycle().heldKeyShares().shares(),
         tenant.record().lifecycle().heldKeyShares().threshold(), tenant.record().lifecycle().certificateSequence());
   }

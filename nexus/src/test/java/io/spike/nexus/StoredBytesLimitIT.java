@@ -1,0 +1,128 @@
+package io.spike.nexus;
+
+import static io.spike.nexus.StorageTenant.ROLE;
+import static io.spike.nexus.StorageTenant.policy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Routes;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The count of all of a tenant's bytes, and what works at its limit. */
+@ExtendWith(SharedCluster.class)
+class StoredBytesLimitIT {
+
+  private static final String VALUE = "{'data':{'v':'" + "x".repeat(10_000) + "'}}";
+  private static final String REACHED = "limit on stored bytes";
+
+  @Test
+  void everyKindOfWriteIsCountedAndLimited(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-kinds");
+    Map<String, Integer> writes = Map.of(ROLE + "/secret-id", 200, "transit/keys/k/rotate", 200, ROLE + "2", 204);
+    long bytes = tenant.used("bytes");
+    for (Map.Entry<String, Integer> write : writes.entrySet()) {
+      long before = tenant.used("stored-bytes");
+      tenant.limit(before);
+      assertThat(tenant.post(400, write.getKey(), "").body()).contains(REACHED);
+      assertThat(tenant.used("stored-bytes")).isEqualTo(before);
+      tenant.limit(0);
+      tenant.post(write.getValue(), write.getKey(), "");
+      assertThat(tenant.used("stored-bytes")).isGreaterThan(before + 500);
+    }
+    assertThat(tenant.used("bytes")).isEqualTo(bytes);
+    assertThat(tenant.setLimit(tenant.pilot, 1L << 40).status()).isEqualTo(401);
+  }
+
+  @Test
+  void destroyingDroppedVersionsMakesRoom(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-history");
+    tenant.post(204, "secret/metadata/big", "{'max_versions':1}");
+    tenant.limit(tenant.used("stored-bytes") + 40_000);
+    for (int i = 0; i < 3; i++) {
+      tenant.post(200, "secret/data/big", VALUE);
+      assertThat(tenant.used("versions")).isEqualTo(2);
+    }
+
+    assertThat(tenant.post(400, "secret/data/big", VALUE).body()).contains(REACHED);
+    tenant.post(204, "secret/destroy/big", "{'versions':[1,2]}");
+    tenant.post(200, "secret/data/big", VALUE);
+  }
+
+  @Test
+  void loginsAndRevocationsWorkOverLimit(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-revoke");
+    String used = tenant.newSecretId();
+    String revoked = tenant.newSecretId();
+    tenant.limit(1);
+
+    RawHttps workload = tenant.logIn(used);
+    tenant.vault(workload, 200, "POST", "auth/token/renew-self", "");
+    tenant.vault(workload, 200, "GET", "secret/data/db", "");
+    tenant.vault(workload, 403, "GET", "secret/data/other", "");
+    tenant.vault(workload, 204, "POST", "auth/token/revoke-self", "");
+    tenant.post(204, ROLE + "/secret-id/destroy", "{'secret_id':'" + revoked + "'}");
+    assertThat(tenant.pilot.post(Routes.POLICIES, policy("^.*$")).status()).isEqualTo(507);
+    tenant.pilot.ok(Routes.POLICIES, policy("^db$"));
+    tenant.pilot.ok(Routes.ISSUERS + "?action=block", "{'tenant':'stored-revoke','issuer':'approle','subject':'web'}");
+    tenant.vault(tenant.pilot.client(), 204, "DELETE", ROLE, "");
+    tenant.admin.ok(Routes.TENANTS + "?action=suspend", "{'name':'stored-revoke'}");
+    tenant.admin.tenant("resume", tenant.name);
+  }
+
+  @Test
+  void repeatedRevocationsStopButRemovalsDoNot(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-margin");
+    String blocks = IntStream.range(0, 1500).mapToObj(i -> "{'subject':'" + "u".repeat(40) + i + "'}")
+        .collect(Collectors.joining(","));
+    tenant.admin.ok(Routes.ISSUERS, new TestIssuer().definition(tenant.name, "sso", "").replace("\"roles\"",
+        "'blocks':[" + blocks + "],'roles'"));
+    tenant.limit(1);
+    String block = "{'tenant':'stored-margin','issuer':'sso','subject':'%s'}";
+
+    int accepted = 0;
+    while (accepted < 30 && tenant.pilot.post(Routes.ISSUERS + "?action=block", block.replace("%s", "n" + accepted))
+        .status() == 200) {
+      accepted++;
+    }
+
+    assertThat(accepted).isBetween(3, 20);
+    tenant.admin.ok(Routes.ISSUERS + "?action=block", block.replace("%s", "ann"));
+    tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'stored-margin','name':'sso'}");
+    tenant.pilot.ok(Routes.POLICIES + "?action=delete", "{'id':'web'}");
+    tenant.vault(tenant.pilot.client(), 204, "DELETE", "secret/metadata/db", "");
+  }
+
+  @Test
+  void retryOfCommittedWriteSucceedsAtLimit(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-retry");
+    String put = "{\"path\":\"tenants/stored-retry/a\",\"values\":{}}";
+    RawHttps client = tenant.admin.client();
+    assertThat(client.post(Routes.SECRETS, put, "X-Spike-Request-Id: fills").status()).isEqualTo(200);
+    tenant.limit(1);
+
+    assertThat(client.post(Routes.SECRETS, put, "X-Spike-Request-Id: fills").status()).isEqualTo(200);
+    assertThat(client.post(Routes.SECRETS, put).status()).isEqualTo(507);
+  }
+
+  @Test
+  @Tag("faults")
+  void levelFiveCountsButHasNoLimit(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
+      cluster.upgrade(0, true);
+      StorageTenant tenant = new StorageTenant(cluster, "acme");
+      long held = tenant.used("stored-bytes");
+      assertThat(tenant.setLimit(tenant.admin, 1).header("X-Spike-Message")).contains("requires level 6");
+
+      tenant.admin.ok(Routes.UPGRADE_FINALIZE, "{}");
+      tenant.limit(1);
+      assertThat(tenant.post(400, "secret/data/db", VALUE).body()).contains(REACHED);
+      assertThat(tenant.used("stored-bytes")).isPositive().isEqualTo(held);
+    }
+  }
+}
