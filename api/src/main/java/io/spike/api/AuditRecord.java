@@ -24,11 +24,22 @@ import java.time.Instant;
  * @param address the caller's address
  * @param presenter SPIFFE ID of the client certificate, if it presented another identity's token; otherwise empty
  * @param login {@code ISSUER:SUBJECT} if the caller logged in through a trusted issuer; otherwise empty
+ * @param recordKind what a metadata entry stores, such as {@code groups}, {@code secret IDs} or {@code token}, or
+ *     {@code tenant move} for an import and its secret versions; otherwise empty
  */
 @Json
 public record AuditRecord(Position position, @OmitEmpty long ordinal, Instant time, Instant last, long count,
     String tenant, String actor, String operation, String path, long version, String policy, String outcome,
-    String node, String request, String address, @OmitEmpty String presenter, @OmitEmpty String login) {
+    String node, String request, String address, @OmitEmpty String presenter, @OmitEmpty String login,
+    @OmitEmpty String recordKind) {
+
+  /** Without a record kind. */
+  public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,
+      String actor, String operation, String path, long version, String policy, String outcome, String node,
+      String request, String address, String presenter, String login) {
+    this(position, ordinal, time, last, count, tenant, actor, operation, path, version, policy, outcome, node, request,
+        address, presenter, login, "");
+  }
 
   /** Without a login. */
   public AuditRecord(Position position, long ordinal, Instant time, Instant last, long count, String tenant,

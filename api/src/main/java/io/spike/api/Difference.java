@@ -6,13 +6,14 @@ import java.util.List;
 /**
  * The changes to one subject between two points in time. Contains no values.
  *
- * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member}, {@code issuer} or {@code cluster}
- * @param name the secret's path as commands take it, or the policy's or tenant's name; empty if there is only one such
- *     subject
- * @param tenant the tenant of a policy or issuer; empty for the system tenant and for other subjects
- * @param before the earlier state: a secret's version, or a policy's or issuer's version and text; empty for nothing. For a sealed
+ * @param subject {@code secret}, {@code policy}, {@code tenant}, {@code key}, {@code member}, {@code issuer}, {@code cluster},
+ *     {@code transit-key}, {@code mount}, {@code groups}, {@code secret-id} or {@code defaults}
+ * @param name the secret's path as commands take it, the SPIFFE ID that has the groups, {@code ISSUER/ROLE ACCESSOR} for a
+ *     secret ID, or the subject's name; empty if there is only one such subject
+ * @param tenant the owning tenant; empty for the system tenant, and for a secret, tenant, key, member or cluster
+ * @param before the earlier state, such as a secret's version, or a policy's or issuer's version and text; empty for nothing. For a sealed
  *     or erased tenant it is reported as unknown, and names are withheld too
- * @param after the final state; for other subjects, what the latest entry says
+ * @param after the final state; for a tenant, key, member, cluster or secret ID, what the latest entry says
  * @param kinds the distinct entry kinds (see docs/verify.md), in order
  * @param actors the distinct SPIFFE IDs that made the changes, in order
  * @param entries the number of entries
@@ -21,7 +22,8 @@ import java.util.List;
  */
 @Json
 public record Difference(@JsonField(oneOf = {
-    "secret", "policy", "tenant", "key", "member", "issuer", "cluster"}) String subject,
+    "secret", "policy", "tenant", "key", "member", "issuer", "cluster", "transit-key", "mount", "groups", "secret-id",
+    "defaults"}) String subject,
     String name, @OmitEmpty String tenant, String before, String after, List<String> kinds, List<String> actors,
     long entries, Position position, Instant time) {
 

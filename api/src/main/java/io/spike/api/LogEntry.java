@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param withheld why the descriptor or the accesses are missing: {@link #SEALED}, {@link #ERASED}, {@link #REMOVED} or
  *     {@link #DAMAGED}; empty if nothing is missing, and from nodes of earlier versions
  * @param removedEntries the number of entries that an EntriesRemoved stands for; otherwise 0
+ * @param recordKind what a metadata entry stores, such as {@code groups}, {@code secret IDs} or {@code token}, or
+ *     {@code tenant move} for an import and its secret versions; otherwise empty
  */
 @Json(first = {"position", "time", "tenant", "tenantName", "kind", "version", "facts", "descriptor"})
 public record LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName,
@@ -41,7 +43,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
     @OmitEmpty List<Access> accesses,
     @OmitEmpty @JsonField(oneOf = {
         "sealed", "erased", "removed", "damaged"}) String withheld,
-    @OmitEmpty long removedEntries) {
+    @OmitEmpty long removedEntries, @OmitEmpty String recordKind) {
 
   /** The kind of the item that stands for a range of removed entries. */
   public static final String ENTRIES_REMOVED = "EntriesRemoved";
@@ -61,6 +63,15 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
   public LogEntry {
     parts = List.copyOf(parts);
     accesses = List.copyOf(accesses);
+  }
+
+  /** Without a record kind. */
+  public LogEntry(Position position, Instant time, Instant stamp, long tenant, @Nullable String tenantName, String kind,
+      long version, long generation, long previous, int ordinal, int count, int size, String leaf, String facts,
+      String stream, String actorId, String request, List<Part> parts, @Nullable Descriptor descriptor,
+      List<Access> accesses, String withheld, long removedEntries) {
+    this(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count, size, leaf,
+        facts, stream, actorId, request, parts, descriptor, accesses, withheld, removedEntries, "");
   }
 
   /** An entry that is still in the log. */
@@ -105,7 +116,7 @@ public record LogEntry(Position position, Instant time, Instant stamp, long tena
 
   private LogEntry with(List<Access> some, String reason) {
     return new LogEntry(position, time, stamp, tenant, tenantName, kind, version, generation, previous, ordinal, count,
-        size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason, removedEntries);
+        size, leaf, facts, stream, actorId, request, parts, descriptor, some, reason, removedEntries, recordKind);
   }
 
   /** The payload that should appear as the descriptor or the accesses but is missing. */

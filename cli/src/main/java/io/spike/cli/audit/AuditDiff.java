@@ -38,8 +38,9 @@ public final class AuditDiff extends ClusterVerb {
   @Override
   protected Command declareCommand() {
     return Format.addTo(Command.named("diff", "", "Show what changed between two points in time, and who changed it.",
-        "Covers secret versions (without values), policies, tenants, keys and members. Lines start with",
-        "+ (added), - (removed) or ~ (changed). -f json prints one object per line." + "\n\nExample:"
+        "Covers secret versions (without values), policies, issuers, tenants, keys, transit keys, mount aliases,",
+        "groups, secret IDs and members. Lines start with + (added), - (removed) or ~ (changed).",
+        "-f json prints one object per line." + "\n\nExample:"
             + "\n  spike audit diff --from 2026-01-02 --to 2h")
         .with(Flag.value("MOMENT", "start: a log position (1.42), a timestamp, a date or a time ago (2h); required",
             FROM))
@@ -99,14 +100,15 @@ public final class AuditDiff extends ClusterVerb {
   }
 
   private static void print(PrintStream out, Difference difference) {
-    boolean hasState = List.of("secret", "policy", "issuer").contains(difference.subject());
+    boolean hasState = List.of("secret", "policy", "issuer", "transit-key", "mount", "groups", "secret-id")
+        .contains(difference.subject());
     String sign = difference.kinds().contains("TenantCreated")
         ? "+"
         : !hasState || difference.before().isEmpty() == difference.after().isEmpty()
             ? "~"
             : difference.after().isEmpty() ? "-" : "+";
     String name = difference.tenant().isEmpty() ? difference.name() : difference.name() + " of " + difference.tenant();
-    out.println(sign + " " + difference.subject() + (name.isEmpty() ? "" : " " + name));
+    out.println(sign + " " + difference.subject() + (name.isEmpty() ? "" : " " + name.strip()));
     if (!difference.before().isEmpty() && !difference.before().equals(difference.after()))
       out.println("    - " + difference.before());
     if (!difference.after().isEmpty())

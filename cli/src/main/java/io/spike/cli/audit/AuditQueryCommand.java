@@ -152,7 +152,7 @@ public final class AuditQueryCommand extends ClusterVerb {
     return new RowPrinter(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count",
         "outcome",
         "actor",
-        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
+        "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login", "recordKind");
   }
 
   private static int printRecords(Audit audit, Console console, Format format, AuditQuery query, int limit)
@@ -179,10 +179,15 @@ public final class AuditQueryCommand extends ClusterVerb {
     String actor = format == Format.HUMAN
         ? record.actor() + optionalSuffix("presented by", record.presenter()) + optionalSuffix("login", record.login())
         : record.actor();
-    rows.printRow(record.time(), record.operation(), record.path(), nullIfZero(record.version()), record.count(),
+    // Several kinds share this operation name.
+    String operation = format == Format.HUMAN && record.operation().equals("token change")
+        && !record.recordKind().isEmpty()
+            ? record.operation() + " (" + record.recordKind() + ")"
+            : record.operation();
+    rows.printRow(record.time(), operation, record.path(), nullIfZero(record.version()), record.count(),
         record.outcome().isEmpty() ? "done" : record.outcome(), actor, record.policy(), record.position(),
         record.last(), record.tenant(), record.node(), record.request(), record.address(), record.presenter(),
-        record.login());
+        record.login(), record.recordKind());
   }
 
   private static String optionalSuffix(String label, String value) {

@@ -1,7 +1,6 @@
 package io.spike.cli.audit;
 
 import io.spike.api.AuditFindings;
-import io.spike.api.AuditGap;
 import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
@@ -67,14 +66,9 @@ final class QueryProofWriter {
         AuditSpan::withCheckpoint);
     List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING_OUTCOME))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
-    List<AuditFindings.Found> provable = withoutUndisclosed(found, span);
-    byte[] proofJson = encode(ProvenQuery.text(limitToTenant(query, span), end), provable, span, client);
+    byte[] proofJson = encode(ProvenQuery.text(limitToTenant(query, span), end), found, span, client);
     int undecidedCount = verifyProof(proofJson, client, query).undecided().size();
     ProofFiles.write(file, proofJson, console);
-    if (provable.size() < found.size())
-      gaps.accept(new AuditGap(AuditGap.RECORDS_MISSING, records.getFirst().tenant(), "the proof omits "
-          + (found.size() - provable.size())
-          + " of these records, which the system tenant holds; a superuser or the cluster's auditor can prove them"));
     if (undecidedCount > 0)
       console.notice("'spike audit verify' will exit with " + ExitCode.INCOMPLETE + ": it cannot decide whether "
           + undecidedCount
@@ -83,18 +77,6 @@ final class QueryProofWriter {
       console.notice("accesses just before --until may be recorded after the entries in the file; use a later "
           + "--until to include them");
     return records;
-  }
-
-  /** A span for a tenant's pilot or auditor lacks the system tenant's records about that tenant. */
-  private static List<AuditFindings.Found> withoutUndisclosed(List<AuditFindings.Found> found, AuditSpan span)
-      throws CommandException {
-    try {
-      return span.tenant() == 0
-          ? found
-          : found.stream().filter(FindingsVerifier.findDisclosedRecords(span)::contains).toList();
-    } catch (UnprovenException e) {
-      throw new CommandException(ExitCode.VERIFICATION_FAILED, "Verification failed: " + e.getMessage() + ".");
-    }
   }
 
   /** Prefers the format that released verifiers know, and whose rules released servers follow. */

@@ -158,6 +158,9 @@ public final class BackupRestore extends ClusterVerb {
       try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
         keyChanges = TruncatedBackup.write(file, to.sequence(), tempDirectory, truncatedFile, shards, console);
       }
+      console.notice(
+          "token renewals, and secret IDs with limited uses or a TTL of at most a day, may not survive a restore " +
+              "to an earlier position; log in or create them again");
       if (!keyChanges.isEmpty())
         warnOfKeyChanges(keyChanges, to, !shards.isEmpty(), console);
       if (parsed.has(DRY_RUN)) {

@@ -136,7 +136,7 @@ public final class OperatorLog extends ClusterVerb {
     out.println(entry.position().sequence() + "  " + entry.time().truncatedTo(ChronoUnit.MILLIS) + "  " + entry.kind()
         + "  " + fullPath(entry) + (entry.version() == 0 ? "" : "  v" + entry.version()) + "  " + entry.size() + " B  "
         + entry.leaf().substring(0, Math.min(LEAF_HASH_DIGITS, entry.leaf().length())) + "  " + actor(entry) + "  "
-        + entry.facts() + reason(entry));
+        + (entry.facts().isEmpty() ? entry.recordKind() : entry.facts()) + reason(entry));
   }
 
   /** The entry's path with its tenant prefix, as far as it is known. */

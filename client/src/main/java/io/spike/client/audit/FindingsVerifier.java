@@ -86,15 +86,6 @@ public final class FindingsVerifier {
     return span.tenant() == 0 ? Optional.empty() : Optional.ofNullable(tenantNames(span, List.of()).get(span.tenant()));
   }
 
-  /** The records whose content a span has. Does not verify the span. */
-  public static Set<Found> findDisclosedRecords(AuditSpan span) throws UnprovenException {
-    Set<Found> disclosed = new HashSet<>();
-    for (AuditSpan.Entry entry : span.entries()) {
-      SpanRecord.of(entry, true).forEach(record -> disclosed.add(record.position()));
-    }
-    return disclosed;
-  }
-
   /** Throws unless {@code listed} is what the query selects; gives the unlisted records for which that cannot be decided. */
   private static Set<Found> checkListedRecords(ProvenQuery query, AuditSpan span, Set<Found> listed, boolean isFormat3)
       throws UnprovenException {

@@ -104,4 +104,9 @@ public final class AuditLog {
     return unsealed.get().keys().of(tenant)
         .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not loaded"));
   }
+
+  /** The segment that begins at this sequence; empty if it was deleted. */
+  public Optional<Segment> openSegment(long first) {
+    return log.segments().segment(first).map(this::open);
+  }
 }

@@ -12,6 +12,7 @@ import io.spike.store.entry.Entry;
 import io.spike.store.proto.BlockContent;
 import io.spike.store.proto.BlockInfo;
 import io.spike.store.proto.BlockItem;
+import io.spike.store.proto.BlockKind;
 import io.spike.store.proto.PackedEntries;
 import io.spike.store.proto.PackedEntry;
 import io.spike.store.proto.SegmentInfo;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,14 @@ public final class Segment implements LoggedEntry.Items {
 
   public List<BlockInfo> blocks() {
     return List.copyOf(blocks.values());
+  }
+
+  /** False if it has no metadata record of these tenants. Never reads the archive. */
+  public boolean mayHaveChangesOf(Set<Integer> tenants) {
+    // A block without a key was packed while its tenant was sealed, so its records are not known.
+    return blocks.values().stream()
+        .anyMatch(block -> block.getKind() == BlockKind.DESCRIPTORS && tenants.contains(block.getTenant())
+            && (block.getHasRecords() || block.getKey().isEmpty()));
   }
 
   /** By sequence. */

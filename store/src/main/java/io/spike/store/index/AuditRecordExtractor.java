@@ -5,7 +5,6 @@ import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.DecryptionException;
-import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
@@ -17,6 +16,7 @@ import io.spike.store.history.Segment;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.projection.UnsealedState;
+import io.spike.store.secret.SecretEvent;
 import io.spike.store.segment.Section;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantPath;
@@ -134,7 +134,7 @@ public final class AuditRecordExtractor {
         descriptor.presenter(), descriptor.login());
     return new IndexedRecord(new IndexedRecord.Position(last, header.sequence(), 0), header.tenant(),
         denied == null ? "" : denied.node(), access, targetTenant(header, event, access), header.tenant(),
-        recordKind(header.kind(), descriptor.path(), descriptor.reason()));
+        recordKind(event, descriptor.path(), descriptor.reason()));
   }
 
   /** The name of the tenant that a record of the system tenant is about; empty if none. */
@@ -154,12 +154,13 @@ public final class AuditRecordExtractor {
   }
 
   /** What an entry stores, where its entry kind does not show that; otherwise empty. */
-  public static String recordKind(EntryKind kind, String path, String reason) {
-    if (kind == EntryKind.SECRET_IMPORTED) {
-      // Only a tenant move names the version's entry in another log.
-      return reason.isEmpty() ? "" : IndexedRecord.MOVED_VERSION;
+  public static String recordKind(Event event, String path, String reason) {
+    // A tenant import gives its source as the reason. Release 0.2.0 did so only for secret versions.
+    if (event instanceof SecretEvent.SecretImported
+        || (event instanceof TenantEvent.TenantChanged changed && changed.changes().values().isEmpty())) {
+      return reason.isEmpty() ? "" : IndexedRecord.TENANT_MOVE;
     }
-    return kind.subject() == Subject.NOTE ? RecordKind.of(path).map(RecordKind::label).orElse("") : "";
+    return event.kind().subject() == Subject.NOTE ? RecordKind.of(path).map(RecordKind::label).orElse("") : "";
   }
 
   private String path(Header header, boolean denied, String recordedPath) {

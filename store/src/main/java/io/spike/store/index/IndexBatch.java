@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +71,11 @@ final class IndexBatch {
       totals.merge(ByteBuffer.wrap(Totals.nodeKey(first.node())), new Totals(1, 0, first.position()), Totals::plus);
     }
     if (!first.recordKind().isEmpty()) {
-      totals.merge(ByteBuffer.wrap(Totals.kindKey(first.tenant(), first.recordKind(), names)),
-          new Totals(1, 0, first.position()), Totals::plus);
+      Optional<Integer> owner = first.targetTenant().isEmpty()
+          ? Optional.of(first.tenant())
+          : tenants.number(first.targetTenant());
+      owner.ifPresent(tenant -> totals.merge(ByteBuffer.wrap(Totals.kindKey(tenant, first.recordKind(), names)),
+          new Totals(1, 0, first.position()), Totals::plus));
     }
     blocks.forEach((key, block) -> rows.add(new IndexDatabase.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));

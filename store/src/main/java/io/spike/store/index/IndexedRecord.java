@@ -13,7 +13,7 @@ import java.util.Comparator;
  * @param targetTenant for a system tenant record about another tenant, such as one that an operator sealed, that
  *     tenant's name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
- * @param recordKind the label of a metadata record's kind, or {@link #MOVED_VERSION}; otherwise empty
+ * @param recordKind the label of a metadata record's kind, or {@link #TENANT_MOVE}; otherwise empty
  */
 public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String targetTenant,
     int policyOwner, String recordKind) {
@@ -23,8 +23,8 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
     this(position, tenant, node, access, "", tenant, "");
   }
 
-  /** The record kind of a secret version that a tenant move brought. */
-  public static final String MOVED_VERSION = "moved version";
+  /** The record kind of a tenant import, and of the secret versions that it brought. */
+  public static final String TENANT_MOVE = "tenant move";
 
   /** The operation of gap records, which mark audit records missing from the log. */
   public static final String GAP = "record answers";

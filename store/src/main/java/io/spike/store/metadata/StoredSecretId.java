@@ -37,6 +37,11 @@ public record StoredSecretId(byte[] hash, Details details) {
     return issuer + "/" + role + "/" + roleKey + "/" + bucket;
   }
 
+  /** The {@code ISSUER/ROLE} of a {@link #bucketKey}. */
+  public static String roleOf(String bucketKey) {
+    return bucketKey.replaceFirst("/[^/]*/[^/]*$", "");
+  }
+
   /** Compares in constant time. */
   public boolean hasHash(byte[] other) {
     return MessageDigest.isEqual(hash, other);

@@ -137,6 +137,21 @@ public final class AuditCoverage {
         history.beforeRestores(tenants, filter, filteredTenant(filter)).stream()).toList();
   }
 
+  /** For the changes of secret IDs from {@code filter.from()} on, which are deleted with their segments. */
+  List<AuditGap> gapsInSecretIds(AuditFilter filter) {
+    // Only the system tenant's retention deletes whole segments.
+    return Stream.of(Map.entry(AuditGap.RECORDS_TRIMMED, store.log().storage().trimmedUpTo()),
+        Map.entry(AuditGap.RECORDS_EXPIRED, Math.min(store.log().storage().packedUpTo(),
+            Math.max(store.log().retention(SYSTEM).accessRemovedUpTo(),
+                store.log().segments().expiredBeforeRestore(SYSTEM)))))
+        .filter(removed -> removed.getValue() >= filter.from())
+        .map(removed -> new AuditGap(removed.getKey(), filteredTenant(filter),
+            "changes of short-lived secret IDs up to "
+                + Clocks.instant(logTime(removed.getValue()))
+                + " may have been removed with the audit records; use a later --from"))
+        .toList();
+  }
+
   private Optional<AuditGap> trimmedGap(AuditFilter filter, LogState state) {
     StorageState storage = store.log().storage();
     boolean isAffected = storage.trimmedUpTo() >= Math.max(1, filter.from()) && filter.since() <= storage.trimmedTime()

@@ -6,6 +6,7 @@ import io.spike.api.DiffAnswer;
 import io.spike.api.Difference;
 import io.spike.api.LogEntry;
 import io.spike.api.Position;
+import io.spike.nexus.access.Scope;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
@@ -15,11 +16,15 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
+import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
+import io.spike.store.history.LoggedEntry;
 import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.policy.ActivePolicy;
@@ -34,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reports what changed between two points in time and who changed it, without values. A caller confined to a tenant
@@ -41,8 +47,6 @@ import java.util.stream.Collectors;
  */
 public final class ChangeReport {
 
-  /** Entries scanned per page. */
-  private static final int MAX_SCANNED_ENTRIES = 20_000;
   /** Changes per page. */
   private static final int MAX_CHANGES = 1000;
   /** Maintenance entries with no visible effect. */
@@ -89,10 +93,33 @@ public final class ChangeReport {
       AuditFilter visible = AuditFilter.ALL.inTenant(
           call.principal().scope().map(scope -> store.tenants().number(scope.tenant()).orElse(0)).orElse(null));
       builder.gaps.addAll(coverage.historyGaps(visible, from, to, indexReader));
-      return builder.fill(next);
+      Set<Integer> tenants = call.principal().scope().filter(Scope::isNested).isPresent()
+          ? Set.of()
+          : tenantsWithRemovableSecretIds(visible, indexReader);
+      ChangeScanner scanner = new ChangeScanner(store, tenants, Math.max(first + 1, next), last);
+      builder.fill(scanner);
+      scanner.archiveFailure().ifPresent(cause -> builder.gaps.add(coverage.archiveGap(visible, cause)));
+      if (!tenants.isEmpty()) {
+        builder.gaps.addAll(coverage.gapsInSecretIds(visible.from(first + 1)));
+      }
+      return builder.toResponse(scanner.cursor());
     });
     call.audit().setNamesDecrypted();
     return page;
+  }
+
+  /** Every secret ID leaves a permanent entry of one of the two kinds, which the index knows if it has the tenant's keys. */
+  private Set<Integer> tenantsWithRemovableSecretIds(AuditFilter visible, IndexReader indexReader) {
+    if (store.state().requireCluster().featureLevel() < FeatureLevel.RECORD_REMOVAL
+        || !store.log().storage().enabled()) {
+      return Set.of();
+    }
+    Integer only = visible.tenant();
+    return (only == null ? store.state().tenants().keySet() : Set.of(only)).stream()
+        .filter(tenant -> (indexReader.isUnavailable(tenant) && !store.log().issuers(tenant).isEmpty())
+            || Stream.of(RecordKind.SECRET_IDS, RecordKind.SECRET_ID_CREATOR)
+                .anyMatch(kind -> indexReader.newestOfKind(tenant, kind.label()).isPresent()))
+        .collect(Collectors.toSet());
   }
 
   /** The sequence number of the last entry at that time; 0 before the first. */
@@ -114,6 +141,7 @@ public final class ChangeReport {
 
     private final long first;
     private final long last;
+    private final RecordChanges records;
     private final Predicate<Entry> isVisibleToCaller;
     private final Map<Item, Difference> differences = new LinkedHashMap<>();
     private final Set<AuditGap> gaps = new LinkedHashSet<>();
@@ -121,29 +149,31 @@ public final class ChangeReport {
     PageBuilder(long first, long last, Predicate<Entry> isVisibleToCaller) {
       this.first = first;
       this.last = last;
+      this.records = new RecordChanges(store, first, last);
       this.isVisibleToCaller = isVisibleToCaller;
     }
 
-    DiffAnswer fill(long next) {
-      long begin = Math.max(first + 1, next);
-      long at = begin;
-      for (int scanned = 0; at <= last && scanned < MAX_SCANNED_ENTRIES
-          && differences.size() < MAX_CHANGES; scanned++, at++) {
-        Entry entry = store.log().entryAtOrAfter(at);
-        at = entry.header().sequence();
-        if (at > last) {
-          break;
+    void fill(ChangeScanner scanner) {
+      while (differences.size() < MAX_CHANGES) {
+        LoggedEntry logged = scanner.next(this::isReported).orElse(null);
+        if (logged == null) {
+          return;
         }
-        EntryKind kind = entry.header().kind();
-        if (REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
-            && isVisibleToCaller.test(entry)) {
-          add(entry, describer.describe(store.auditLog().load(entry)));
-          coverage.gapIfUnavailable(entry.header().tenant()).ifPresent(gaps::add);
-        }
+        add(logged.entry(), describer.describe(logged));
+        coverage.gapIfUnavailable(logged.header().tenant()).ifPresent(gaps::add);
       }
+    }
+
+    private boolean isReported(Entry entry) {
+      EntryKind kind = entry.header().kind();
+      return REPORTED_SUBJECTS.contains(kind.subject()) && !MAINTENANCE_KINDS.contains(kind)
+          && isVisibleToCaller.test(entry);
+    }
+
+    DiffAnswer toResponse(long next) {
       long epoch = store.state().position().clusterEpoch();
       return new DiffAnswer(new Position(epoch, first), new Position(epoch, last), List.copyOf(differences.values()),
-          at > last ? 0 : at, null, List.copyOf(gaps));
+          next, null, List.copyOf(gaps));
     }
 
     private void add(Entry entry, LogEntry logEntry) {
@@ -153,6 +183,7 @@ public final class ChangeReport {
       boolean isMetadata = entry.header().kind().subject() == Subject.NOTE;
       Optional<String> metadataPath = isMetadata ? RecordKind.SECRET_METADATA.keyOf(described) : Optional.empty();
       if (isMetadata && metadataPath.isEmpty()) {
+        addRecord(entry.header(), tenant, logEntry);
         return;
       }
       String path = metadataPath.orElse(described);
@@ -164,18 +195,35 @@ public final class ChangeReport {
             default -> path;
           });
       Difference known = differences.get(item);
-      if (known == null) {
-        known = new Difference(item.subject, item.name, item.tenant,
-            stateAt(subject, entry.header().tenant(), path, first),
-            stateAt(subject, entry.header().tenant(), path, last),
-            List.of(), List.of(), 0, logEntry.position(), logEntry.time());
+      int number = entry.header().tenant();
+      String after = !SUBJECTS_WITH_STATE.contains(subject)
+          ? logEntry.facts()
+          : known == null ? stateAt(subject, number, path, last) : known.after();
+      merge(item, known == null ? stateAt(subject, number, path, first) : known.before(), after, logEntry);
+    }
+
+    private void addRecord(Header header, String tenant, LogEntry logEntry) {
+      LogEntry.Descriptor descriptor = logEntry.descriptor();
+      if (descriptor != null) {
+        RecordKind.of(descriptor.path()).ifPresent(kind -> records.of(kind, header, descriptor)
+            .forEach(change -> merge(new Item(change.subject(), tenant, change.name()), change.before(), change.after(),
+                logEntry)));
+      } else if (coverage.gapIfUnavailable(header.tenant()).isEmpty()) {
+        gaps.add(new AuditGap(AuditGap.RECORDS_MISSING, tenant,
+            "some changes cannot be read; 'spike operator log --kind NoteWritten' lists their entries"));
       }
-      boolean hasState = SUBJECTS_WITH_STATE.contains(subject);
-      differences.put(item, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
-          hasState ? known.after() : logEntry.facts(), appendDistinct(known.kinds(), logEntry.kind()),
-          appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1,
-          logEntry.position(),
-          logEntry.time()));
+    }
+
+    /** Keeps the {@code before} of an item's first entry, and the {@code after} of its last. */
+    private void merge(Item item, String before, String after, LogEntry logEntry) {
+      LogEntry.Descriptor descriptor = logEntry.descriptor();
+      Difference known = differences.getOrDefault(item, new Difference(item.subject, item.name, item.tenant, before,
+          after, List.of(), List.of(), 0, logEntry.position(), logEntry.time()));
+      differences.put(item,
+          new Difference(item.subject, item.name, item.tenant, known.before(), after,
+              appendDistinct(known.kinds(), logEntry.kind()),
+              appendDistinct(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1,
+              logEntry.position(), logEntry.time()));
     }
   }
 

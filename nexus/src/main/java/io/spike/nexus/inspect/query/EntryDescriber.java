@@ -16,6 +16,7 @@ import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.history.LoggedEntry;
+import io.spike.store.index.AuditRecordExtractor;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.metadata.MetadataEvent;
@@ -105,6 +106,7 @@ final class EntryDescriber {
   private LogEntry describeDecrypted(LoggedEntry logged, int tenant, Event event) {
     Header header = logged.header();
     byte[] stored = logged.bytes();
+    LogEntry.Descriptor descriptor = descriptor(logged);
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
         Clocks.instant(header.leaderTime()), Integer.toUnsignedLong(tenant),
         store.sealManager().isUnsealed() ? store.tenants().name(tenant).orElse(null) : null,
@@ -112,8 +114,9 @@ final class EntryDescriber {
         header.version(), header.generation(),
         header.previousSequence(), header.ordinal(), header.commandCount(), stored.length,
         HexFormat.of().formatHex(TreeHash.leaf(stored)), summarize(event), hex(header.stream()),
-        hex(header.actor()), hex(header.request()), describePayloads(logged), descriptor(logged),
-        event instanceof AuditEvent.AccessRecorded ? accesses(logged, tenant) : List.of());
+        hex(header.actor()), hex(header.request()), describePayloads(logged), descriptor,
+        event instanceof AuditEvent.AccessRecorded ? accesses(logged, tenant) : List.of(), "", 0,
+        descriptor == null ? "" : AuditRecordExtractor.recordKind(event, descriptor.path(), descriptor.reason()));
   }
 
   private static List<LogEntry.Part> describePayloads(LoggedEntry logged) {

@@ -9,15 +9,11 @@ import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogStore;
 import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the periods that only another cluster has recorded: before a tenant's move, and before a restore. Thread-safe. */
 final class HistoryGaps {
-
-  /** The record kinds that only a tenant import writes. */
-  private static final List<String> MOVE_KINDS = List.of(IndexedRecord.MOVED_VERSION);
 
   private final EventStore store;
 
@@ -27,9 +23,9 @@ final class HistoryGaps {
 
   /** The source may have served requests until the newest import, and at any time before the tenant existed here. */
   Optional<AuditGap> beforeMove(Tenant tenant, AuditFilter filter, IndexReader indexReader) {
-    return MOVE_KINDS.stream().flatMap(kind -> indexReader.newestOfKind(tenant.number(), kind).stream())
-        .max(Comparator.comparingLong(IndexedRecord.Position::sequence))
-        .filter(move -> tenant.state() != Tenant.State.ERASED && filter.from() <= move.sequence()
+    return indexReader.newestOfKind(tenant.number(), IndexedRecord.TENANT_MOVE)
+        .filter(move -> tenant.state() != Tenant.State.ERASED && move.sequence() >= tenant.firstSequence()
+            && filter.from() <= move.sequence()
             && filter.since() <= move.time())
         .map(move -> {
           String name = store.tenants().name(tenant.number()).orElse("");

@@ -1,0 +1,161 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.AuditGap;
+import io.spike.api.DiffAnswer;
+import io.spike.api.Difference;
+import io.spike.api.Position;
+import io.spike.api.Routes;
+import io.spike.api.wire.ReportCodecs;
+import io.spike.nexus.log.LogWriter;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.log.LogStore;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.segment.StorageConfigured;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the diff, queries and the log listing show metadata records. */
+@ExtendWith(SharedCluster.class)
+class RecordChangesIT {
+
+  private static final String MOUNTS = "/v1/secrets/mounts";
+  private static final String ROLE = "auth/approle/role/web";
+  private static final Caller CALLER = new Caller(TestCluster.SUPERUSER, "superuser", "");
+
+  private static RawHttps.Response vault(PeopleFixture tenant, String path, String body) throws Exception {
+    RawHttps.Response response = tenant.pilot.post("/v1/" + tenant.name + "/" + path, body);
+    assertThat(response.status()).as(response.body()).isIn(200, 204);
+    return response;
+  }
+
+  private static String mark(PeopleFixture tenant) throws Exception {
+    return tenant.pilot.put(tenant.path("mark"), "{}");
+  }
+
+  private static DiffAnswer diff(AuditCaller caller, String from) throws Exception {
+    return caller.call(Routes.AUDIT_DIFF, "{'from':'" + from + "'}", ReportCodecs.DIFF_ANSWER);
+  }
+
+  private static List<String> lines(AuditCaller caller, String from) throws Exception {
+    return diff(caller, from).differences().stream().filter(each -> each.kinds().contains("NoteWritten"))
+        .map(each -> each.subject() + " " + each.name() + " [" + each.before() + "] [" + each.after() + "]")
+        .map(line -> line.replaceAll(", newest from [^]]*", "")).toList();
+  }
+
+  @Test
+  void diffShowsKeysMountsAndDefaults(TestCluster cluster) throws Exception {
+    PeopleFixture tenant = new PeopleFixture(cluster, "changes-keys");
+    vault(tenant, "transit/keys/old", "");
+    vault(tenant, "transit/keys/orders", "");
+    for (String mount : List.of("kept", "gone")) {
+      tenant.pilot.ok(MOUNTS, "{'tenant':'changes-keys','path':'" + mount + "','folder':'web'}");
+    }
+    String from = mark(tenant);
+    vault(tenant, "transit/keys/orders/rotate", "");
+    vault(tenant, "transit/keys/orders/config", "{'min_decryption_version':2}");
+    vault(tenant, "transit/keys/old/config", "{'deletion_allowed':true}");
+    VaultCalls.call(tenant.pilot.client(), 204, "DELETE", "changes-keys/transit/keys/old", "");
+    tenant.pilot.ok(MOUNTS + "?action=delete", "{'tenant':'changes-keys','path':'gone'}");
+    tenant.pilot.ok(MOUNTS, "{'tenant':'changes-keys','path':'kv','folder':'pay'}");
+    vault(tenant, "secret/config", "{'max_versions':3}");
+
+    assertThat(lines(tenant.pilot, from)).containsExactly(
+        "transit-key orders [version 1] [versions 1 to 2, decrypts from 2]", "transit-key old [version 1] []",
+        "mount gone/ [folder /web/] []", "mount kv/ [] [folder /pay/]", "defaults  [] []");
+    assertThat(diff(tenant.pilot, from).differences()).allMatch(each -> each.tenant().equals(tenant.name)
+        && each.actors().equals(List.of(AuditCaller.SCOPED + tenant.name)));
+    assertThat(lines(new PeopleFixture(cluster, "changes-other").pilot, from)).isEmpty();
+    assertThat(new AuditCaller(cluster, AuditCaller.SCOPED + "changes-keys/pay")
+        .post(Routes.AUDIT_DIFF, "{'from':'" + from + "'}").body())
+        .doesNotContain("orders", "kv/");
+    tenant.admin.tenant("seal", tenant.name);
+    assertThat(lines(tenant.admin, from)).noneMatch(line -> line.contains("orders"));
+    assertThat(diff(tenant.admin, from).gaps()).extracting(AuditGap::reason).contains(AuditGap.TENANT_SEALED);
+    tenant.admin.tenant("unseal", tenant.name);
+  }
+
+  @Test
+  void onlyChangedGroupsAreShown(TestCluster cluster) throws Exception {
+    PeopleFixture people = new PeopleFixture(cluster, "changes-groups");
+    people.logIn("ann", Duration.ofSeconds(20), "web");
+    people.logIn("bob", Duration.ofSeconds(20), "web");
+    String from = mark(people);
+    people.logIn("ann", "pay", "web");
+    people.logIn("bob", "web");
+
+    assertThat(lines(people.admin, from)).filteredOn(line -> line.contains(people.name))
+        .containsExactly("groups " + people.id("ann") + " [changes-groups: web] [changes-groups: pay, web]");
+    assertThat(lines(people.pilot, from)).as("the groups of a system issuer").isEmpty();
+    assertThat(
+        people.admin.ok(Routes.AUDIT_QUERY, "{'operation':'token change','actor':'" + people.id("ann") + "'}").body())
+        .contains("\"recordKind\":\"groups\"");
+    assertThat(people.admin.ok("/v1/audit/log", "{'kind':'NoteWritten','from':" + Position.parse(from).sequence() + "}")
+        .body())
+        .contains("\"recordKind\":\"groups\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, FeatureLevel.NEWEST})
+  @Tag("faults")
+  void secretIdsAreShownOrReportedMissing(int level, @TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, level)) {
+      PeopleFixture tenant = new PeopleFixture(cluster, "acme");
+      PeopleFixture other = new PeopleFixture(cluster, "other");
+      LogStore log = cluster.leaderStore().log();
+      compact(cluster, 0, () -> true);
+      vault(tenant, "sys/auth/approle", "{'type':'approle'}");
+      vault(tenant, ROLE, "{'role_id':'web-id','secret_id_num_uses':1}");
+      String revoked = VaultCalls.text(vault(tenant, ROLE + "/secret-id", ""), "data", "secret_id_accessor");
+      String from = mark(tenant);
+      vault(tenant, ROLE + "/secret-id-accessor/destroy", "{'secret_id_accessor':'" + revoked + "'}");
+      RawHttps.Response used = vault(tenant, ROLE + "/secret-id", "");
+      long creation = diff(tenant.pilot, from).differences().getLast().position().sequence();
+      vault(tenant, "auth/approle/login",
+          "{'role_id':'web-id','secret_id':'" + VaultCalls.text(used, "data", "secret_id") + "'}");
+      List<String> expected = List.of("secret-id approle/web " + revoked + " [valid] []",
+          "secret-id approle/web " + VaultCalls.text(used, "data", "secret_id_accessor") + " [] [used]");
+      assertThat(lines(tenant.pilot, from)).isEqualTo(expected);
+      List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
+
+      compact(cluster, 0, () -> log.storage().packedUpTo() >= creation
+          && log.entry(creation).filter(entry -> entry.header().deletionTime() != 0).isEmpty());
+      assertThat(diff(tenant.pilot, from).differences()).isEqualTo(beforeCompaction);
+      assertThat(diff(tenant.pilot, from).gaps()).isEmpty();
+      assertThat(lines(other.pilot, from)).isEmpty();
+      assertThat(tenant.pilot.ok(Routes.AUDIT_QUERY, "{'from':" + creation + ",'to':" + creation + "}").body())
+          .contains("\"recordKind\":\"secret IDs\"");
+
+      compact(cluster, 1, () -> log.storage().trimmedUpTo() >= creation);
+      assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason)
+          .isEqualTo(level == 5 ? List.of() : List.of(AuditGap.RECORDS_TRIMMED));
+      assertThat(diff(other.pilot, from).gaps()).isEmpty();
+    }
+  }
+
+  private static void compact(TestCluster cluster, long sizeLimit, BooleanSupplier isDone) throws Exception {
+    LogWriter writer = new LogWriter(cluster.leaderStore(), cluster.node(0).raft()::submit, InstantSource.system());
+    // The API has a minimum limit, which would take far more records to exceed.
+    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(sizeLimit, false))),
+        Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+    Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
+      cluster.leaderStore().newCompactor(CALLER,
+          proposal -> writer.submitControlEntry(() -> proposal, Instant.now().plus(TestCluster.TIMEOUT))).packAll();
+      return isDone.getAsBoolean();
+    });
+  }
+}
