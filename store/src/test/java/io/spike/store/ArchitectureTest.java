@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.spike.api.AuditTarget;
 import io.spike.api.Backoff;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretAttributes;
@@ -35,7 +36,7 @@ class ArchitectureTest {
       JavaClass.Predicates.resideInAPackage("io.spike.api..")
           .and(DescribedPredicate
               .not(JavaClass.Predicates.belongToAnyOf(Backoff.class, SecretAttributes.class, SecretType.class,
-                  RotationRule.class))));
+                  RotationRule.class, AuditTarget.class))));
 
   @ArchTest
   static final ArchRule DECIDERS_AND_HEADS_KNOW_NO_CLOCK_AND_NO_CHANCE = noClasses().that().resideInAnyPackage(
