@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backupBytesPerRead) {
 
   /** Long enough for the last records and their checkpoint to reach the log. */
-  private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
+  static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
   static ClusterGrowth measure(Cluster cluster, long sizeLimit, int seconds) throws Exception {
     try (SpikeClient admin = SpikeClient.open(cluster.settings());
@@ -87,7 +87,7 @@ record ClusterGrowth(double readsPerSecond, double entriesPerRead, double backup
     return admin.audit().storage().sequence();
   }
 
-  private static long backupBytes(SpikeClient admin, Path directory) throws IOException, InterruptedException {
+  static long backupBytes(SpikeClient admin, Path directory) throws IOException, InterruptedException {
     Thread.sleep(SETTLE_TIME);
     Path file = directory.resolve("growth.backup");
     try (OutputStream out = Files.newOutputStream(file)) {

@@ -7,6 +7,7 @@ import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ final class GrowthCommand extends BenchSubcommand {
 
   private final WorkDirectory workDirectory;
   private int seconds;
+  private int logins;
   private long sizeLimit;
   private int periods;
   private int rounds;
@@ -34,6 +36,7 @@ final class GrowthCommand extends BenchSubcommand {
         "accelerated clock, first with a size limit and then with retention by age.")
         .with(
             Flag.value("N", "duration of the load on the cluster in seconds; 0 skips it", "--seconds").withDefault(60))
+        .with(Flag.value("N", "cycles of each of two AppRole loads, on another cluster; 0 skips them", "--logins").withDefault(2000))
         .with(Flag.value("MIB", "size limit; the reads that fill it are one period", "--size-limit").withDefault(4))
         .with(Flag.value("N", "number of retention periods; 0 skips them", "--periods").withDefault(10))
         .with(Flag.value("N", "rounds of restart, catch-up and backup; the median is reported", "--rounds")
@@ -44,13 +47,16 @@ final class GrowthCommand extends BenchSubcommand {
   @Override
   public void readFlags(ParsedArguments given) throws CommandException {
     seconds = given.number("--seconds");
+    logins = given.number("--logins");
     sizeLimit = (long) requirePositiveFlag(given, "--size-limit") << 20;
     periods = given.number("--periods");
     rounds = requirePositiveFlag(given, "--rounds");
     plot = outputFile(given, "--plot");
     if (seconds < 0)
       throw CommandException.usage("--seconds must not be negative.");
-    boolean isClusterOnly = periods == 0 && seconds > 0 && plot == null;
+    if (logins < 0)
+ throw CommandException.usage("--logins must not be negative.");
+    boolean isClusterOnly = periods == 0 && (seconds > 0 || logins > 0) && plot == null;
     if (!isClusterOnly && periods <= AcceleratedRun.PERIODS_BEFORE_PLATEAU)
       throw CommandException.usage("--periods must be more than " + AcceleratedRun.PERIODS_BEFORE_PLATEAU
           + ", or 0 to measure only the cluster, without --plot.");
@@ -67,6 +73,9 @@ final class GrowthCommand extends BenchSubcommand {
             growth.readsPerSecond(), growth.entriesPerRead(), growth.backupBytesPerRead());
       }
     }
+    if (logins > 0) {
+ measureLogins();
+ }
     if (periods > 0) {
       AcceleratedRun.Curves curves = new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress)
           .run(rounds);
@@ -77,5 +86,15 @@ final class GrowthCommand extends BenchSubcommand {
       }
     }
     return Bench.OK;
+  }
+
+  private void measureLogins() throws Exception {
+    printProgress("starting a cluster for logins");
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()); SpikeClient admin = SpikeClient.open(cluster.settings())) {
+      LoginGrowth growth = new LoginGrowth(cluster, admin);
+      printProgress("running each load, and waiting " + LoginGrowth.SETTLE_TIME.toSeconds() + " s after it");
+      out().printf(Locale.ROOT, "login, read and revocation: %.0f bytes of a backup%n", growth.bytesPerRevokedToken(logins));
+      out().printf(Locale.ROOT, "single-use secret ID: %.0f bytes of a backup%n", growth.bytesPerSecretId(logins));
+    }
   }
 }

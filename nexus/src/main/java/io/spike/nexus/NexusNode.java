@@ -277,7 +277,7 @@ public final class NexusNode implements AutoCloseable {
     ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
     components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
-    CompactionTask compaction = components.add(new CompactionTask(store, raft, writer, config.pruningDelay(), id));
+    CompactionTask compaction = components.add(new CompactionTask(store, raft, writer, clock, config.pruningDelay(), id));
     components.add(new IndexCompactionTask(index, config.erasureInterval()));
     components.add(new ReplicaComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 

@@ -8,6 +8,7 @@ import io.spike.api.Routes;
 import io.spike.api.SimulateAnswer;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.endpoint.PolicyEndpoints;
+import io.spike.store.metadata.RecordKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +66,10 @@ class GroupsIT {
     String jwt = people.jwt(ANN, Duration.ZERO, "pay");
     people.tryLogIn(jwt);
     people.tryLogIn(jwt);
+    people.tryLogIn(people.jwt(ANN, Duration.ofSeconds(-2), "pay"));
     assertThat(people.pilot.uses("{}").gaps()).extracting(AuditGap::reason).doesNotContain(AuditGap.GROUPS_UNCONFIRMED);
     assertThat(people.admin.query("{'actor':'" + people.id(ANN) + "','operation':'token change'}").records())
-        .hasSize(2);
+        .filteredOn(record -> RecordKind.GROUPS.keyOf(record.path()).isPresent()).as("permanent entries").hasSize(2);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.spike.store;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
@@ -88,12 +89,17 @@ public final class LogHistory {
 
   private <T> Optional<T> decryptPayload(long sequence, PayloadType type, PayloadDecryption<T> decryption) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
+    // Compaction may remove the entry at any moment.
+    Header header = log.entry(sequence).map(Entry::header).orElse(null);
+    if (header == null) {
+      return Optional.empty();
+    }
     return log.payload(sequence, type).map(stored -> {
       try {
-        return decryption.decrypt(unsealedState.decryptor(), log.requireEntry(sequence).header(), stored);
+        return decryption.decrypt(unsealedState.decryptor(), header, stored);
       } catch (DecryptionException e) {
         // Missing tenant keys do not mean that the entry is corrupt.
-        SealManager.requireKeys(unsealedState, log.requireEntry(sequence).header().tenant());
+        SealManager.requireKeys(unsealedState, header.tenant());
         throw new IllegalStateException(type + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
       }
     });

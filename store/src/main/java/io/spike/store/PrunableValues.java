@@ -1,26 +1,34 @@
 package io.spike.store;
 
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
+import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.UnsealedState;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proto.CompactLog;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.Secret.Version;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
 import io.spike.store.secret.VersionEntries;
+import io.spike.store.segment.CompactCommand;
+import io.spike.store.segment.CompactionStep;
 import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +43,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds secret values that can be permanently removed because their version was soft-deleted, or dropped by the version
- * limit, at least 30 days ago (the history period). Thread-safe.
+ * limit, at least 30 days ago (the history period), and metadata records that were replaced that long ago. Thread-safe.
  *
  * <p>Every version becomes unreadable through some entry, so this scans the log up to the entries of that age instead
  * of scanning secrets. Once it has caught up, a day's work is proportional to a day's writes.
@@ -58,11 +66,12 @@ public final class PrunableValues {
    * @param upTo the last entry scanned
    * @param mutations prune mutations by tenant number; at most one per secret
    * @param skippedTenants tenants that may have values to prune in this range, but are not serving
+   * @param replacingEntries entries of metadata records whose previous content is due, for {@link #proposeErasure}
    */
-  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants) {
+  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants, List<Long> replacingEntries) {
 
     public ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {
-      this(upTo, mutations, Set.of());
+      this(upTo, mutations, Set.of(), List.of());
     }
   }
 
@@ -94,11 +103,50 @@ public final class PrunableValues {
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
     // A tenant that is not serving accepts no writes.
     Set<Integer> skipped = found.keySet().stream().map(SecretId::tenant)
-        .filter(tenant -> stateOf(tenant) != Tenant.State.ACTIVE).collect(Collectors.toSet());
+        .filter(tenant -> stateOf(tenant) != Tenant.State.ACTIVE).collect(Collectors.toCollection(HashSet::new));
     found.keySet().removeIf(secret -> skipped.contains(secret.tenant));
     found.forEach((secret, unreadable) -> buildPruneMutation(unsealedState, secret, unreadable, cutoff)
         .ifPresent(mutation -> mutations.computeIfAbsent(secret.tenant, _ -> new ArrayList<>()).add(mutation)));
-    return new ScanResult(upTo, mutations, skipped);
+    List<Long> replacing = new ArrayList<>();
+    entries.stream().map(StoredEntry::header).filter(this::replacesStoredRecord).forEach(header -> {
+      if (stateOf(header.tenant()) != Tenant.State.ACTIVE) {
+        skipped.add(header.tenant());
+      } else if (kindOf(unsealedState, header).filter(kind -> kind.retention().erasesAfterHistoryPeriod()).isPresent()) {
+        replacing.add(header.sequence());
+      }
+    });
+    return new ScanResult(upTo, mutations, skipped, replacing);
+  }
+
+  /** Whether scans find replaced metadata records. */
+  public boolean coversRecords() {
+    return log.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL;
+  }
+
+  private boolean replacesStoredRecord(Header header) {
+    return header.kind() == EntryKind.NOTE_WRITTEN && coversRecords() && log.hasPayload(header.previousSequence(), PayloadType.VALUE);
+  }
+
+  private Optional<RecordKind<?>> kindOf(UnsealedState unsealedState, Header header) {
+    try {
+      byte[] stored = log.payload(header.sequence(), PayloadType.DESCRIPTOR).orElse(null);
+      return stored == null ? Optional.empty() : RecordKind.of(unsealedState.decryptor().descriptor(header, stored).getPath());
+    } catch (DecryptionException e) {
+      SealManager.requireKeys(unsealedState, header.tenant());
+      LOG.error("cannot decrypt entry {}; not erasing the record that it replaced: {}", header.sequence(), e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** The control proposal that erases what these entries replaced. It is refused if a compaction step comes first. */
+  public byte[] proposeErasure(List<Long> replacingEntries) {
+    try (SecretBytes logKey = unsealed.get().keys().logKey()) {
+      return CompactCommand.propose(CompactLog.newBuilder().setStep(CompactionStep.ERASE_REPLACED.code())
+          .setRevision(log.storage().revision()).setFirst(replacingEntries.getFirst()).setLast(replacingEntries.getLast())
+          .addAllTokens(replacingEntries).build(), log.state().requireCluster(), logKey);
+    } catch (DecryptionException e) {
+      throw new IllegalStateException("cannot decrypt the log key: " + e.getMessage(), e);
+    }
   }
 
   /** A tenant's state for pruning: one whose keys this node lacks counts as sealed. */

@@ -1,10 +1,16 @@
 package io.spike.store;
 
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
+import io.spike.store.issuer.IssuerCommand;
+import io.spike.store.issuer.IssuerDifference;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogStore;
+import io.spike.store.proposal.Mutation;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -41,7 +47,27 @@ public final class StoredIssuers {
 
   /** The definition in the entry at {@code sequence}: JSON text. */
   public byte[] definition(long sequence) {
-    return metadata.readContent(sequence);
+    byte[] stored = metadata.readContent(sequence);
+    Deque<IssuerDifference> differences = new ArrayDeque<>();
+    long at = sequence;
+    for (var next = IssuerDifference.decode(stored); next.isPresent(); next = IssuerDifference.decode(stored)) {
+      differences.push(next.get());
+      at = log.requireEntry(at).header().previousSequence();
+      stored = metadata.readContent(at);
+    }
+    for (IssuerDifference difference : differences) {
+      stored = difference.applyTo(stored);
+    }
+    return stored;
+  }
+
+  /** Creates or replaces an issuer, unless its head has changed. */
+  public Mutation replace(String name, IssuerHead head, byte[] definition) {
+    long previous = head.lastSequence();
+    byte[] value = head.exists() && log.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL
+        ? IssuerDifference.encodeSmallest(definition(previous), IssuerDifference.decode(metadata.readContent(previous)).map(IssuerDifference::cost).orElse(0), definition)
+        : definition;
+    return Mutation.of(name, new IssuerCommand.WriteIssuer(previous), value);
   }
 
   /** The entry with the issuer's definition as of the entry at {@code upTo}; 0 if it did not exist then. */

@@ -2,6 +2,9 @@ package io.spike.store;
 
 import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.SealedException;
+import io.spike.store.entry.BlindedName;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
@@ -11,6 +14,7 @@ import io.spike.store.metadata.StoredRecord;
 import io.spike.store.projection.UnsealedState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads metadata records: named, encrypted documents in the log of a {@link RecordKind}.
@@ -60,11 +64,15 @@ public final class StoredMetadata {
 
   /** The text of the metadata record in the entry at {@code sequence}. */
   public byte[] readContent(long sequence) {
+    return findContent(sequence).orElseThrow(() -> new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": the payload was removed"));
+  }
+
+  private Optional<byte[]> findContent(long sequence) {
     UnsealedState unsealedState = sealManager.requireUnsealed();
+    Optional<Entry> entry = log.entry(sequence);
+    Optional<byte[]> stored = log.payload(sequence, PayloadType.VALUE);
     try {
-      return unsealedState.decryptor().value(log.requireEntry(sequence).header(),
-          log.payload(sequence, PayloadType.VALUE)
-              .orElseThrow(() -> new DecryptionException("the payload was removed")));
+      return entry.isEmpty() || stored.isEmpty() ? Optional.empty() : Optional.of(unsealedState.decryptor().value(entry.get().header(), stored.get()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
     }
@@ -84,8 +92,25 @@ public final class StoredMetadata {
   /** The same as of the entry at {@code upTo}, which only the kinds that are kept permanently support. */
   public <T> StoredRecord<T> read(int tenant, RecordKind<T> kind, String key, long upTo) {
     long sequence = sequence(tenant, kind.name(key), upTo);
-    return new StoredRecord<>(kind, key, sequence,
-        sequence == 0 ? Optional.empty() : Optional.of(kind.decode(readContent(sequence))));
+    if (sequence == 0) {
+      return new StoredRecord<>(kind, key, 0, Optional.empty());
+    }
+    if (!kind.retention().allowsTemporaryEntries()) {
+      return new StoredRecord<>(kind, key, sequence, Optional.of(kind.decode(readContent(sequence))));
+    }
+    // The content is gone if it has just been replaced and removed, or if a restore went back to such an entry.
+    Optional<T> value = findContent(sequence).map(kind::decode);
+    return value.isEmpty() && sequence(tenant, kind.name(key), upTo) != sequence
+        ? read(tenant, kind, key, upTo)
+        : new StoredRecord<>(kind, key, sequence, value);
+  }
+
+  /** The entry after {@code after} in which this request wrote the named record, unless it has been removed. */
+  public Optional<Header> findWrite(int tenant, String name, long after, String requestId) {
+    BlindedName request = SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId);
+    return Stream.iterate(log.entry(sequence(tenant, name)), Optional::isPresent, entry -> log.entry(entry.orElseThrow().header().previousSequence()))
+        .map(entry -> entry.orElseThrow().header()).takeWhile(header -> header.sequence() > after)
+        .filter(header -> header.request().equals(request)).findFirst();
   }
 
   /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */

@@ -13,6 +13,9 @@ import io.spike.store.metadata.PruningProgress;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -87,6 +90,10 @@ public final class PruningTask implements AutoCloseable {
       return POLL_INTERVAL;
     }
     loadProgress();
+    if (store.prunableValues().coversRecords() && !progress.coversRecords()) {
+      // Scans at earlier feature levels passed over replaced records.
+      progress = new PruningProgress(0, Map.of(), true);
+    }
     if (progress.scannedUpTo() >= scanEnd && view.logTime() >= nextScanTime) {
       progress = progress.rewind(store.prunableValues()::stateOf);
       scanEnd = store.prunableValues().newestPrunableSequence(view);
@@ -103,11 +110,26 @@ public final class PruningTask implements AutoCloseable {
         prune(mutations.getKey(), all.subList(from, Math.min(all.size(), from + SECRETS_PER_PROPOSAL)));
       }
     }
+    if (!step.replacingEntries().isEmpty() && !eraseReplacedRecords(step.replacingEntries())) {
+      return POLL_INTERVAL;
+    }
     progress = progress.advance(step.upTo(), step.skippedTenants());
     if (++unsavedSteps >= STEPS_PER_SAVE) {
       saveProgress();
     }
     return BETWEEN_STEPS;
+  }
+
+  /** Returns false if a compaction step came first. */
+  private boolean eraseReplacedRecords(List<Long> replacingEntries) throws Exception {
+    if (writer.submitControlEntry(() -> store.prunableValues().proposeErasure(replacingEntries), Instant.now().plus(WRITE_TIMEOUT)) instanceof Outcome.Refused refused) {
+      if (refused.refusal() instanceof Refusal.NothingNew) {
+        return false;
+      }
+      throw new IOException("the erasure of replaced records was rejected: " + refused.refusal());
+    }
+    LOG.info("erased the content of {} replaced records", replacingEntries.size());
+    return true;
   }
 
   private void loadProgress() {

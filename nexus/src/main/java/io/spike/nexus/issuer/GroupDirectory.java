@@ -10,9 +10,11 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.GroupMembership;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
+import io.spike.store.proposal.Mutation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,10 +79,11 @@ public final class GroupDirectory {
     Credential caller = call.principal().credential();
     Credential.Login login = Objects.requireNonNull(caller.login());
     int tenant = store.tenants().number(caller.tenant()).orElseThrow(Tenants::notFound);
+    String key = GroupMembership.key(caller.id().toString());
     return updater.update(Cause.sideEffect(call), () -> {
-      StoredRecord<List<GroupMembership>> stored = store.metadata().read(tenant, RecordKind.GROUPS,
-          GroupMembership.key(caller.id().toString()));
-      List<GroupMembership> memberships = new ArrayList<>(stored.value().orElse(List.of()));
+      StoredRecord<List<GroupMembership>> newest = store.metadata().read(tenant, RecordKind.NEWEST_LOGIN, key);
+      StoredRecord<List<GroupMembership>> history = store.metadata().read(tenant, RecordKind.GROUPS, key);
+      List<GroupMembership> memberships = new ArrayList<>(newest.value().filter(_ -> newest.sequence() > history.sequence()).or(history::value).orElse(List.of()));
       // A membership that has ended still shows which JWTs are outdated.
       memberships.removeIf(each -> issuers.findReadable(caller.tenant(), each.issuer(), LATEST).isEmpty());
       GroupMembership old = memberships.stream().filter(each -> each.issuer().equals(login.issuer())).findFirst()
@@ -103,7 +106,20 @@ public final class GroupDirectory {
       }
       memberships.add(new GroupMembership(login.issuer(), login.role(), claimed.names(), confirmedAt, login.subject()));
       call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
-      return new Plan<>(true, List.of(stored.replace(memberships, "")), RecordUpdater.authorizedBy(call, tenant));
+      return new Plan<>(true, mutations(newest, history, memberships), RecordUpdater.authorizedBy(call, tenant));
     }).value();
+  }
+
+  /** Only a change, or the first login of a day, adds a permanent entry. */
+  private List<Mutation> mutations(StoredRecord<List<GroupMembership>> newest, StoredRecord<List<GroupMembership>> history, List<GroupMembership> next) {
+    if (store.state().requireCluster().featureLevel() < RecordKind.NEWEST_LOGIN.minFeatureLevel()) {
+      return List.of(history.replace(next, ""));
+    }
+    // Every login writes this one, so its check-and-set orders them all.
+    Mutation temporary = newest.replace(next, "", EntryLifetime.UNTIL_REPLACED);
+    List<GroupMembership> recorded = history.value().orElse(List.of());
+    return newest.sequence() != 0 && next.stream().allMatch(each -> recorded.stream().anyMatch(each::repeats))
+        ? List.of(temporary)
+        : List.of(temporary, history.replace(next, ""));
   }
 }

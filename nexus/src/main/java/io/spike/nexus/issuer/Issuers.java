@@ -276,7 +276,7 @@ public final class Issuers {
   private <R> Plan<R> planWrite(R result, Call call, int tenant, IssuerHead head, @Nullable Issuer old,
       Issuer requested) {
     boolean onlyRevokes = IssuerNarrowing.onlyRevokes(old, requested);
-    Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.lastSequence()),
+    Mutation mutation = store.issuers().replace(requested.name(), head,
         IssuerRegistry.encode(requested));
     return new Plan<>(result, List.of(mutation), view -> {
       Caller caller = call.permissions().authorize(view);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Rebuilds callers for reports, with the groups and restrictions that their requests would have. Thread-safe. */
 public final class KnownCallers {
 
-  /** A token with groups can last a day, and a node of 0.2.0 records unchanged groups only once a day. */
+  /** A token with groups can last a day, and unchanged groups are recorded only once a day. */
   private static final Duration CONFIRMED_FOR = Duration.ofDays(2);
 
   private final IssuerRegistry issuers;

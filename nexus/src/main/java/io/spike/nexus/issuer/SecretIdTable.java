@@ -4,12 +4,15 @@ import io.spike.api.Issuer;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.store.EventStore;
+import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.SecretIdCreation;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.StoredSecretId;
 import java.time.Duration;
@@ -32,6 +35,7 @@ import java.util.stream.Stream;
 final class SecretIdTable {
 
   private static final int LOCKS = 256;
+  private static final Duration SHORT_TTL = Duration.ofDays(1);
 
   private final EventStore store;
   private final RecordUpdater updater;
@@ -97,12 +101,45 @@ final class SecretIdTable {
         StoredRecord<List<StoredSecretId>> stored = read(current, bucket);
         List<StoredSecretId> secretIds = new ArrayList<>(valid(current, stored));
         return edit.applyTo(current, secretIds)
-            ? new Plan<>(true, List.of(stored.replace(secretIds, reason)), whileUnchanged(current, authorizer))
+            ? new Plan<>(true, List.of(stored.replace(secretIds, reason, lifetimeOf(secretIds))), whileUnchanged(current, authorizer))
             : Plan.unchanged(false);
       }).value();
     } finally {
       lock.unlock();
     }
+  }
+
+  /** A restore to an earlier position must find the long-lived secret IDs of that time, so their buckets are permanent. */
+  private EntryLifetime lifetimeOf(List<StoredSecretId> bucket) {
+    Instant now = clock.instant();
+    Instant end = now;
+    boolean isUnbounded = false;
+    for (StoredSecretId each : bucket) {
+      Instant expiresAt = each.details().expiresAt();
+      if (expiresAt != null && !expiresAt.isAfter(each.details().createdAt().plus(SHORT_TTL))) {
+        end = expiresAt.isAfter(end) ? expiresAt : end;
+      } else if (each.details().usesLeft() > 0) {
+        isUnbounded = true;
+      } else {
+        return EntryLifetime.PERMANENT;
+      }
+    }
+    return isUnbounded ? EntryLifetime.UNTIL_REPLACED : new EntryLifetime(Clocks.nanos(end), Duration.between(now, end).toNanos());
+  }
+
+  /** Call it before a creation. Below its feature level, the creation's own entry is permanent. */
+  void recordCreator(Call call, AppRole role, LogWriter.WriteAuthorizer authorizer) throws Exception {
+    if (store.state().requireCluster().featureLevel() < RecordKind.SECRET_ID_CREATOR.minFeatureLevel()) {
+      return;
+    }
+    String key = SecretIdCreation.key(role.issuer().definition().name(), role.role().name(), call.principal().toString(), call.principal().login());
+    Instant now = clock.instant();
+    updater.update(Cause.sideEffect(call), () -> {
+      StoredRecord<SecretIdCreation> last = store.metadata().read(role.tenant(), RecordKind.SECRET_ID_CREATOR, key);
+      return last.value().filter(creation -> creation.covers(now)).isPresent()
+          ? Plan.unchanged(false)
+          : new Plan<>(true, List.of(last.replace(new SecretIdCreation(now), "creates secret IDs")), authorizer);
+    });
   }
 
   private Optional<AppRole> reload(AppRole role) throws TenantClosedException {

@@ -112,6 +112,7 @@ public final class SecretIds {
     String secretId = request.secretId().isEmpty() ? UUID.randomUUID().toString() : request.secretId();
     StoredSecretId stored = new StoredSecretId(role.hash(secretId), details);
     LogWriter.WriteAuthorizer authorizer = view -> authorizeCreation(call, role, view);
+    table.recordCreator(call, role, authorizer);
     boolean isCreated = table.change(call, role, stored.hash(), "created secret ID " + details.accessor(), authorizer,
         (current, bucket) -> current.role().equals(role.role()) && !current.isBlocked() && add(bucket, stored));
     return isCreated

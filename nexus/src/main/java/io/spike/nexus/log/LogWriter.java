@@ -10,6 +10,8 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
+import io.spike.store.metadata.EntryLifetime;
+import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
@@ -113,7 +115,8 @@ public final class LogWriter {
   public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline,
       WriteAuthorizer authorizer)
       throws Exception {
-    long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
+    long validity = mutations.stream().map(Mutation::command).anyMatch(MetadataCommand::isTemporary) ? EntryLifetime.PROPOSAL_VALIDITY_NANOS : PROPOSAL_VALIDITY_NANOS;
+    long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock)) - PROPOSAL_VALIDITY_NANOS + validity;
     awaitFeatureLevel(
         mutations.stream().mapToInt(mutation -> mutation.command().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
         deadline);
@@ -143,7 +146,7 @@ public final class LogWriter {
           RequestScope.markWritten();
           return accepted;
         }
-        case Outcome.Refused refused -> validUntil = prepareRetry(authorized.tenant, refused, validUntil, deadline);
+        case Outcome.Refused refused -> validUntil = prepareRetry(authorized.tenant, refused, validUntil, validity, deadline);
       }
       if (!clock.instant().isBefore(deadline)) {
         throw new TimeoutException("timed out while re-authorizing the write");
@@ -289,13 +292,13 @@ public final class LogWriter {
     return Math.max(logTime, Math.min(clock, logTime + PROPOSAL_VALIDITY_NANOS)) + PROPOSAL_VALIDITY_NANOS;
   }
 
-  private long prepareRetry(int tenant, Outcome.Refused refused, long validUntil, Instant deadline) throws Exception {
+  private long prepareRetry(int tenant, Outcome.Refused refused, long validUntil, long validity, Instant deadline) throws Exception {
     return switch (refused.refusal()) {
       case Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.TenantNumberTaken _ -> {
         Await.on(store.log().await(refused.sequence()), deadline);
         yield validUntil;
       }
-      case Refusal.Expired _,Refusal.TooEarly _ -> refused.logTime() + PROPOSAL_VALIDITY_NANOS;
+      case Refusal.Expired _,Refusal.TooEarly _ -> refused.logTime() + validity;
       default ->
         throw new RefusedException(refused.refusal(), refused.sequence(), limitedScope(tenant, refused.refusal()));
     };

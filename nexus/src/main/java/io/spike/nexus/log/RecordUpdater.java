@@ -13,7 +13,9 @@ import io.spike.store.proposal.Refusal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +83,6 @@ public final class RecordUpdater {
    * because the log does not check a plan without mutations.
    */
   public <R> Result<R> update(Cause cause, Edit<R> edit) throws Exception {
-    Instant deadline = cause.call.deadline();
     boolean wasRequestReused = false;
     while (true) {
       Plan<R> plan = edit.plan();
@@ -99,7 +100,6 @@ public final class RecordUpdater {
           throw e;
         }
         wasRequestReused |= isFirstReuse;
-        Await.on(store.log().await(e.sequence()), deadline);
       }
     }
   }
@@ -110,11 +110,34 @@ public final class RecordUpdater {
         .mapToInt(each -> RecordKind.of(each.path()).orElseThrow().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
         deadline);
     LogWriter.WriteAuthorizer authorizer = Objects.requireNonNull(plan.authorizer);
-    Outcome.Accepted accepted = cause.isAuditRecord
-        ? writer.write(cause.call, cause.requestId, plan.mutations, authorizer)
-        : writer.write(cause.requestId, plan.mutations, deadline, authorizer);
-    long last = accepted.sequence() + plan.mutations.size() - 1;
+    AtomicInteger tenant = new AtomicInteger();
+    LogPosition first;
+    try {
+      Outcome.Accepted accepted = writer.write(cause.requestId, plan.mutations, deadline, view -> {
+        LogWriter.Authorized authorized = authorizer.authorize(view);
+        tenant.set(authorized.tenant());
+        return authorized;
+      });
+      first = new LogPosition(accepted.clusterEpoch(), accepted.sequence());
+    } catch (RefusedException | OutdatedPlanException e) {
+      Await.on(store.log().await(e instanceof RefusedException refused ? refused.sequence() : 0), deadline);
+      first = findEarlierDelivery(cause, tenant.get(), plan.mutations.getFirst()).orElseThrow(() -> e);
+    }
+    if (cause.isAuditRecord) {
+      cause.call.audit().setRecordedByEntry();
+    }
+    long last = first.sequence() + plan.mutations.size() - 1;
     Await.on(store.log().await(last), deadline);
-    return new LogPosition(accepted.clusterEpoch(), last);
+    return new LogPosition(first.clusterEpoch(), last);
+  }
+
+  /**
+   * Raft may deliver a proposal twice, and a temporary entry then conflicts with itself. An ID that the client chose
+   * proves nothing, so such edits must be idempotent.
+   */
+  private Optional<LogPosition> findEarlierDelivery(Cause cause, int tenant, Mutation mutation) {
+    return !cause.isAuditRecord && mutation.command() instanceof MetadataCommand.WriteMetadata write && store.keys().isTenantLoaded(tenant)
+        ? store.metadata().findWrite(tenant, mutation.path(), write.expectedSequence(), cause.requestId).map(header -> new LogPosition(header.clusterEpoch(), header.sequence()))
+        : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package io.spike.nexus.storage;
 
 import io.spike.nexus.erasure.PruningDelay;
 import io.spike.nexus.inspect.access.AllowingPolicyFinder;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunCondition;
@@ -14,6 +15,7 @@ import io.spike.store.proposal.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class CompactionTask implements AutoCloseable {
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
 
   private final EventStore store;
+  private final InstantSource clock;
   private final RunCondition condition;
   private final PruningDelay pause;
   private final Compactor compactor;
@@ -35,7 +38,8 @@ public final class CompactionTask implements AutoCloseable {
   private volatile @Nullable String failure;
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public CompactionTask(EventStore store, RaftNode raft, LogWriter writer, Duration delay, String self) {
+  public CompactionTask(EventStore store, RaftNode raft, LogWriter writer, InstantSource clock, Duration delay, String self) {
+this.clock = clock;
     this.store = store;
     this.condition = RunCondition.unsealedLeader(store, raft);
     this.pause = new PruningDelay(delay, System.nanoTime());
@@ -58,6 +62,7 @@ public final class CompactionTask implements AutoCloseable {
     try {
       if (condition.isMet()) {
         compactor.runOnce(!isPaused);
+        compactor.removeTemporaryEntries(Clocks.nanos(clock), System.nanoTime());
       }
       failure = null;
     } catch (IOException | RuntimeException e) {

@@ -19,6 +19,7 @@ import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
+import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.metadata.TokenExpiry;
@@ -168,7 +169,7 @@ public final class Tokens {
     }
     catchUp();
     Token current = storedExpiry(hash(text)).map(token.get()::withExpiresAt).orElse(token.get());
-    return current.expiresAt() <= Clocks.nanos(clock)
+    return hasPassed(current.expiresAt())
         ? Optional.empty()
         : limits(current).map(limits -> new ValidToken(current.withMaxExpiresAt(limits.maxExpiry(current)), limits));
   }
@@ -235,7 +236,7 @@ public final class Tokens {
   /** @param stored the expiry that a renewal or revocation has set */
   private Optional<String> invalidReason(Token token, Optional<Long> stored) throws TenantClosedException {
     long expiresAt = stored.orElse(token.expiresAt());
-    if (expiresAt <= Clocks.nanos(clock)) {
+    if (hasPassed(expiresAt)) {
       return Optional.of(expiresAt == 0 ? "the token was revoked" : EXPIRED_REASON);
     }
     Credential.Login login = token.login();
@@ -246,6 +247,17 @@ public final class Tokens {
         .of(issuers.find(token.tenant(), login.issuer()).filter(issuer -> isRevokedByBlock(issuer, token)).isPresent()
             ? "the token's login was blocked"
             : "the token's issuer or role was removed or changed");
+  }
+
+  /**
+   * The leader removes a revocation soon after the token has expired by its own clock, so that clock counts if this
+   * node's is far behind. Log time alone would not do, because it never returns from a wrong jump.
+   */
+  private boolean hasPassed(long expiresAt) {
+    LogState state = store.state();
+    long margin = EntryLifetime.MARGIN_NANOS;
+    return expiresAt <= Clocks.nanos(clock) || (expiresAt <= state.logTime() - margin
+        && expiresAt <= store.log().entryAtOrAfter(state.sequence()).header().leaderTime() - margin);
   }
 
   private static boolean isRevokedByBlock(TrustedIssuer issuer, Token token) {
@@ -334,13 +346,20 @@ public final class Tokens {
     }
   }
 
+  /** Without its record, a token has the expiry that it was issued with, so the record must outlast that too. */
+  private EntryLifetime recordLifetime(String text, long expiresAt) {
+    Token issued = parse(text).orElseThrow();
+    long end = Math.max(issued.expiresAt(), expiresAt);
+    return new EntryLifetime(end, Math.max(issued.expiresAt() - issued.issuedAt(), end - Clocks.nanos(clock)));
+  }
+
   /** Returns false if the token was revoked meanwhile, which is irreversible. */
   private boolean writeExpiry(Call call, String text, long expiresAt) throws Exception {
     return updater.update(Cause.request(call), () -> {
       StoredRecord<TokenExpiry> old = store.metadata().read(SYSTEM, RecordKind.TOKEN, hash(text));
       return old.value().filter(stored -> stored.expiresAt() == 0).isPresent()
           ? Plan.unchanged(expiresAt == 0)
-          : new Plan<>(true, List.of(old.replace(new TokenExpiry(expiresAt), "")),
+          : new Plan<>(true, List.of(old.replace(new TokenExpiry(expiresAt), "", recordLifetime(text, expiresAt))),
               RecordUpdater.authorizedBy(call, SYSTEM));
     }).value();
   }

@@ -25,6 +25,7 @@ public final class Compactor {
   private final TenantRewriter rewriter;
   private final Expirer expirer;
   private final TokenRemover tokens;
+  private final TemporaryEntryRemover temporaryEntries;
 
   public Compactor(CompactionContext context) {
     this.context = context;
@@ -33,6 +34,7 @@ public final class Compactor {
     this.rewriter = new TenantRewriter(context);
     this.expirer = new Expirer(context);
     this.tokens = new TokenRemover(context);
+    this.temporaryEntries = new TemporaryEntryRemover(context);
   }
 
   /**
@@ -74,6 +76,20 @@ public final class Compactor {
       }
     } catch (CompactionContext.OutdatedException _) {
       LOG.debug("a compaction step was outdated; the next run plans it again");
+    }
+  }
+
+  /**
+   * Removes the packed temporary entries that are obsolete.
+   *
+   * @param wallTime nanoseconds since 1970, because the time of an idle log stands still
+   * @param monotonicTime as from {@link System#nanoTime}
+   */
+  public void removeTemporaryEntries(long wallTime, long monotonicTime) throws Exception {
+    try {
+      temporaryEntries.run(wallTime, monotonicTime);
+    } catch (CompactionContext.OutdatedException _) {
+      LOG.debug("a removal was outdated; the next run plans it again");
     }
   }
 

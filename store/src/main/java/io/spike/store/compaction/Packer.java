@@ -122,9 +122,9 @@ final class Packer {
         .setLast(last).setArchiveKey(wrap(Crypto.random(Crypto.KEY_BYTES))).build());
     PackedEntries.Builder entries = PackedEntries.newBuilder();
     for (Entry entry : range) {
-      if (context.isTokenRecord(entry)) {
-        step.addToken(entry.header().sequence());
-      } else if (!SegmentEvent.isPackable(entry.event())) {
+      if (!entry.header().isTemporary() && context.isTokenRecord(entry)) {
+        step.addRecord(entry.header().sequence());
+      } else if (!entry.header().isTemporary() && !SegmentEvent.isPackable(entry.event())) {
         continue;
       }
       LoggedEntry logged = context.auditLog().load(entry);

@@ -3,11 +3,8 @@ package io.spike.store.compaction;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
 import com.google.protobuf.ByteString;
-import io.spike.store.audit.StorageSettings;
-import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.proposal.ControlProposalBuilder;
 import io.spike.store.proto.BlockInfo;
 import io.spike.store.proto.BlockTable;
 import io.spike.store.proto.CompactLog;
@@ -57,7 +54,7 @@ final class Step {
     put(key, new byte[0]);
   }
 
-  void addToken(long sequence) {
+  void addRecord(long sequence) {
     command.addTokens(sequence);
   }
 
@@ -98,11 +95,10 @@ final class Step {
   void submit() throws Exception {
     rows.forEach((key, value) -> command.addRowsBuilder().setKey(key).setValue(value));
     keys.forEach((tenant, used) -> command.addEpochsBuilder().setTenant(tenant).setEpoch(used.epoch()));
-    Cluster cluster = context.log().state().requireCluster();
-    CompactCommand signed;
+    byte[] proposal;
     try (SecretBytes logKey = context.unsealed().get().keys().logKey()) {
-      signed = CompactCommand.sign(command.build(), cluster, logKey);
+      proposal = CompactCommand.propose(command.build(), context.log().state().requireCluster(), logKey);
     }
-    context.submit(ControlProposalBuilder.buildUnencrypted(cluster.rootEpoch(), StorageSettings.STREAM, signed));
+    context.submit(proposal);
   }
 }

@@ -6,7 +6,7 @@ import io.spike.store.segment.CompactCommand;
 import io.spike.store.segment.CompactionStep;
 import java.util.List;
 
-/** Removes the entries of token renewals and revocations that no longer affect any token. Segments have their copies. */
+/** Removes the entries of tokens that are two days old, including those that state no lifetime. Segments have their copies. */
 record TokenRemover(CompactionContext context) {
 
   void run(long now) throws Exception {
@@ -17,7 +17,7 @@ record TokenRemover(CompactionContext context) {
       List<StoredEntry> entries = log.readEntries(from, end, CompactCommand.MAX_ENTRIES);
       long last = entries.size() < CompactCommand.MAX_ENTRIES ? end : entries.getLast().header().sequence();
       entries.stream().filter(each -> context.isTokenRecord(each.entry()))
-          .forEach(token -> step.addToken(token.header().sequence()));
+          .forEach(token -> step.addRecord(token.header().sequence()));
       step.range(from, last).submit();
       from = last + 1;
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param rootEpoch root epoch known to the proposer
  * @param version version of the secret written, 0 for none
  * @param generation generation of the stream, 0 if it has none
- * @param deletionTime when the version expires, 0 for never
+ * @param deletionTime when a metadata record's entry is no longer needed, 0 for never
  * @param scopes numbers of the scopes that contain the path; at most 255
  * @param payloads in ascending order of their codes
  */
@@ -37,6 +37,16 @@ public record Header(long clusterEpoch, long sequence, long previousSequence, in
     long validUntil,
     long tenantAuthorization, long systemAuthorization, int keyEpoch, int rootEpoch, long version, long generation,
     long deletionTime, List<Integer> scopes, List<PayloadInfo> payloads) {
+
+  /** Whether compaction removes this entry once it is obsolete. */
+  public boolean isTemporary() {
+    return deletionTime != 0;
+  }
+
+  /** Whether the log remembers this entry's request ID. Check-and-set alone keeps a temporary entry from repeating. */
+  public boolean isDeduplicated() {
+    return !kind.isControl() && ordinal == 0 && !isTemporary();
+  }
 
   /** The size and commitment of a payload; empty if the entry never had it. */
   public Optional<PayloadInfo> payload(PayloadType type) {

@@ -319,7 +319,7 @@ final class Applier {
         proposal.actor(),
         proposal.request(), ordinal, proposal.commands().size(), logTime, leaderTime, proposal.validUntil(),
         proposal.tenantAuthorization(), proposal.systemAuthorization(), command.keyEpoch(), proposal.rootEpoch(),
-        accepted.version(), accepted.generation(), 0, command.scopes(),
+        accepted.version(), accepted.generation(), accepted.deletionTime(), command.scopes(),
         command.payloads().stream().map(EncryptedPayload::info).toList());
     Entry entry = new Entry(header, event);
     byte[] stored = EntryCodec.encode(entry);

@@ -87,7 +87,7 @@ final class EntryApplier implements MutableState {
     }
     updateUsage();
     entry.event().evolve(header, this);
-    if (!header.kind().isControl() && header.ordinal() == 0) {
+    if (header.isDeduplicated()) {
       byte[] request = RowKeys.request(header.tenant(), header.actor(), header.request());
       changes.add(Change.put(Family.REQUESTS, request,
           DeduplicationWindow.encodeRecord(sequence, header.commandCount(), header.logTime())));

@@ -162,7 +162,7 @@ public final class EventLogReplay {
     long next = from.length == 1 ? 1 : RowKeys.sequenceOfAgeKey(from) + 1;
     log.rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(next), (_, stored) -> {
       Header header = EntryCodec.header(stored);
-      return header.sequence() <= lastWrittenSequence && (header.kind().isControl() || header.ordinal() != 0
+      return header.sequence() <= lastWrittenSequence && (!header.isDeduplicated()
           || row.visit(RowKeys.requestByAge(header.logTime(), header.sequence()),
               RowKeys.request(header.tenant(), header.actor(), header.request())));
     });

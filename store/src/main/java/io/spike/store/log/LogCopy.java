@@ -3,10 +3,13 @@ package io.spike.store.log;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.RowKeys;
+import io.spike.store.segment.CompactionStep;
+import io.spike.store.segment.LogCompacted;
 import io.spike.store.segment.SegmentKeys;
 import io.spike.store.segment.SegmentTruncation;
 import io.spike.store.segment.Tile;
@@ -90,6 +93,7 @@ public final class LogCopy implements AutoCloseable {
       if (pastState.cluster() == null || !pastState.cluster().shardsDistributed()) {
         throw new IllegalArgumentException("entry " + sequence + " predates the end of cluster initialization");
       }
+      requireRecordsNotErased(log, last);
       if (log.storage().packedUpTo() > 0 || log.storage().pendingBytes() > 0) {
         new SegmentTruncation(log.segments(), last, pastState.tenants().keySet()).copyTo(past);
       }
@@ -140,6 +144,26 @@ public final class LogCopy implements AutoCloseable {
       throw new IllegalArgumentException("entry " + found.sequence() + " (" + found.kind().label()
           + ") permanently changed or removed earlier keys or values, so this backup cannot be restored "
           + "to an earlier position; use an older backup");
+    }
+  }
+
+  /** Unlike a destroyed value, a record without its content could not be read or replaced. */
+  private static void requireRecordsNotErased(LogStore log, long last) {
+    long[] firstReplacement = {Long.MAX_VALUE};
+    long[] erasedUpTo = {0};
+    log.rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(last + 1), (_, stored) -> {
+      Header header = EntryCodec.header(stored);
+      long previous = header.previousSequence();
+      if (header.kind() == EntryKind.NOTE_WRITTEN && previous <= last && log.entryBytes(previous).isPresent() && !log.hasPayload(previous, PayloadType.VALUE)) {
+        firstReplacement[0] = Math.min(firstReplacement[0], header.sequence());
+      } else if (header.kind() == EntryKind.LOG_COMPACTED && EntryCodec.decode(stored).event() instanceof LogCompacted step && step.step() == CompactionStep.ERASE_REPLACED) {
+        erasedUpTo[0] = Math.max(erasedUpTo[0], step.last());
+      }
+      return true;
+    });
+    if (firstReplacement[0] <= erasedUpTo[0]) {
+      throw new IllegalArgumentException("the transit keys or secret IDs of that time were erased 30 days after they had been replaced; restore to entry "
+          + erasedUpTo[0] + " or later, or use an older backup");
     }
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.DecryptionException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +23,11 @@ public record GroupMembership(String issuer, long role, List<String> groups, Ins
   /** Hashed, because an ID can be longer than a record's name. */
   public static String key(String spiffeId) {
     return HexFormat.of().formatHex(Crypto.sha256(spiffeId.getBytes(UTF_8)));
+  }
+
+  /** Whether it says the same as {@code earlier}, less than a day later. */
+  public boolean repeats(GroupMembership earlier) {
+    return confirmedAt.isBefore(earlier.confirmedAt.plus(Duration.ofDays(1))) && earlier.equals(new GroupMembership(issuer, role, groups, earlier.confirmedAt, subject));
   }
 
   public static byte[] encode(List<GroupMembership> memberships) {

@@ -2,6 +2,9 @@ package io.spike.store.metadata;
 
 import static io.spike.store.proposal.ProtoFields.require;
 
+import io.spike.store.cluster.Cluster;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
@@ -17,8 +20,13 @@ public sealed interface MetadataCommand extends Command {
    * Writes or replaces a metadata record; its text is the mutation's value.
    *
    * @param expectedSequence sequence of the entry with the text that the proposer saw, 0 for none; a mismatch is rejected
+   * @param lifetime ignored below {@link FeatureLevel#RECORD_REMOVAL}, as older versions do
    */
-  record WriteMetadata(long expectedSequence) implements MetadataCommand {
+  record WriteMetadata(long expectedSequence, EntryLifetime lifetime) implements MetadataCommand {
+
+    public WriteMetadata(long expectedSequence) {
+      this(expectedSequence, EntryLifetime.PERMANENT);
+    }
 
     @Override
     public EntryKind kind() {
@@ -32,21 +40,29 @@ public sealed interface MetadataCommand extends Command {
 
     @Override
     public void writeTo(io.spike.store.proto.Command.Builder out) {
-      out.getWriteNoteBuilder().setExpected(expectedSequence);
+      out.getWriteNoteBuilder().setExpected(expectedSequence).setNeededUntil(lifetime.neededUntil()).setNeededFor(lifetime.neededFor());
     }
 
     @Override
     public Decision decide(LogView log) {
       byte[] head = log.head();
       long last = head == null ? 0 : MetadataHead.decode(head);
-      return last == expectedSequence
-          ? Decision.accept(new MetadataEvent.MetadataWritten())
-          : Decision.refuse(new Refusal.VersionConflict(last));
+      if (last != expectedSequence) {
+        return Decision.refuse(new Refusal.VersionConflict(last));
+      }
+      long deletionTime = lifetime.isTemporary() && Cluster.of(log).featureLevel() >= FeatureLevel.RECORD_REMOVAL
+          ? lifetime.deletionTime(log.entry(last).map(Entry::header), log.logTime())
+          : 0;
+      return new Decision.Accepted(new MetadataEvent.MetadataWritten(), 0, 0, List.of(), deletionTime);
     }
+  }
+
+  static boolean isTemporary(Command command) {
+    return command instanceof WriteMetadata write && write.lifetime.isTemporary();
   }
 
   static MetadataCommand read(io.spike.store.proto.Command in) {
     require(in.hasWriteNote());
-    return new WriteMetadata(in.getWriteNote().getExpected());
+    return new WriteMetadata(in.getWriteNote().getExpected(), new EntryLifetime(in.getWriteNote().getNeededUntil(), in.getWriteNote().getNeededFor()));
   }
 }

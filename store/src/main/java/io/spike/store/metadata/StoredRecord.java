@@ -13,6 +13,13 @@ public record StoredRecord<T>(RecordKind<T> kind, String key, long sequence, Opt
 
   /** @param reason what the entry records about the change; empty for nothing */
   public Mutation replace(T next, String reason) {
-    return Mutation.withReason(reason, kind.name(key), new MetadataCommand.WriteMetadata(sequence), kind.encode(next));
+    return replace(next, reason, EntryLifetime.PERMANENT);
+  }
+
+  public Mutation replace(T next, String reason, EntryLifetime lifetime) {
+    if (lifetime.isTemporary() && !kind.retention().allowsTemporaryEntries()) {
+      throw new IllegalArgumentException("the entries of this kind are permanent: " + kind);
+    }
+    return Mutation.withReason(reason, kind.name(key), new MetadataCommand.WriteMetadata(sequence, lifetime), kind.encode(next));
   }
 }

@@ -151,7 +151,7 @@ public final class MetadataUsage extends SynchronousProjection {
         case SECRET -> metadataStreams.get(header.stream());
         default -> null;
       };
-      if (stream != null) {
+      if (stream != null && !header.isTemporary()) {
         stale.add(stream);
       }
     }
@@ -194,8 +194,8 @@ public final class MetadataUsage extends SynchronousProjection {
 
     private void count(BlindedName stream) {
       Optional<Entry> entry = log.metadataHead(tenant, stream).map(MetadataHead::decode).flatMap(log::entry);
-      if (entry.isEmpty()) {
-        // The record of an expired token was removed.
+      if (entry.isEmpty() || entry.get().header().isTemporary()) {
+        // The entries of a secret's metadata are permanent.
         return;
       }
       Header header = entry.get().header();

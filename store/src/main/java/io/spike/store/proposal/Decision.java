@@ -13,8 +13,13 @@ public sealed interface Decision {
    * @param version the version written, 0 for none
    * @param generation the stream's generation, 0 if it has none
    * @param rows changes that the event alone does not determine; they are outside the state root
+   * @param deletionTime for the entry's header; 0 for a permanent entry
    */
-  record Accepted(Event event, long version, long generation, List<Change> rows) implements Decision {
+  record Accepted(Event event, long version, long generation, List<Change> rows, long deletionTime) implements Decision {
+
+    public Accepted(Event event, long version, long generation, List<Change> rows) {
+      this(event, version, generation, rows, 0);
+    }
     public Accepted(Event event, long version, long generation) {
       this(event, version, generation, List.of());
     }

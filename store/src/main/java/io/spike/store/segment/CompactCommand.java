@@ -11,6 +11,7 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.proposal.Command;
+import io.spike.store.proposal.ControlProposalBuilder;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
@@ -54,6 +55,11 @@ public record CompactCommand(CompactLog body) implements Command {
   public static CompactCommand sign(CompactLog body, Cluster cluster, SecretBytes logKey) {
     return new CompactCommand(
         body.toBuilder().setSignature(wrap(Ed25519.sign(logKey, signedText(cluster, hash(body))))).build());
+  }
+
+  /** The signed control proposal. */
+  public static byte[] propose(CompactLog body, Cluster cluster, SecretBytes logKey) {
+    return ControlProposalBuilder.buildUnencrypted(cluster.rootEpoch(), StorageSettings.STREAM, sign(body, cluster, logKey));
   }
 
   @Override

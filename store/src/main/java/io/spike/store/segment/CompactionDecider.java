@@ -11,11 +11,8 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.entry.BlindedName;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Header;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
-import io.spike.store.metadata.MetadataHead;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.ProtoFields;
@@ -25,6 +22,7 @@ import io.spike.store.proto.PackedEntries;
 import io.spike.store.proto.PackedEntry;
 import io.spike.store.proto.SegmentInfo;
 import io.spike.store.proto.SegmentRow;
+import io.spike.store.proto.TemporaryEntries;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.RowKeys;
@@ -60,7 +58,8 @@ final class CompactionDecider {
 
   Decision decide() {
     CompactionStep step = CompactionStep.of(command.getStep());
-    require(storage.enabled() && command.getTokensCount() <= CompactCommand.MAX_ENTRIES);
+    require(Cluster.of(log).featureLevel() >= step.minFeatureLevel());
+    require((storage.enabled() || step == CompactionStep.ERASE_REPLACED) && command.getTokensCount() <= CompactCommand.MAX_ENTRIES);
     boolean evicts = step == CompactionStep.TRIM || step == CompactionStep.ARCHIVE;
     if (command.getRevision() != storage.revision()
         || (evicts && (!storage.isOverLimit() || storage.archives() != (step == CompactionStep.ARCHIVE)))) {
@@ -75,10 +74,13 @@ final class CompactionDecider {
     require(Ed25519.verify(cluster.logPublicKey(), CompactCommand.signedText(cluster, hash),
         ProtoFields.requireLength(command.getSignature(), Ed25519.SIGNATURE_BYTES)));
     stageProposedRows();
+    RecordRemoval removal = new RecordRemoval(command, log, changes);
     switch (step) {
       case PACK -> pack(command.getFirst(), command.getLast());
       case TRIM -> trim();
-      case REMOVE_TOKENS -> removeTokens();
+      case REMOVE_TOKENS -> removal.removeTokens();
+      case REMOVE_TEMPORARY -> removal.removeTemporary();
+      case ERASE_REPLACED -> removal.eraseReplaced();
       case EXPIRE -> changes.set(StorageState.Counter.PURGE_DUE, 1);
       case PURGE -> changes.set(StorageState.Counter.PURGE_DUE, 0);
       case ARCHIVE, REWRITE -> {
@@ -117,12 +119,16 @@ final class CompactionDecider {
     Set<Long> tokens = Set.copyOf(command.getTokensList());
     Set<Long> remaining = new HashSet<>();
     SortedSet<Long> cuts = checkpointSizes(entries, last);
+    TemporaryEntries.Builder temporary = TemporaryEntries.newBuilder().addAllCheckpointSizes(cuts);
     PackedEntries.Builder packed = PackedEntries.newBuilder();
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       long sequence = entry.header().sequence();
       boolean leavesLog = SegmentEvent.isPackable(entry.event());
-      if (leavesLog || tokens.contains(sequence)) {
+      if (entry.header().isTemporary()) {
+ temporary.addSequences(sequence);
+ }
+      if (leavesLog || entry.header().isTemporary() || tokens.contains(sequence)) {
         PackedEntry.Builder copy = packed.addEntriesBuilder().setEntry(wrap(bytes.get(i)));
         if (entry.event() instanceof AccessBatch) {
           catalog.sections(sequence).forEach(section -> copy.addSections(section.getSection()));
@@ -140,6 +146,9 @@ final class CompactionDecider {
     require(packed.build().equals(SegmentCodec.parseCompressed(PackedEntries.parser(),
         proposedRows.getOrDefault(wrap(SegmentKeys.entries(first)), ByteString.EMPTY).toByteArray())));
     replaceNodes(Tile.of(log.tree(), first, entries.getLast().header().logTime(), cuts), remaining);
+    if (temporary.getSequencesCount() > 0) {
+ changes.put(SegmentKeys.temporary(first), temporary.build().toByteArray());
+ }
     changes.set(StorageState.Counter.PACKED_UP_TO, last);
   }
 
@@ -178,21 +187,5 @@ final class CompactionDecider {
     changes.set(StorageState.Counter.TRIMMED_UP_TO, Math.max(storage.trimmedUpTo(), segment.getLast()));
     changes.set(StorageState.Counter.TRIMMED_TIME,
         Math.max(storage.trimmedTime(), Math.max(logTime, segment.getMaxTime())));
-  }
-
-  private void removeTokens() {
-    require(command.getLast() > storage.tokensRemovedUpTo() && command.getLast() <= storage.packedUpTo());
-    for (long sequence : command.getTokensList()) {
-      Header header = log.entry(sequence).orElseThrow(IllegalArgumentException::new).header();
-      require(header.kind() == EntryKind.NOTE_WRITTEN && header.tenant() == 0 && sequence <= command.getLast()
-          && log.logTime() - header.logTime() >= CompactCommand.TOKEN_AGE_NANOS);
-      changes.removeEntry(header);
-      changes.add(Change.delete(Family.MERKLE, RowKeys.merkleNode(0, sequence - 1)));
-      byte[] head = log.head(Subject.NOTE, header.stream());
-      if (head != null && MetadataHead.decode(head) == sequence) {
-        changes.add(Change.delete(Family.HEADS, RowKeys.head(0, Subject.NOTE, header.stream())));
-      }
-    }
-    changes.set(StorageState.Counter.TOKENS_REMOVED_UP_TO, command.getLast());
   }
 }

@@ -1,5 +1,7 @@
 package io.spike.store.segment;
 
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.EntryKind;
 import java.util.stream.Stream;
 
 /** The steps of log compaction. Codes are part of the storage format. */
@@ -17,7 +19,11 @@ public enum CompactionStep {
   /** Removes the entries of expired token records. */
   REMOVE_TOKENS(6),
   /** Makes all nodes erase expired data from their files. */
-  PURGE(7);
+  PURGE(7),
+  /** Removes the obsolete temporary entries of one packed range. */
+  REMOVE_TEMPORARY(8),
+  /** Erases the content of records that were replaced before the history period. Also runs while compaction is off. */
+  ERASE_REPLACED(9);
 
   private final int code;
 
@@ -27,6 +33,15 @@ public enum CompactionStep {
 
   public int code() {
     return code;
+  }
+
+  /** Whether all nodes then erase what was deleted from their files. */
+  boolean erasesFromFiles() {
+    return this == PURGE || this == ERASE_REPLACED;
+  }
+
+  int minFeatureLevel() {
+    return this == REMOVE_TEMPORARY || this == ERASE_REPLACED ? FeatureLevel.RECORD_REMOVAL : EntryKind.LOG_COMPACTED.minFeatureLevel();
   }
 
   /** Throws {@link IllegalArgumentException} for an unknown code. */

@@ -25,7 +25,7 @@ public record LogCompacted(CompactionStep step, long first, long last, byte[] ha
 
   @Override
   public void evolve(Header header, MutableState state) {
-    if (step == CompactionStep.PURGE) {
+    if (step.erasesFromFiles()) {
       state.recordRemoval();
     }
   }

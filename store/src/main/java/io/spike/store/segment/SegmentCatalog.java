@@ -5,6 +5,7 @@ import io.spike.store.proto.BlockTable;
 import io.spike.store.proto.SectionList;
 import io.spike.store.proto.SegmentInfo;
 import io.spike.store.proto.StoredSection;
+import io.spike.store.proto.TemporaryEntries;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.Rows;
@@ -77,6 +78,17 @@ public record SegmentCatalog(Rows rows) {
       return found.size() < max;
     });
     return found;
+  }
+
+  public Optional<TemporaryEntries> temporaryEntries(long segment) {
+    return row(SegmentKeys.temporary(segment)).map(row -> SegmentCodec.parse(TemporaryEntries.parser(), row));
+  }
+
+  /** The first sequences, from {@code from} on, of the packed ranges that still have temporary entries. */
+  public List<Long> rangesWithTemporaryEntries(long from) {
+    List<Long> ranges = new ArrayList<>();
+    scan(SegmentKeys.prefix(SegmentKeys.TEMPORARY), SegmentKeys.temporary(from), (key, _) -> ranges.add(SegmentKeys.fields(key).getLong()));
+    return ranges;
   }
 
   public List<BlockInfo> blocks(long segment) {

@@ -39,9 +39,9 @@ public sealed interface SegmentEvent extends Event permits AccessBatch, StorageC
 
   /** Whether packing moves this event's entry out of the log. */
   static boolean isPackable(Event event) {
-    // A purge changes the cluster's head, so a replay needs it.
+    // An erasure changes the cluster's head, so a replay needs it.
     return isPackable(event.kind())
-        && !(event instanceof LogCompacted compacted && compacted.step() == CompactionStep.PURGE);
+        && !(event instanceof LogCompacted compacted && compacted.step().erasesFromFiles());
   }
 
   /** Whether packing moves any entries of this kind out of the log. */

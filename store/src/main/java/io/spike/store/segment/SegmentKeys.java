@@ -14,6 +14,7 @@ public final class SegmentKeys {
 
   public static final byte DATA = 'b';
   public static final byte PROGRESS = 'c';
+  public static final byte TEMPORARY = 'e';
   public static final byte TILE = 'h';
   public static final byte OLDEST_EPOCH = 'k';
   public static final byte INFO = 'm';
@@ -43,6 +44,11 @@ public final class SegmentKeys {
   /** By its last sequence, so that a seek finds the tile of any entry. */
   public static byte[] tile(long last) {
     return key(TILE, 8).putLong(last).array();
+  }
+
+  /** Lists the temporary entries that remain in a packed range. It outlives the segment. */
+  public static byte[] temporary(long segment) {
+    return key(TEMPORARY, 8).putLong(segment).array();
   }
 
   public static byte[] info(long segment) {

@@ -5,6 +5,7 @@ import io.spike.store.audit.StorageSettings;
 import io.spike.store.entry.Subject;
 import io.spike.store.proto.BlockTable;
 import io.spike.store.proto.SegmentInfo;
+import io.spike.store.proto.TemporaryEntries;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
@@ -92,6 +93,10 @@ public record SegmentTruncation(SegmentCatalog source, long last, Set<Integer> t
       case SegmentKeys.INFO -> {
         SegmentInfo segment = SegmentCodec.parse(SegmentInfo.parser(), value);
         yield segment.toBuilder().setLast(Math.min(last, segment.getLast())).build().toByteArray();
+      }
+      case SegmentKeys.TEMPORARY -> {
+        TemporaryEntries all = SegmentCodec.parse(TemporaryEntries.parser(), value);
+        yield all.toBuilder().clearSequences().addAllSequences(all.getSequencesList().stream().filter(sequence -> sequence <= last).toList()).build().toByteArray();
       }
       case SegmentKeys.BLOCK_TABLE -> BlockTable.newBuilder()
           .addAllBlocks(SegmentCodec.parse(BlockTable.parser(), value)

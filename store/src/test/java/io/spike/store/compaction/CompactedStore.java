@@ -16,6 +16,7 @@ import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.SecretUseSummary;
+import io.spike.store.metadata.EntryLifetime;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Caller;
@@ -121,6 +122,19 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
     return fixture.accept(fixture.encrypt(0, Mutation.of(name,
         new MetadataCommand.WriteMetadata(store.metadata().sequence(0, name)), new TokenExpiry(0).encode())))
         .sequence();
+  }
+
+  long writeRecord(int tenant, String name, EntryLifetime lifetime, byte[] content) {
+    return fixture.accept(recordProposal(tenant, name, lifetime, content)).sequence();
+  }
+
+  byte[] recordProposal(int tenant, String name, EntryLifetime lifetime, byte[] content) {
+    return store.requestProposals().encrypt(tenant, NODE, "record-" + ++requests, fixture.clock + EntryLifetime.PROPOSAL_VALIDITY_NANOS, store.state(),
+        List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(store.metadata().sequence(tenant, name), lifetime), content)));
+  }
+
+  EntryLifetime lasting(Duration time) {
+    return new EntryLifetime(fixture.clock + time.toNanos(), time.toNanos());
   }
 
   void advance(Duration time) {

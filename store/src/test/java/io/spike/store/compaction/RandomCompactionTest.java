@@ -18,6 +18,8 @@ import io.spike.store.log.Replica;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.merkle.Proofs;
 import io.spike.store.merkle.TreeHash;
+import io.spike.store.metadata.EntryLifetime;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Family;
@@ -152,13 +154,18 @@ class RandomCompactionTest {
         c.configure(sizeLimit, archives);
       }
       String actor = "reader-" + random.nextInt(4);
-      switch (random.nextInt(12)) {
+      switch (random.nextInt(15)) {
         case 0 -> c.fixture.put(c.acme, "db/creds", "{}");
         case 1 -> c.fixture.accept(c.denial(random.nextInt(3)));
         case 2 -> c.writeMetadata("token/" + random.nextInt(3));
         case 3, 4 -> c.checkpoint();
         case 5 -> c.fixture.apply(c.store.controlProposals().requestStateComparison(Optional.empty()));
         case 6 -> c.flush(c.readIn(c.acme, actor, random.nextLong(Duration.ofMinutes(20).toNanos())));
+        case 7, 8, 9 -> c.writeRecord(c.acme, RecordKind.SECRET_IDS.name("bucket-" + random.nextInt(6)), switch (random.nextInt(8)) {
+          case 0 -> EntryLifetime.PERMANENT;
+          case 1, 2 -> EntryLifetime.UNTIL_REPLACED;
+          default -> c.lasting(Duration.ofSeconds(random.nextInt(300)));
+        }, new byte[0]);
         default -> c.read(actor);
       }
       if (step % 50 == 25) {
@@ -168,6 +175,7 @@ class RandomCompactionTest {
       if (step % 15 == 14) {
         compactor.packAll();
       }
+      compactor.removeTemporaryEntries(c.fixture.clock - 1, c.fixture.clock);
     }
     records.sort(Comparator.comparing(IndexedRecord::position, Comparator.comparingLong(IndexedRecord.Position::time)
         .thenComparingLong(IndexedRecord.Position::sequence).thenComparingInt(IndexedRecord.Position::ordinal)
