@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -120,6 +121,19 @@ class VaultServerImportIT {
       write("prod/app", "{'v':'same name'}");
       importInto(cluster, "secret-first", "--mount", "prod");
       softly.assertThat(canRead(cluster, "dba", "secret-first/prod/app")).as("one name in both mounts").isFalse();
+
+      importInto(cluster, "deleted", "--mount", "secret").orFail();
+      Spike.run(cluster.environment(), "secret", "delete", "tenants/deleted/prod/app").orFail();
+      importInto(cluster, "deleted", "--mount", "prod");
+      Spike.run(cluster.environment(), "secret", "undelete", "tenants/deleted/prod/app", "--versions", "1").orFail();
+      softly.assertThat(canRead(cluster, "dba", "deleted/prod/app")).as("soft-deleted during the import").isFalse();
+
+      write("sys/policies/acl/outsider",
+          "{'policy':'path \\'secret/data/tenants/later/*\\' { capabilities = [\\'read\\'] }"
+              + " path \\'secret/metadata/tenants/later/*\\' { capabilities = [\\'read\\', \\'list\\'] }'}");
+      role("outsider", "outsider", ca, "");
+      softly.assertThat(importInto(cluster, "", "--mount", "secret", "--dry-run").out())
+          .contains("'tenants/later/*' would also grant");
       softly.assertAll();
     }
   }
@@ -134,7 +148,10 @@ class VaultServerImportIT {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.putAll(Map.of("VAULT_TOKEN", "root", "VAULT_CACERT", ""));
     return Spike.run(environment,
-        Stream.concat(Stream.of("operator", "import", "--from-vault", address, "--to-tenant", tenant), Stream.of(flags))
+        Stream
+            .of(List.of("operator", "import", "--from-vault", address),
+                tenant.isEmpty() ? List.<String>of() : List.of("--to-tenant", tenant), List.of(flags))
+            .flatMap(List::stream)
             .toArray(String[]::new));
   }
 

@@ -252,6 +252,7 @@ final class VaultImporter {
       }
     } catch (VaultApi.StatusException e) {
       rethrowUnlessItemSpecific(e);
+      occupiedPaths.add(targetPath);
       skipSecret(targetPath, "the source " + e.getMessage());
     }
   }
@@ -277,6 +278,8 @@ final class VaultImporter {
     if (data.isPresent()) {
       Instant fixedTime = Instant.EPOCH.plusSeconds(1);
       importValues(targetPath, 1, data.get(), fixedTime, fixedTime, 0);
+    } else {
+      occupiedPaths.add(targetPath);
     }
   }
 
@@ -284,6 +287,7 @@ final class VaultImporter {
       throws IOException, InterruptedException {
     Optional<RawJson> found = source.read(VaultApi.encodePath(mount.path() + "metadata/" + name));
     if (found.isEmpty()) {
+      occupiedPaths.add(targetPath);
       return;
     }
     Map<String, RawJson> metadata = found.get().members();

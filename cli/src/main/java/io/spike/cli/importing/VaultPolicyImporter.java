@@ -143,7 +143,7 @@ final class VaultPolicyImporter {
     Set<String> mountFolders = planned.isEmpty() ? Set.of() : mountFolders(mounts);
     for (Planned each : planned) {
       VaultGrant grant = each.grant;
-      if ((grant.isPrefix() && (grant.matches("tenants/") || grant.matches("spike/system/")))
+      if ((tenant.isEmpty() && (grant.reachesInto("tenants/") || grant.reachesInto("spike/system/")))
           || mountFolders.stream()
               .anyMatch(folder -> !folder.equals(each.mount.path()) && grant.reachesInto(tenantPrefix + folder))
           || coversOtherMounts(each, mountsByTargetPath)
@@ -176,7 +176,7 @@ final class VaultPolicyImporter {
 
   /** Whether a new permission would cover an existing secret that is not part of this import. */
   private boolean coversPreexistingSecrets(VaultGrant grant, Set<String> importedPaths) {
-    for (ListNamesRequest request = ListNamesRequest.below(grant.path(), true);;) {
+    for (ListNamesRequest request = new ListNamesRequest(grant.path(), true, "", /* withDeleted= */ true, "", 0);;) {
       ListNamesAnswer page = target.names(request);
       if (page.names().stream().map(ListNamesAnswer.Name::path).filter(grant::matches)
           .anyMatch(path -> !importedPaths.contains(path.substring(tenantPrefix.length())))) {
