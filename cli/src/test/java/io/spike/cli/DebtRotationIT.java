@@ -130,7 +130,12 @@ class DebtRotationIT {
 
     assertThat(result.out()).contains(paths.getFirst()).hasLineCount(2);
     assertThat(nexus.shell().run(ROTATE + " --path tenants/shpo").err()).contains("the filters hide");
-    assertThat(nexus.shell().run(ROTATE + " --login sso:nobody").out()).contains("INCOMPLETE");
+    assertThat(List.of("--login sso:nobody", "--actor spiffe://spike.ist/nobody", "--path /tenants/shop",
+        "--path tenants/sho"))
+        .allSatisfy(
+            filter -> assertThat(nexus.shell().run(ROTATE + " " + filter).out()).contains("INCOMPLETE", "spelling"));
+    create("tenants/shop/unread", "password=f4");
+    assertThat(nexus.shell().run(ROTATE + " --path tenants/shop/unread").out()).doesNotContain("spelling");
     assertThat(paths).map(DebtRotationIT::requests).containsExactly(1L, 0L, 0L);
   }
 

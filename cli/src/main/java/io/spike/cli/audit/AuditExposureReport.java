@@ -255,11 +255,12 @@ public final class AuditExposureReport extends ClusterVerb {
       QueryContext context = contexts.apply(client, new AuditGapCollector());
       List<SecretUse> all = query.run(context);
       List<SecretUse> debt = filter.select(all, context::fetchUsesOfLogin);
+      if (!all.isEmpty())
+        filter.reportUnknown(client, all, context.gaps);
       String empty = all.isEmpty() ? emptyMessage : "no secrets match the filters";
       int exitCode = rotation != null && rotation.isDryRun()
           ? rotation.printPlan(client, debt, format, empty, context.gaps)
           : print(context.console, format, debt, empty, context.gaps);
-      // A mistyped filter must not look like an empty debt.
       if (debt.size() < all.size())
         context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));
       return exitCode == ExitCode.OK && rotation != null && !debt.isEmpty() ? ExitCode.CHANGES : exitCode;

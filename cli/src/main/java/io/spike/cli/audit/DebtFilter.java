@@ -1,14 +1,20 @@
 package io.spike.cli.audit;
 
+import io.spike.api.AuditGap;
+import io.spike.api.ListNamesRequest;
 import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesRequest;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Selects rows of the rotation debt. An empty criterion matches all rows. */
 record DebtFilter(List<String> paths, String actor, String login) {
@@ -41,6 +47,29 @@ record DebtFilter(List<String> paths, String actor, String login) {
     return debt.stream().filter(use -> actor.isEmpty() || use.actor().equals(actor))
         .filter(use -> paths.isEmpty() || paths.stream().anyMatch(path -> isWithin(use.path(), path)))
         .filter(use -> login.isEmpty() || known.contains(key(use))).toList();
+  }
+
+  /** Reports each criterion that names nothing, so that a typing error does not look like an empty debt. */
+  void reportUnknown(SpikeClient client, List<SecretUse> debt, AuditGapCollector gaps) {
+    if (!actor.isEmpty() && debt.stream().noneMatch(use -> use.actor().equals(actor)))
+      client.audit().onGap(gaps).uses(new SecretUsesRequest("", actor, null, null, "", List.of(), ""));
+    List<String> unknown = paths.stream()
+        .filter(path -> debt.stream().noneMatch(use -> isWithin(use.path(), path)) && !exists(client, path)).toList();
+    if (!unknown.isEmpty())
+      gaps.accept(new AuditGap("path_unknown", "", "no secret that you can list is at or under "
+          + String.join(", ", unknown) + "; check the spelling of " + PATH));
+  }
+
+  private static boolean exists(SpikeClient client, String path) {
+    try {
+      return Stream.of(path, path + "/")
+          .flatMap(prefix -> client.names(new ListNamesRequest(prefix, true, "", true, "", 1)).names().stream())
+          .anyMatch(name -> isWithin(name.path(), path));
+    } catch (SpikeException e) {
+      if (e.isOutage())
+        throw e;
+      return false;
+    }
   }
 
   /** A login's uses have one row for a whole exported tenant. */

@@ -60,10 +60,13 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
     List<Rotation> requested = new ArrayList<>();
     for (PlannedRotation each : plan) {
       try {
-        if (each.isRotation())
-          requested.add(client.rotations().rotate(each.path(), true));
-        else
+        if (!each.isRotation()) {
           console.notice("did not rotate " + each.path() + ": " + each.detail());
+          continue;
+        }
+        requested.add(client.rotations().rotate(each.path(), true));
+        if (requested.getLast().rule().target().isEmpty())
+          console.notice("the rule of " + each.path() + " has no target, so nothing is revoked");
       } catch (SpikeException e) {
         console.notice("did not rotate " + each.path() + ": " + e.getMessage());
       }
