@@ -123,7 +123,14 @@ class RenamedLoginIT {
           "{'name':'a','spiffeId':'/a/{sub}','groupsFilter':['a']" + GROUPS + "}")).header("X-Spike-Message"))
           .contains("requires level 6");
 
+      Provider periodic = new Provider(cluster, "periodic", new TestIssuer());
+      periodic.trust("email", ",'tokenType':'periodic'");
+      RawHttps.Response unlinked = periodic.logIn("u2", "old@x");
+
       sso.admin().ok(Routes.UPGRADE_FINALIZE, "{}");
+      periodic.logIn("u2", "bob@x");
+      assertThat(periodic.change("block", "bob@x")).contains("before the upgrade", "recreate");
+      assertThat(periodic.isValid(unlinked)).isTrue();
       assertThat(sso.trust("email", GROUPS)).contains("block-without-account");
       assertThat(sso.logIn("u1", "new@x").status()).isEqualTo(401);
     }

@@ -1,6 +1,7 @@
 package io.spike.nexus.issuer;
 
 import io.spike.api.Issuer;
+import io.spike.api.IssuerRole;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
@@ -10,11 +11,15 @@ import io.spike.nexus.log.RecordUpdater.Cause;
 import io.spike.nexus.log.RecordUpdater.Plan;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
+import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.Header;
 import io.spike.store.metadata.LoginLinks;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.StoredRecord;
 import io.spike.store.proposal.Mutation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +37,8 @@ public final class AccountDirectory {
 
   private static final Set<String> PERSONAL_CLAIMS = Set.of("email", "preferred_username", "upn", "unique_name",
       "nickname");
+  /** Except for periodic tokens. */
+  private static final Duration MAX_TOKEN_AGE = Duration.ofDays(1);
   private static final int MAX_LINKS = 100;
   private static final int MAX_NAMED_IN_WARNING = 5;
 
@@ -152,7 +159,7 @@ public final class AccountDirectory {
             subject -> !claim.equals("sub") && (!hasAccounts(issuer) || accountsOf(issuer, subject).names.isEmpty()))
         .toList();
     if (unknown.isEmpty()) {
-      return Optional.empty();
+      return blocked.isEmpty() || claim.equals("sub") ? Optional.empty() : warningAboutOlderTokens(issuer);
     }
     String cause = !hasAccounts(issuer)
         ? "this issuer does not record accounts"
@@ -163,6 +170,31 @@ public final class AccountDirectory {
             + (unknown.size() > MAX_NAMED_IN_WARNING ? " and others" : "") + " is unknown (" + cause
             + "), so the block may not cover logins with another '" + claim
             + "'; disable the account at the provider, and block each name that it has used");
+  }
+
+  /** A token from before accounts were recorded may carry a name that is linked to none. */
+  private Optional<String> warningAboutOlderTokens(Issuer issuer) {
+    Header upgrade = recordingStart();
+    boolean isRecent = store.state().logTime() - upgrade.logTime() < MAX_TOKEN_AGE.toNanos();
+    List<String> roles = issuers.findReadable(issuer.tenant(), issuer.name(), upgrade.sequence()).stream()
+        .flatMap(
+            then -> issuer.roles().stream().filter(role -> then.findRole(old -> old.id() == role.id()).isPresent()))
+        .filter(role -> isRecent || (role.tokenType().equals("periodic") && role.maxTtlSeconds() == 0))
+        .map(IssuerRole::name).toList();
+    return roles.isEmpty()
+        ? Optional.empty()
+        : Optional.of("a token from before the upgrade to feature level " + FeatureLevel.LOGIN_ACCOUNTS
+            + " stays valid if the account had another name then;"
+            + " block that name too, or delete and recreate these roles: " + String.join(", ", roles));
+  }
+
+  private Header recordingStart() {
+    Entry entry = store.log().requireEntry(store.state().requireCluster().lastSequence());
+    while (!(entry.event() instanceof ClusterEvent.FeatureLevelRaised raised
+        && raised.level() == FeatureLevel.LOGIN_ACCOUNTS)) {
+      entry = store.log().requireEntry(entry.header().previousSequence());
+    }
+    return entry.header();
   }
 
   private Links subjectsOf(Issuer issuer, String account) {

@@ -43,7 +43,11 @@ final class IssuerNarrowing {
             && keepsRestriction(old.groupsFilter(), next.groupsFilter())))
         && before.roleId().equals(after.roleId()) && keepsLimit(before.secretIdTtlSeconds(), after.secretIdTtlSeconds())
         && keepsLimit(before.secretIdUses(), after.secretIdUses())
-        && keepsRestriction(before.boundCidrs(), after.boundCidrs());
+        && keepsAddresses(before.boundCidrs(), after.boundCidrs());
+  }
+
+  private static boolean keepsAddresses(List<String> old, List<String> next) {
+    return old.isEmpty() || (!next.isEmpty() && next.stream().allMatch(range -> AddressRange.isAllowed(old, range)));
   }
 
   private static boolean keepsClaims(Map<String, List<String>> old, Map<String, List<String>> next) {

@@ -84,7 +84,7 @@ public final class Issuers {
     Issuer draft = inTenant(sent, tenantOf(call, sent.tenant()));
     rules.validate(draft);
     reader.catchUp(call.deadline());
-    return put(call, draft.tenant(), draft.name(), cas, _ -> draft);
+    return put(call, draft.tenant(), draft.name(), cas, draft.blockedSubjects(), _ -> draft);
   }
 
   /** Gives the valid definition to store, for the current one. */
@@ -93,10 +93,12 @@ public final class Issuers {
     Issuer replacing(@Nullable Issuer old) throws Failure;
   }
 
-  private Result<Issuer> put(Call call, String tenantName, String name, OptionalLong cas, Draft draft)
+  private Result<Issuer> put(Call call, String tenantName, String name, OptionalLong cas, List<String> blockedSubjects,
+      Draft draft)
       throws Exception {
     int tenant = requireTenantWithKeys(tenantName);
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    Optional<TrustedIssuer> before = registry.find(tenantName, name);
     Result<Issuer> result = updater.update(Cause.request(call), () -> {
       IssuerHead head = store.issuers().head(tenant, name);
       Issuer old = head.exists() ? registry.loadFromEntry(head.lastSequence()).definition() : null;
@@ -113,6 +115,12 @@ public final class Issuers {
       requireFetchableKeys(old, requested);
       return planWrite(requested, call, tenant, head, old, requested);
     });
+    for (String subject : blockedSubjects) {
+      if (before.filter(issuer -> !issuer.isBlocked(subject)).isPresent()
+          && !accounts.otherSubjects(result.value(), subject).isEmpty()) {
+        completeBlock(call, tenant, new BlockLoginRequest(tenantName, name, subject), true);
+      }
+    }
     return result.map(issuer -> ClientSecrets
         .redact(issuer.version() == 0 ? issuer.with(issuer.roles(), result.position().sequence()) : issuer));
   }
@@ -138,7 +146,7 @@ public final class Issuers {
   public Result<Issuer> update(Call call, String tenant, String name, Change change) throws Exception {
     Issuer existing = get(call, tenant, name).value();
     reader.catchUp(call.deadline());
-    return put(call, existing.tenant(), name, OptionalLong.empty(), old -> {
+    return put(call, existing.tenant(), name, OptionalLong.empty(), List.of(), old -> {
       if (old == null) {
         throw issuerNotFound();
       }
@@ -161,13 +169,20 @@ public final class Issuers {
     reader.catchUp(call.deadline());
     int tenant = requireTenantWithKeys(login.tenant());
     call.countAgainstRateLimit(Objects.requireNonNull(store.state().tenants().get(tenant)));
-    Result<Optional<BlockLoginResponse>> result = updater.update(Cause.request(call),
-        () -> planBlock(call, tenant, login, isBlocked, true));
-    // The account may have logged in under a new subject just before the entry. An unblock is not repeated, which would
-    // undo a block that has followed it.
-    while (result.value().isEmpty()) {
+    updater.update(Cause.request(call), () -> planBlock(call, tenant, login, isBlocked, true));
+    return completeBlock(call, tenant, login, isBlocked);
+  }
+
+  /**
+   * The account may have logged in under a new subject just before the block's entry. An unblock is not repeated, which
+   * would undo a block that has followed it.
+   */
+  private Result<BlockLoginResponse> completeBlock(Call call, int tenant, BlockLoginRequest login, boolean isBlocked)
+      throws Exception {
+    Result<Optional<BlockLoginResponse>> result;
+    do {
       result = updater.update(Cause.sideEffect(call), () -> planBlock(call, tenant, login, isBlocked, isBlocked));
-    }
+    } while (result.value().isEmpty());
     return result.map(Optional::orElseThrow);
   }
 

@@ -13,7 +13,7 @@ class IssuerNarrowingTest {
       {"name":"a","issuer":"iss","audiences":["a1","a2"],"jwksUrl":"url","boundClaims":{"org":["o1","o2"]},
       "blocks":[{"subject":"ann"}],"roles":[{"name":"web","spiffeId":"/id","boundClaims":{"team":["t1"]},
       "tokenType":"batch","ttlSeconds":60,"maxTtlSeconds":70,"groupsClaim":"teams",
-      "appRole":{"roleId":"r1","secretIdTtlSeconds":80,"secretIdUses":90,"boundCidrs":["c1","c2"]}}]}""";
+      "appRole":{"roleId":"r1","secretIdTtlSeconds":80,"secretIdUses":90,"boundCidrs":["10.1.1.1/16","::1"]}}]}""";
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', textBlock = """
@@ -26,9 +26,10 @@ class IssuerNarrowingTest {
       80;        79;                        true
       90;        89;                        true
       "teams";   "";                        true
-      ,"c2";     '';                        true
+      ,"::1";     '';                        true
       "teams";   "teams","groupsFilter":["a"]; true
-      "c1","c2"; '';                        false
+      "10.1.1.1/16","::1"; '';                        false
+      /16;       /24;                       true
       60;        0;                         false
       "iss";     "other";                   false
       "url";     "other";                   false
