@@ -87,8 +87,12 @@ final class HeldShards implements AutoCloseable {
    * rotation sends such a request. To restore an older cluster, restart the Keepers.
    */
   private boolean isStaleEpoch(int epoch, int keptEpoch) {
-    int newest = byEpoch.isEmpty() ? NO_EPOCH : byEpoch.lastKey();
+    int newest = newestEpoch();
     return Integer.compareUnsigned(epoch, newest) < 0 && keptEpoch != newest;
+  }
+
+  synchronized int newestEpoch() {
+    return byEpoch.isEmpty() ? NO_EPOCH : byEpoch.lastKey();
   }
 
   /** The shard of an epoch, or else the one whose contributor named no epoch. */

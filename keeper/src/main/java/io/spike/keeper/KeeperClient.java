@@ -14,6 +14,7 @@ import io.spike.keeper.ShardReads.ReadResult;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A client for a cluster's Keepers, the servers that each hold one Shamir shard of the root key; it supports ours and
@@ -35,7 +38,7 @@ public final class KeeperClient implements AutoCloseable {
 
   /** Set to {@code true} to let a Bootstrap contribution replace a different shard. */
   public static final String FORCE_HEADER = "X-Spike-Force";
-  /** The decimal root epoch of the shard that is sent or requested; only our Keeper reads it. */
+  /** The decimal root epoch of the shard that is sent or requested; in a response, of the newest one held. */
   static final String EPOCH_HEADER = "X-Spike-Root-Epoch";
   /** The root epoch of the shard to keep in addition to the one sent. */
   static final String KEPT_EPOCH_HEADER = "X-Spike-Kept-Root-Epoch";
@@ -45,11 +48,17 @@ public final class KeeperClient implements AutoCloseable {
   static final String STORAGE_HEADER = "X-Spike-Shard-Storage";
   /** Why the responding Keeper cannot save or read its shard. */
   static final String STORAGE_PROBLEM_HEADER = "X-Spike-Shard-Storage-Problem";
+  /** The history of the requesting node's log. */
+  static final String HISTORY_HEADER = "X-Spike-History";
+  /** {@code true} if a node with another history has recently used the responding Keeper. */
+  static final String SHARED_HEADER = "X-Spike-Keeper-Shared";
   /** How long one call may take. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
   private final List<URI> keepers;
   private final PeerHttp http;
+  private final Map<Integer, HttpHeaders> lastHeaders = new ConcurrentHashMap<>();
+  private volatile Supplier<Optional<String>> history = Optional::empty;
   /** Whether each Keeper's last shard response reported two slots; index from 1. */
   private final Map<Integer, Boolean> twoSlots = new ConcurrentHashMap<>();
   private final Map<Integer, StorageReport> lastStorage = new ConcurrentHashMap<>();
@@ -174,6 +183,29 @@ public final class KeeperClient implements AutoCloseable {
     });
   }
 
+  /** From now on, requests name this history, so that Keepers notice two clusters. */
+  public void identifyHistory(Supplier<Optional<String>> id) {
+    history = id;
+  }
+
+  /** Asks whether a cluster with another history uses one of the Keepers. Nexus only. */
+  public boolean isSharedWithOtherHistory() throws InterruptedException {
+    return respondingKeepers().anyMatch(headers -> headers.allValues(SHARED_HEADER).contains("true"));
+  }
+
+  /** Asks how many Keepers would take a shard of this root epoch: one with a later shard refuses it. Nexus only. */
+  public long countAccepting(int rootEpoch) throws InterruptedException {
+    return respondingKeepers()
+        .filter(headers -> headers.firstValueAsLong(EPOCH_HEADER).orElse(0) <= Integer.toUnsignedLong(rootEpoch))
+        .count();
+  }
+
+  private Stream<HttpHeaders> respondingKeepers() throws InterruptedException {
+    List<KeeperState> states = fetchStates();
+    return lastHeaders.entrySet().stream().filter(keeper -> states.get(keeper.getKey() - 1) != KeeperState.UNREACHABLE)
+        .map(Map.Entry::getValue);
+  }
+
   /** Whether Keeper {@code index} can hold shards of two root epochs at once; false if it is unreachable. */
   public boolean hasTwoSlots(int index) throws InterruptedException {
     Boolean known = twoSlots.get(index);
@@ -209,7 +241,9 @@ public final class KeeperClient implements AutoCloseable {
   private HttpResponse<byte[]> send(int index, HttpRequest.Builder request)
       throws KeeperException, InterruptedException {
     try {
+      history.get().ifPresent(id -> request.header(HISTORY_HEADER, id));
       var response = http.send(request.build());
+      lastHeaders.put(index, response.headers());
       lastStorage.put(index,
           new StorageReport(ShardStorage.fromWire(response.headers().firstValue(STORAGE_HEADER).orElse("")),
               response.headers().firstValue(STORAGE_PROBLEM_HEADER).orElse("")));

@@ -46,6 +46,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private final HeldShards shards;
   private final @Nullable EncryptedShards encrypted;
   private final AuditStream auditStream;
+  private final RecentHistories histories = new RecentHistories();
 
   /** @param encrypted null if shards are held only in memory */
   KeeperHandler(Roles roles, HeldShards shards, @Nullable EncryptedShards encrypted, AuditStream auditStream) {
@@ -63,7 +64,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     MtlsRequest.body(request).whenComplete((body, failure) -> {
       Reply reply;
       try {
-        reply = body == null ? unreadableBodyReply(route, failure) : dispatch(route, request, body);
+        reply = body == null ? unreadableBodyReply(route, failure) : dispatch(route, request, response, body);
       } catch (RuntimeException e) {
         LOG.error("request for {} failed", Request.getPathInContext(request), e);
         reply = refuse(route, ErrorCode.API_INTERNAL_ERROR, "internal error");
@@ -91,7 +92,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
         reply.error, "");
   }
 
-  private Reply dispatch(@Nullable Route route, Request request, byte[] body) {
+  private Reply dispatch(@Nullable Route route, Request request, Response response, byte[] body) {
     if (route == null) {
       return refuse(null, ErrorCode.API_BAD_REQUEST, "unknown route " + request.getMethod() + " "
           + request.getHttpURI().getPathQuery());
@@ -104,6 +105,13 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
         EmptyCodecs.checkRequest(body);
       }
       var peer = MtlsRequest.peer(request);
+      String history = request.getHeaders().get(KeeperClient.HISTORY_HEADER);
+      if (history != null && roles.isNexus(peer)) {
+        response.getHeaders()
+            .put(KeeperClient.SHARED_HEADER,
+                Boolean.toString(histories.isSharedAfterRequest(history, System.nanoTime())))
+            .put(KeeperClient.EPOCH_HEADER, Integer.toUnsignedString(shards.newestEpoch()));
+      }
       return route == Route.CONTRIBUTE
           ? contribute(peer, offeredShard, request)
           : readShard(peer, parseEpochHeader(request, KeeperClient.EPOCH_HEADER));

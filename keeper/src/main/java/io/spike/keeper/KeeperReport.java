@@ -31,6 +31,10 @@ public record KeeperReport(int index, URI address, KeeperState state, String det
   }
 
   static KeeperReport failed(KeeperClient keepers, int index, KeeperException failure) {
+    if (failure.kind() == KeeperException.Kind.HOLDS_ANOTHER) {
+      return wrongShard(keepers, index, failure.getMessage()
+          + ", of a later root key; if no other cluster needs it, delete its shard file, if any, and restart it");
+    }
     // A Keeper that sends invalid responses counts as unreachable.
     return new KeeperReport(index, keepers.address(index), KeeperState.UNREACHABLE,
         String.valueOf(failure.getMessage()), 0);

@@ -243,6 +243,7 @@ public final class NexusNode implements AutoCloseable {
 
     // The root key: from the Keepers (servers that each hold one shard of it), or from recovery shards.
     KeeperClient keepers = components.add(new KeeperClient(identity, config.roles(), config.keepers()));
+    keepers.identifyHistory(store.log()::shortHistoryId);
     ShardCollector collector = components.add(BootstrapVerifier.newShardCollector(store, keepers, config.threshold()));
     UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
     TenantKeyShards tenantKeyShards = components.add(new TenantKeyShards(store, raft, reader, writer, id));
@@ -277,7 +278,8 @@ public final class NexusNode implements AutoCloseable {
     ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
     components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
     components.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
-    CompactionTask compaction = components.add(new CompactionTask(store, raft, writer, clock, config.pruningDelay(), id));
+    CompactionTask compaction = components
+        .add(new CompactionTask(store, raft, writer, clock, config.pruningDelay(), id));
     components.add(new IndexCompactionTask(index, config.erasureInterval()));
     components.add(new ReplicaComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 

@@ -11,12 +11,15 @@ import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.AuditEndpoints;
 import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.api.wire.OperatorCodecs;
+import io.spike.keeper.KeeperClient;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.backup.SurvivingLog;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SecretBytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,6 +36,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -162,10 +166,12 @@ class BackupIT {
       assertThat(restore(copy, Routes.BACKUP_RESTORE, chunks, shards(old))).contains("\"needsKeepers\":true");
 
       TestCluster.await("a backup is verified", () -> status(copy).contains("\"backup\":\"verified 2"));
-      assertThat(status(copy)).contains("backup delete epoch-1", "WARNING: another copy", "0123456789abcdef");
+      assertThat(status(copy)).contains("epoch-1", "WARNING: another copy", "0123456789abcdef");
       assertThat(deleteBackups(copy, copy.leaderStore().log().shortHistoryId().orElseThrow(), true)).isEqualTo(400);
       assertThat(deleteBackups(copy, "0123456789abcdef", false)).isEqualTo(409);
-      assertThat(deleteBackups(copy, "epoch-1", false)).isEqualTo(200);
+      assertThat(deleteBackups(copy, "epoch-1", false)).as("its next backup may not be due yet").isEqualTo(409);
+      assertThat(status(copy)).doesNotContain("backup delete").contains("a rollback would start");
+      assertThat(deleteBackups(copy, "epoch-1", true)).isEqualTo(200);
       assertThat(deleteBackups(copy, "epoch-1", false)).isEqualTo(404);
       assertThat(predecessor).doesNotExist();
       assertThat(sibling).exists();
@@ -176,6 +182,7 @@ class BackupIT {
       }
       TestCluster.await("the loss is reported", () -> status(copy).contains("have disappeared"));
 
+      assertSharedKeepersPreventRootRotation(copy);
       assertThat(rotation(copy, "list", "{}").body()).contains("\"waiting\":true").doesNotContain("nextAttempt");
       assertThat(rotation(copy, "resume", RULE_PATH).body()).contains("nextAttempt").doesNotContain("waiting");
       assertThat(copy.leaderStore().state().requireCluster().featureLevel()).isEqualTo(5);
@@ -210,6 +217,21 @@ class BackupIT {
           .contains("rehearsal");
       assertThat(deleteBackups(copy, "epoch-1", true)).isEqualTo(400);
       assertThat(target).isEmptyDirectory();
+    }
+  }
+
+  private static void assertSharedKeepersPreventRootRotation(TestCluster copy) throws Exception {
+    try (
+        KeeperClient original = new KeeperClient(copy.identity("spiffe://spike.ist/spike/nexus/1"), copy.roles,
+            copy.keeperUrls());
+        SecretBytes laterShard = SecretBytes.copyOf(Crypto.random(32))) {
+      original.identifyHistory(() -> Optional.of("0123456789abcdef"));
+      assertThat(original.countAccepting(1)).isOne();
+      assertThat(copy.client(0, TestCluster.SUPERUSER).post("/v1/operator/rotate", "{\"key\":\"root\"}")
+          .header("X-Spike-Message")).contains("its own Keepers");
+
+      original.contribute(3, laterShard, 2, 0);
+      assertThat(original.countAccepting(1)).isZero();
     }
   }
 

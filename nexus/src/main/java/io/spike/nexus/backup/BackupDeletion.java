@@ -75,9 +75,9 @@ public final class BackupDeletion {
       throw Failure.of(ErrorCode.ENTITY_EXISTS,
           "this cluster has no verified backup of its own yet; wait until 'spike status' shows one");
     }
-    if (!request.force() && other.newestTime().isAfter(Clocks.instant(store.log().historyStartTime()))) {
+    if (!request.force() && other.mayBeRunning(Clocks.instant(store.log().historyStartTime()), task.interval())) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, "that history has a backup of " + other.newestTime()
-          + ", after this one began, so its cluster may be in use; if you are sure that it is not, add --force");
+          + ", and its cluster may still be running; if you are sure that it is not, add --force");
     }
     return other;
   }

@@ -121,7 +121,7 @@ public final class BackupTask implements AutoCloseable {
       clauses.add("WARNING: verified backups have disappeared from the target (missing: " + last.missing.size()
           + ", newest " + last.missing.getFirst().file() + ")");
     }
-    last.others.forEach(other -> clauses.add(other.describe(last.start)));
+    last.others.forEach(other -> clauses.add(other.describe(last.start, interval())));
     clauses.add(lastError);
     clauses.removeIf(String::isEmpty);
     return target.map(_ -> String.join("; ", clauses));
@@ -144,6 +144,10 @@ public final class BackupTask implements AutoCloseable {
         .forEach(name -> LOG.warn("verified backup {} has disappeared from the target", name.file()));
     report = new Report(listing.verifiedUpTo(Instant.now()), missing, listing.others(),
         Clocks.instant(store.log().historyStartTime()));
+  }
+
+  Duration interval() {
+    return settings.interval();
   }
 
   private Duration tick() throws Exception {

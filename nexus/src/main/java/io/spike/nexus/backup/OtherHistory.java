@@ -1,6 +1,8 @@
 package io.spike.nexus.backup;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -21,12 +23,21 @@ record OtherHistory(String id, List<BackupName> files, boolean mayBeOwn) {
     return !mayBeOwn && newestTime().isAfter(start);
   }
 
+  /** Whether its cluster has written since {@code start}, or has not yet missed a backup. Its interval may be the default. */
+  boolean mayBeRunning(Instant start, Duration interval) {
+    return newestTime().isAfter(start)
+        || Instant.now().isBefore(start.plus(Collections.max(List.of(interval.multipliedBy(2), Duration.ofDays(1)))));
+  }
+
   /** The clause for {@code spike status}. */
-  String describe(Instant start) {
+  String describe(Instant start, Duration interval) {
     String summary = id + " (backups: " + files.stream().filter(BackupName::isBackup).count() + ", newest "
         + newestTime() + ")";
     return isConcurrent(start)
         ? "WARNING: another copy of this cluster has written to the target, as history " + summary
-        : "the target keeps history " + summary + " until you run 'spike operator backup delete " + id + "'";
+        : "the target keeps history " + summary
+            + (mayBeRunning(start, interval)
+                ? ", whose cluster may still be running"
+                : " until you run 'spike operator backup delete " + id + "'");
   }
 }

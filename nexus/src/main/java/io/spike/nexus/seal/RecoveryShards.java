@@ -1,6 +1,5 @@
 package io.spike.nexus.seal;
 
-import io.spike.api.KeeperState;
 import io.spike.api.Reason;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shard;
@@ -124,8 +123,8 @@ public final class RecoveryShards {
     }
   }
 
-  /** Whether enough Keepers respond to unseal a restarted node. The leader sends an empty one its shard. */
+  /** Whether enough Keepers can take a shard to unseal a restarted node. The leader sends an empty one its shard. */
   public boolean hasEnoughKeepers() throws InterruptedException {
-    return keepers.fetchStates().stream().filter(state -> state != KeeperState.UNREACHABLE).count() >= threshold;
+    return keepers.countAccepting(store.state().requireCluster().rootEpoch()) >= threshold;
   }
 }

@@ -1,19 +1,19 @@
 package io.spike.nexus.seal;
 
 import io.spike.api.ErrorCode;
-import io.spike.keeper.ShareSet;
-import io.spike.keeper.ShardReconciler;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
+import io.spike.keeper.ShardReconciler;
+import io.spike.keeper.ShareSet;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.Rotation;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -113,6 +113,11 @@ public final class RootRotations {
 
   private void start(Cluster cluster, int threshold, int shares, Caller caller, boolean dropsOldRecovery,
       String requestId, Instant deadline) throws Exception {
+    if (!cluster.epochEndSequences().isEmpty() && keepers.isSharedWithOtherHistory()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS,
+          "another cluster has used these Keepers in the last 30 seconds, and a new root key would replace"
+              + " its shards; stop that cluster, or give this restored one its own Keepers");
+    }
     int nextEpoch = cluster.rootEpoch() + 1;
     Outcome outcome;
     try (SecretBytes key = Shamir.newKey(random);

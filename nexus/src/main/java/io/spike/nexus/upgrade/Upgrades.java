@@ -81,7 +81,12 @@ public final class Upgrades {
 
   /** The status at this node's position; the cluster must be initialized. */
   public UpgradeStatus localStatus(List<PeerReport> peers) {
-    return progress(peers).status();
+    UpgradeStatus status = progress(peers).status();
+    return level() < FeatureLevel.REHEARSALS && store.log().origin().restoreSequence() != 0
+        ? new UpgradeStatus(status.featureLevel(), status.targetLevel(), status.state(), status.summary()
+            + "; WARNING: this cluster was restored, and a rollback would start its waiting rotation rules and end its isolation from the original",
+            status.nodes())
+        : status;
   }
 
   /** What an operator must do before the log can reach {@code needed}; empty if waiting may be enough. */

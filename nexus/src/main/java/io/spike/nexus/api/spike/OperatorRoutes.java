@@ -94,7 +94,7 @@ public final class OperatorRoutes {
         shard == null ? NO_BYTES : shard);
     if (submitted.value().restored() && !recovery.hasEnoughKeepers()) {
       return submitted.map(receipt -> new RestoreAnswer(receipt.collected(), 0, true,
-          "too few Keepers respond, so a restarted node would stay sealed; start the Keepers, and check them with 'spike status'",
+          "too few Keepers respond and accept this root key, so a restarted node would stay sealed; check them with 'spike status'",
           null, true));
     }
     return submitted.map(OperatorRoutes::toRestoreResponse);
