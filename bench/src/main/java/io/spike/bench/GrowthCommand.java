@@ -36,7 +36,8 @@ final class GrowthCommand extends BenchSubcommand {
         "accelerated clock, first with a size limit and then with retention by age.")
         .with(
             Flag.value("N", "duration of the load on the cluster in seconds; 0 skips it", "--seconds").withDefault(60))
-        .with(Flag.value("N", "cycles of each of two AppRole loads, on another cluster; 0 skips them", "--logins").withDefault(2000))
+        .with(Flag.value("N", "cycles of each of two AppRole loads, on another cluster; 0 skips them", "--logins")
+            .withDefault(2000))
         .with(Flag.value("MIB", "size limit; the reads that fill it are one period", "--size-limit").withDefault(4))
         .with(Flag.value("N", "number of retention periods; 0 skips them", "--periods").withDefault(10))
         .with(Flag.value("N", "rounds of restart, catch-up and backup; the median is reported", "--rounds")
@@ -55,7 +56,7 @@ final class GrowthCommand extends BenchSubcommand {
     if (seconds < 0)
       throw CommandException.usage("--seconds must not be negative.");
     if (logins < 0)
- throw CommandException.usage("--logins must not be negative.");
+      throw CommandException.usage("--logins must not be negative.");
     boolean isClusterOnly = periods == 0 && (seconds > 0 || logins > 0) && plot == null;
     if (!isClusterOnly && periods <= AcceleratedRun.PERIODS_BEFORE_PLATEAU)
       throw CommandException.usage("--periods must be more than " + AcceleratedRun.PERIODS_BEFORE_PLATEAU
@@ -74,8 +75,8 @@ final class GrowthCommand extends BenchSubcommand {
       }
     }
     if (logins > 0) {
- measureLogins();
- }
+      measureLogins();
+    }
     if (periods > 0) {
       AcceleratedRun.Curves curves = new AcceleratedRun(workDirectory, sizeLimit, periods, out(), this::printProgress)
           .run(rounds);
@@ -90,10 +91,12 @@ final class GrowthCommand extends BenchSubcommand {
 
   private void measureLogins() throws Exception {
     printProgress("starting a cluster for logins");
-    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()); SpikeClient admin = SpikeClient.open(cluster.settings())) {
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
+        SpikeClient admin = SpikeClient.open(cluster.settings())) {
       LoginGrowth growth = new LoginGrowth(cluster, admin);
       printProgress("running each load, and waiting " + LoginGrowth.SETTLE_TIME.toSeconds() + " s after it");
-      out().printf(Locale.ROOT, "login, read and revocation: %.0f bytes of a backup%n", growth.bytesPerRevokedToken(logins));
+      out().printf(Locale.ROOT, "login, read and revocation: %.0f bytes of a backup%n",
+          growth.bytesPerRevokedToken(logins));
       out().printf(Locale.ROOT, "single-use secret ID: %.0f bytes of a backup%n", growth.bytesPerSecretId(logins));
     }
   }

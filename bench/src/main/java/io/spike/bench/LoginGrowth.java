@@ -45,7 +45,8 @@ final class LoginGrowth {
       admin.put(PATH, values);
     }
     admin.call(AuthEndpoints.PUT_ISSUER, AuthEndpoints.PUT_ISSUER.requestCodec().decode(ISSUER.getBytes(UTF_8)));
-    admin.putPolicy(new PutPolicyRequest(TENANT, "^spiffe://[^/]+/tenant/logins/web$", "^" + PATH + "$", List.of("read"), OptionalLong.empty()));
+    admin.putPolicy(new PutPolicyRequest(TENANT, "^spiffe://[^/]+/tenant/logins/web$", "^" + PATH + "$",
+        List.of("read"), OptionalLong.empty()));
   }
 
   /** A login, a read and the token's revocation, as External Secrets Operator does. */
@@ -53,7 +54,9 @@ final class LoginGrowth {
     CreateSecretIdResponse secretId = createSecretId(0);
     AtomicReference<String> token = new AtomicReference<>("");
     DevFile dev = cluster.devFile().orElseThrow();
-    ClientSettings settings = ClientSettings.of(List.of(dev.vault()), TrustBundle.load(TrustBundle.trustDomainOf(dev.bundle()).orElseThrow(), dev.bundle()), cluster.settings().isNexus());
+    ClientSettings settings = ClientSettings.of(List.of(dev.vault()),
+        TrustBundle.load(TrustBundle.trustDomainOf(dev.bundle()).orElseThrow(), dev.bundle()),
+        cluster.settings().isNexus());
     try (SpikeClient client = SpikeClient.open(settings.withToken(token::get))) {
       return bytesPerCycle(cycles, () -> {
         token.set(logIn(secretId));
@@ -69,11 +72,13 @@ final class LoginGrowth {
   }
 
   private CreateSecretIdResponse createSecretId(long uses) {
-    return admin.call(AuthEndpoints.CREATE_SECRET_ID, new CreateSecretIdRequest(TENANT, "approle", "web", OptionalLong.empty(), OptionalLong.of(uses), List.of(), Map.of(), ""));
+    return admin.call(AuthEndpoints.CREATE_SECRET_ID, new CreateSecretIdRequest(TENANT, "approle", "web",
+        OptionalLong.empty(), OptionalLong.of(uses), List.of(), Map.of(), ""));
   }
 
   private String logIn(CreateSecretIdResponse secretId) {
-    return admin.call(AuthEndpoints.APP_ROLE_LOGIN, new AppRoleLoginRequest(TENANT, "approle", secretId.roleId(), secretId.secretId())).token();
+    return admin.call(AuthEndpoints.APP_ROLE_LOGIN,
+        new AppRoleLoginRequest(TENANT, "approle", secretId.roleId(), secretId.secretId())).token();
   }
 
   /** At most at the rate of the reference load, because the hashes of checkpoints grow with time. */
@@ -81,7 +86,8 @@ final class LoginGrowth {
     long before = ClusterGrowth.backupBytes(admin, cluster.directory());
     long start = System.nanoTime();
     for (int i = 0; i < cycles; i++) {
-      TimeUnit.NANOSECONDS.sleep(start + TimeUnit.SECONDS.toNanos(i) / ReferenceLoad.READS_PER_SECOND - System.nanoTime());
+      TimeUnit.NANOSECONDS
+          .sleep(start + TimeUnit.SECONDS.toNanos(i) / ReferenceLoad.READS_PER_SECOND - System.nanoTime());
       cycle.run();
     }
     Thread.sleep(SETTLE_TIME.minus(ClusterGrowth.SETTLE_TIME));

@@ -68,7 +68,8 @@ public final class PrunableValues {
    * @param skippedTenants tenants that may have values to prune in this range, but are not serving
    * @param replacingEntries entries of metadata records whose previous content is due, for {@link #proposeErasure}
    */
-  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants, List<Long> replacingEntries) {
+  public record ScanResult(long upTo, Map<Integer, List<Mutation>> mutations, Set<Integer> skippedTenants,
+      List<Long> replacingEntries) {
 
     public ScanResult(long upTo, Map<Integer, List<Mutation>> mutations) {
       this(upTo, mutations, Set.of(), List.of());
@@ -111,7 +112,8 @@ public final class PrunableValues {
     entries.stream().map(StoredEntry::header).filter(this::replacesStoredRecord).forEach(header -> {
       if (stateOf(header.tenant()) != Tenant.State.ACTIVE) {
         skipped.add(header.tenant());
-      } else if (kindOf(unsealedState, header).filter(kind -> kind.retention().erasesAfterHistoryPeriod()).isPresent()) {
+      } else if (kindOf(unsealedState, header).filter(kind -> kind.retention().erasesAfterHistoryPeriod())
+          .isPresent()) {
         replacing.add(header.sequence());
       }
     });
@@ -124,16 +126,20 @@ public final class PrunableValues {
   }
 
   private boolean replacesStoredRecord(Header header) {
-    return header.kind() == EntryKind.NOTE_WRITTEN && coversRecords() && log.hasPayload(header.previousSequence(), PayloadType.VALUE);
+    return header.kind() == EntryKind.NOTE_WRITTEN && coversRecords()
+        && log.hasPayload(header.previousSequence(), PayloadType.VALUE);
   }
 
   private Optional<RecordKind<?>> kindOf(UnsealedState unsealedState, Header header) {
     try {
       byte[] stored = log.payload(header.sequence(), PayloadType.DESCRIPTOR).orElse(null);
-      return stored == null ? Optional.empty() : RecordKind.of(unsealedState.decryptor().descriptor(header, stored).getPath());
+      return stored == null
+          ? Optional.empty()
+          : RecordKind.of(unsealedState.decryptor().descriptor(header, stored).getPath());
     } catch (DecryptionException e) {
       SealManager.requireKeys(unsealedState, header.tenant());
-      LOG.error("cannot decrypt entry {}; not erasing the record that it replaced: {}", header.sequence(), e.getMessage());
+      LOG.error("cannot decrypt entry {}; not erasing the record that it replaced: {}", header.sequence(),
+          e.getMessage());
       return Optional.empty();
     }
   }
@@ -142,7 +148,8 @@ public final class PrunableValues {
   public byte[] proposeErasure(List<Long> replacingEntries) {
     try (SecretBytes logKey = unsealed.get().keys().logKey()) {
       return CompactCommand.propose(CompactLog.newBuilder().setStep(CompactionStep.ERASE_REPLACED.code())
-          .setRevision(log.storage().revision()).setFirst(replacingEntries.getFirst()).setLast(replacingEntries.getLast())
+          .setRevision(log.storage().revision()).setFirst(replacingEntries.getFirst())
+          .setLast(replacingEntries.getLast())
           .addAllTokens(replacingEntries).build(), log.state().requireCluster(), logKey);
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the log key: " + e.getMessage(), e);

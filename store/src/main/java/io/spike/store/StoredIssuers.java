@@ -65,7 +65,8 @@ public final class StoredIssuers {
   public Mutation replace(String name, IssuerHead head, byte[] definition) {
     long previous = head.lastSequence();
     byte[] value = head.exists() && log.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL
-        ? IssuerDifference.encodeSmallest(definition(previous), IssuerDifference.decode(metadata.readContent(previous)).map(IssuerDifference::cost).orElse(0), definition)
+        ? IssuerDifference.encodeSmallest(definition(previous),
+            IssuerDifference.decode(metadata.readContent(previous)).map(IssuerDifference::cost).orElse(0), definition)
         : definition;
     return Mutation.of(name, new IssuerCommand.WriteIssuer(previous), value);
   }

@@ -64,7 +64,8 @@ public final class StoredMetadata {
 
   /** The text of the metadata record in the entry at {@code sequence}. */
   public byte[] readContent(long sequence) {
-    return findContent(sequence).orElseThrow(() -> new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": the payload was removed"));
+    return findContent(sequence).orElseThrow(() -> new IllegalStateException(
+        "cannot decrypt the metadata in entry " + sequence + ": the payload was removed"));
   }
 
   private Optional<byte[]> findContent(long sequence) {
@@ -72,7 +73,9 @@ public final class StoredMetadata {
     Optional<Entry> entry = log.entry(sequence);
     Optional<byte[]> stored = log.payload(sequence, PayloadType.VALUE);
     try {
-      return entry.isEmpty() || stored.isEmpty() ? Optional.empty() : Optional.of(unsealedState.decryptor().value(entry.get().header(), stored.get()));
+      return entry.isEmpty() || stored.isEmpty()
+          ? Optional.empty()
+          : Optional.of(unsealedState.decryptor().value(entry.get().header(), stored.get()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
     }
@@ -108,7 +111,9 @@ public final class StoredMetadata {
   /** The entry after {@code after} in which this request wrote the named record, unless it has been removed. */
   public Optional<Header> findWrite(int tenant, String name, long after, String requestId) {
     BlindedName request = SealManager.requireKeys(sealManager.requireUnsealed(), tenant).blindRequestId(requestId);
-    return Stream.iterate(log.entry(sequence(tenant, name)), Optional::isPresent, entry -> log.entry(entry.orElseThrow().header().previousSequence()))
+    return Stream
+        .iterate(log.entry(sequence(tenant, name)), Optional::isPresent,
+            entry -> log.entry(entry.orElseThrow().header().previousSequence()))
         .map(entry -> entry.orElseThrow().header()).takeWhile(header -> header.sequence() > after)
         .filter(header -> header.request().equals(request)).findFirst();
   }

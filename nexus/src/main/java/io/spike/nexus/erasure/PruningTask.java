@@ -122,7 +122,8 @@ public final class PruningTask implements AutoCloseable {
 
   /** Returns false if a compaction step came first. */
   private boolean eraseReplacedRecords(List<Long> replacingEntries) throws Exception {
-    if (writer.submitControlEntry(() -> store.prunableValues().proposeErasure(replacingEntries), Instant.now().plus(WRITE_TIMEOUT)) instanceof Outcome.Refused refused) {
+    if (writer.submitControlEntry(() -> store.prunableValues().proposeErasure(replacingEntries),
+        Instant.now().plus(WRITE_TIMEOUT)) instanceof Outcome.Refused refused) {
       if (refused.refusal() instanceof Refusal.NothingNew) {
         return false;
       }

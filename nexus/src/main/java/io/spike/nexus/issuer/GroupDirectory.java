@@ -83,7 +83,8 @@ public final class GroupDirectory {
     return updater.update(Cause.sideEffect(call), () -> {
       StoredRecord<List<GroupMembership>> newest = store.metadata().read(tenant, RecordKind.NEWEST_LOGIN, key);
       StoredRecord<List<GroupMembership>> history = store.metadata().read(tenant, RecordKind.GROUPS, key);
-      List<GroupMembership> memberships = new ArrayList<>(newest.value().filter(_ -> newest.sequence() > history.sequence()).or(history::value).orElse(List.of()));
+      List<GroupMembership> memberships = new ArrayList<>(
+          newest.value().filter(_ -> newest.sequence() > history.sequence()).or(history::value).orElse(List.of()));
       // A membership that has ended still shows which JWTs are outdated.
       memberships.removeIf(each -> issuers.findReadable(caller.tenant(), each.issuer(), LATEST).isEmpty());
       GroupMembership old = memberships.stream().filter(each -> each.issuer().equals(login.issuer())).findFirst()
@@ -111,7 +112,8 @@ public final class GroupDirectory {
   }
 
   /** Only a change, or the first login of a day, adds a permanent entry. */
-  private List<Mutation> mutations(StoredRecord<List<GroupMembership>> newest, StoredRecord<List<GroupMembership>> history, List<GroupMembership> next) {
+  private List<Mutation> mutations(StoredRecord<List<GroupMembership>> newest,
+      StoredRecord<List<GroupMembership>> history, List<GroupMembership> next) {
     if (store.state().requireCluster().featureLevel() < RecordKind.NEWEST_LOGIN.minFeatureLevel()) {
       return List.of(history.replace(next, ""));
     }

@@ -101,7 +101,8 @@ final class SecretIdTable {
         StoredRecord<List<StoredSecretId>> stored = read(current, bucket);
         List<StoredSecretId> secretIds = new ArrayList<>(valid(current, stored));
         return edit.applyTo(current, secretIds)
-            ? new Plan<>(true, List.of(stored.replace(secretIds, reason, lifetimeOf(secretIds))), whileUnchanged(current, authorizer))
+            ? new Plan<>(true, List.of(stored.replace(secretIds, reason, lifetimeOf(secretIds))),
+                whileUnchanged(current, authorizer))
             : Plan.unchanged(false);
       }).value();
     } finally {
@@ -124,7 +125,9 @@ final class SecretIdTable {
         return EntryLifetime.PERMANENT;
       }
     }
-    return isUnbounded ? EntryLifetime.UNTIL_REPLACED : new EntryLifetime(Clocks.nanos(end), Duration.between(now, end).toNanos());
+    return isUnbounded
+        ? EntryLifetime.UNTIL_REPLACED
+        : new EntryLifetime(Clocks.nanos(end), Duration.between(now, end).toNanos());
   }
 
   /** Call it before a creation. Below its feature level, the creation's own entry is permanent. */
@@ -132,7 +135,8 @@ final class SecretIdTable {
     if (store.state().requireCluster().featureLevel() < RecordKind.SECRET_ID_CREATOR.minFeatureLevel()) {
       return;
     }
-    String key = SecretIdCreation.key(role.issuer().definition().name(), role.role().name(), call.principal().toString(), call.principal().login());
+    String key = SecretIdCreation.key(role.issuer().definition().name(), role.role().name(),
+        call.principal().toString(), call.principal().login());
     Instant now = clock.instant();
     updater.update(Cause.sideEffect(call), () -> {
       StoredRecord<SecretIdCreation> last = store.metadata().read(role.tenant(), RecordKind.SECRET_ID_CREATOR, key);

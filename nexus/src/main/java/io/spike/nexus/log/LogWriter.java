@@ -115,7 +115,9 @@ public final class LogWriter {
   public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline,
       WriteAuthorizer authorizer)
       throws Exception {
-    long validity = mutations.stream().map(Mutation::command).anyMatch(MetadataCommand::isTemporary) ? EntryLifetime.PROPOSAL_VALIDITY_NANOS : PROPOSAL_VALIDITY_NANOS;
+    long validity = mutations.stream().map(Mutation::command).anyMatch(MetadataCommand::isTemporary)
+        ? EntryLifetime.PROPOSAL_VALIDITY_NANOS
+        : PROPOSAL_VALIDITY_NANOS;
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock)) - PROPOSAL_VALIDITY_NANOS + validity;
     awaitFeatureLevel(
         mutations.stream().mapToInt(mutation -> mutation.command().minFeatureLevel()).max().orElse(FeatureLevel.FIRST),
@@ -146,7 +148,8 @@ public final class LogWriter {
           RequestScope.markWritten();
           return accepted;
         }
-        case Outcome.Refused refused -> validUntil = prepareRetry(authorized.tenant, refused, validUntil, validity, deadline);
+        case Outcome.Refused refused ->
+          validUntil = prepareRetry(authorized.tenant, refused, validUntil, validity, deadline);
       }
       if (!clock.instant().isBefore(deadline)) {
         throw new TimeoutException("timed out while re-authorizing the write");
@@ -292,7 +295,8 @@ public final class LogWriter {
     return Math.max(logTime, Math.min(clock, logTime + PROPOSAL_VALIDITY_NANOS)) + PROPOSAL_VALIDITY_NANOS;
   }
 
-  private long prepareRetry(int tenant, Outcome.Refused refused, long validUntil, long validity, Instant deadline) throws Exception {
+  private long prepareRetry(int tenant, Outcome.Refused refused, long validUntil, long validity, Instant deadline)
+      throws Exception {
     return switch (refused.refusal()) {
       case Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.TenantNumberTaken _ -> {
         Await.on(store.log().await(refused.sequence()), deadline);

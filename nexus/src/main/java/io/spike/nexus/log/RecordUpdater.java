@@ -136,8 +136,10 @@ public final class RecordUpdater {
    * proves nothing, so such edits must be idempotent.
    */
   private Optional<LogPosition> findEarlierDelivery(Cause cause, int tenant, Mutation mutation) {
-    return !cause.isAuditRecord && mutation.command() instanceof MetadataCommand.WriteMetadata write && store.keys().isTenantLoaded(tenant)
-        ? store.metadata().findWrite(tenant, mutation.path(), write.expectedSequence(), cause.requestId).map(header -> new LogPosition(header.clusterEpoch(), header.sequence()))
-        : Optional.empty();
+    return !cause.isAuditRecord && mutation.command() instanceof MetadataCommand.WriteMetadata write
+        && store.keys().isTenantLoaded(tenant)
+            ? store.metadata().findWrite(tenant, mutation.path(), write.expectedSequence(), cause.requestId)
+                .map(header -> new LogPosition(header.clusterEpoch(), header.sequence()))
+            : Optional.empty();
   }
 }

@@ -38,8 +38,9 @@ public final class CompactionTask implements AutoCloseable {
   private volatile @Nullable String failure;
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public CompactionTask(EventStore store, RaftNode raft, LogWriter writer, InstantSource clock, Duration delay, String self) {
-this.clock = clock;
+  public CompactionTask(EventStore store, RaftNode raft, LogWriter writer, InstantSource clock, Duration delay,
+      String self) {
+    this.clock = clock;
     this.store = store;
     this.condition = RunCondition.unsealedLeader(store, raft);
     this.pause = new PruningDelay(delay, System.nanoTime());

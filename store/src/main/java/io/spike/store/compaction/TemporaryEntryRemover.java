@@ -56,7 +56,8 @@ final class TemporaryEntryRemover {
       long firstSeen = Objects.requireNonNull(byRange.get(range)).firstSeen;
       OptionalLong wait = removeObsolete(range, Math.max(wallTime, log.state().logTime()), monotonicTime - firstSeen);
       if (wait.isPresent()) {
-        byRange.put(range, new Schedule(firstSeen, monotonicTime + Math.clamp(wait.getAsLong(), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS)));
+        byRange.put(range, new Schedule(firstSeen,
+            monotonicTime + Math.clamp(wait.getAsLong(), MIN_INTERVAL_NANOS, MAX_INTERVAL_NANOS)));
       } else {
         byRange.remove(range);
       }
@@ -79,7 +80,8 @@ final class TemporaryEntryRemover {
       long remaining = EntryLifetime.removableFrom(header, isReplaced(header)) - header.logTime() - age;
       if (remaining > 0) {
         waits.add(EntryLifetime.expires(header) ? remaining : Math.min(remaining, pollInterval));
-      } else if (removed.contains(header.previousSequence()) || header(header.previousSequence()).filter(Header::isTemporary).isEmpty()) {
+      } else if (removed.contains(header.previousSequence())
+          || header(header.previousSequence()).filter(Header::isTemporary).isEmpty()) {
         removed.add(header.sequence());
       } else {
         checkSoon(header.previousSequence());
@@ -106,6 +108,7 @@ final class TemporaryEntryRemover {
   }
 
   private boolean isReplaced(Header header) {
-    return log.metadataHead(header.tenant(), header.stream()).filter(head -> MetadataHead.decode(head) == header.sequence()).isEmpty();
+    return log.metadataHead(header.tenant(), header.stream())
+        .filter(head -> MetadataHead.decode(head) == header.sequence()).isEmpty();
   }
 }

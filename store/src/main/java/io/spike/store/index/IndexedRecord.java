@@ -89,7 +89,8 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
   /** Whether a segment has this record in place of the index, once the log is packed up to this sequence. */
   boolean isPacked(LogStore log, long packedUpTo) {
     return position.sequence <= packedUpTo
-        && (!node.isEmpty() || isTokenChange() || log.entry(position.sequence).filter(entry -> !entry.header().isTemporary()).isEmpty());
+        && (!node.isEmpty() || isTokenChange()
+            || log.entry(position.sequence).filter(entry -> !entry.header().isTemporary()).isEmpty());
   }
 
   private boolean isTokenChange() {

@@ -31,14 +31,16 @@ public record IssuerDifference(int cost, int prefix, int suffix, byte[] middle) 
     int mismatch = Arrays.mismatch(previous, next);
     int prefix = mismatch < 0 ? next.length : mismatch;
     int suffix = 0;
-    while (prefix + suffix < Math.min(previous.length, next.length) && previous[previous.length - 1 - suffix] == next[next.length - 1 - suffix]) {
+    while (prefix + suffix < Math.min(previous.length, next.length)
+        && previous[previous.length - 1 - suffix] == next[next.length - 1 - suffix]) {
       suffix++;
     }
     int middle = next.length - prefix - suffix;
     int cost = previousCost + HEADER_BYTES + middle + next.length / MAX_CHAIN;
     return cost >= next.length
         ? next
-        : ByteBuffer.allocate(HEADER_BYTES + middle).put(MARKER).putInt(cost).putInt(prefix).putInt(suffix).put(next, prefix, middle).array();
+        : ByteBuffer.allocate(HEADER_BYTES + middle).put(MARKER).putInt(cost).putInt(prefix).putInt(suffix)
+            .put(next, prefix, middle).array();
   }
 
   /** Empty for a full definition. */
@@ -50,6 +52,7 @@ public record IssuerDifference(int cost, int prefix, int suffix, byte[] middle) 
   }
 
   public byte[] applyTo(byte[] previous) {
-    return ByteBuffer.allocate(prefix + middle.length + suffix).put(previous, 0, prefix).put(middle).put(previous, previous.length - suffix, suffix).array();
+    return ByteBuffer.allocate(prefix + middle.length + suffix).put(previous, 0, prefix).put(middle)
+        .put(previous, previous.length - suffix, suffix).array();
   }
 }

@@ -154,16 +154,20 @@ public final class LogCopy implements AutoCloseable {
     log.rows.scan(Family.ENTRIES, new byte[0], RowKeys.entry(last + 1), (_, stored) -> {
       Header header = EntryCodec.header(stored);
       long previous = header.previousSequence();
-      if (header.kind() == EntryKind.NOTE_WRITTEN && previous <= last && log.entryBytes(previous).isPresent() && !log.hasPayload(previous, PayloadType.VALUE)) {
+      if (header.kind() == EntryKind.NOTE_WRITTEN && previous <= last && log.entryBytes(previous).isPresent()
+          && !log.hasPayload(previous, PayloadType.VALUE)) {
         firstReplacement[0] = Math.min(firstReplacement[0], header.sequence());
-      } else if (header.kind() == EntryKind.LOG_COMPACTED && EntryCodec.decode(stored).event() instanceof LogCompacted step && step.step() == CompactionStep.ERASE_REPLACED) {
+      } else if (header.kind() == EntryKind.LOG_COMPACTED
+          && EntryCodec.decode(stored).event() instanceof LogCompacted step
+          && step.step() == CompactionStep.ERASE_REPLACED) {
         erasedUpTo[0] = Math.max(erasedUpTo[0], step.last());
       }
       return true;
     });
     if (firstReplacement[0] <= erasedUpTo[0]) {
-      throw new IllegalArgumentException("the transit keys or secret IDs of that time were erased 30 days after they had been replaced; restore to entry "
-          + erasedUpTo[0] + " or later, or use an older backup");
+      throw new IllegalArgumentException(
+          "the transit keys or secret IDs of that time were erased 30 days after they had been replaced; restore to entry "
+              + erasedUpTo[0] + " or later, or use an older backup");
     }
   }
 

@@ -34,7 +34,8 @@ public record EntryLifetime(long neededUntil, long neededFor) {
     if (!isTemporary()) {
       return 0;
     }
-    if (previous.filter(header -> !header.isTemporary() || header.deletionTime() == WHEN_REPLACED_AFTER_PERMANENT).isPresent()) {
+    if (previous.filter(header -> !header.isTemporary() || header.deletionTime() == WHEN_REPLACED_AFTER_PERMANENT)
+        .isPresent()) {
       return WHEN_REPLACED_AFTER_PERMANENT;
     }
     boolean isUnbounded = neededUntil < 0 || neededFor < 0 || logTime + neededFor < 0;

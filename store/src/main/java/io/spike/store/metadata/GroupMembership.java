@@ -27,7 +27,8 @@ public record GroupMembership(String issuer, long role, List<String> groups, Ins
 
   /** Whether it says the same as {@code earlier}, less than a day later. */
   public boolean repeats(GroupMembership earlier) {
-    return confirmedAt.isBefore(earlier.confirmedAt.plus(Duration.ofDays(1))) && earlier.equals(new GroupMembership(issuer, role, groups, earlier.confirmedAt, subject));
+    return confirmedAt.isBefore(earlier.confirmedAt.plus(Duration.ofDays(1)))
+        && earlier.equals(new GroupMembership(issuer, role, groups, earlier.confirmedAt, subject));
   }
 
   public static byte[] encode(List<GroupMembership> memberships) {

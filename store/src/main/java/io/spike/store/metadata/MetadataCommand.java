@@ -40,7 +40,8 @@ public sealed interface MetadataCommand extends Command {
 
     @Override
     public void writeTo(io.spike.store.proto.Command.Builder out) {
-      out.getWriteNoteBuilder().setExpected(expectedSequence).setNeededUntil(lifetime.neededUntil()).setNeededFor(lifetime.neededFor());
+      out.getWriteNoteBuilder().setExpected(expectedSequence).setNeededUntil(lifetime.neededUntil())
+          .setNeededFor(lifetime.neededFor());
     }
 
     @Override
@@ -63,6 +64,7 @@ public sealed interface MetadataCommand extends Command {
 
   static MetadataCommand read(io.spike.store.proto.Command in) {
     require(in.hasWriteNote());
-    return new WriteMetadata(in.getWriteNote().getExpected(), new EntryLifetime(in.getWriteNote().getNeededUntil(), in.getWriteNote().getNeededFor()));
+    return new WriteMetadata(in.getWriteNote().getExpected(),
+        new EntryLifetime(in.getWriteNote().getNeededUntil(), in.getWriteNote().getNeededFor()));
   }
 }

@@ -27,8 +27,8 @@ public record PruningProgress(long scannedUpTo, Map<Integer, Long> deferred, boo
   }
 
   public PruningProgress(long scannedUpTo, Map<Integer, Long> deferred) {
- this(scannedUpTo, deferred, false);
- }
+    this(scannedUpTo, deferred, false);
+  }
 
   /** The progress after a step that ended at {@code upTo}. */
   public PruningProgress advance(long upTo, Set<Integer> skippedTenants) {
@@ -53,7 +53,8 @@ public record PruningProgress(long scannedUpTo, Map<Integer, Long> deferred, boo
   }
 
   public byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(2 + 8 + deferred.size() * (4 + 8)).putShort((short) (coversRecords ? FORMAT_WITH_RECORDS : FORMAT))
+    ByteBuffer out = ByteBuffer.allocate(2 + 8 + deferred.size() * (4 + 8))
+        .putShort((short) (coversRecords ? FORMAT_WITH_RECORDS : FORMAT))
         .putLong(scannedUpTo);
     new TreeMap<>(deferred).forEach((tenant, sequence) -> out.putInt(tenant).putLong(sequence));
     return out.array();

@@ -15,7 +15,8 @@ public sealed interface Decision {
    * @param rows changes that the event alone does not determine; they are outside the state root
    * @param deletionTime for the entry's header; 0 for a permanent entry
    */
-  record Accepted(Event event, long version, long generation, List<Change> rows, long deletionTime) implements Decision {
+  record Accepted(Event event, long version, long generation, List<Change> rows,
+      long deletionTime) implements Decision {
 
     public Accepted(Event event, long version, long generation, List<Change> rows) {
       this(event, version, generation, rows, 0);

@@ -59,7 +59,8 @@ public record CompactCommand(CompactLog body) implements Command {
 
   /** The signed control proposal. */
   public static byte[] propose(CompactLog body, Cluster cluster, SecretBytes logKey) {
-    return ControlProposalBuilder.buildUnencrypted(cluster.rootEpoch(), StorageSettings.STREAM, sign(body, cluster, logKey));
+    return ControlProposalBuilder.buildUnencrypted(cluster.rootEpoch(), StorageSettings.STREAM,
+        sign(body, cluster, logKey));
   }
 
   @Override

@@ -59,7 +59,8 @@ final class CompactionDecider {
   Decision decide() {
     CompactionStep step = CompactionStep.of(command.getStep());
     require(Cluster.of(log).featureLevel() >= step.minFeatureLevel());
-    require((storage.enabled() || step == CompactionStep.ERASE_REPLACED) && command.getTokensCount() <= CompactCommand.MAX_ENTRIES);
+    require((storage.enabled() || step == CompactionStep.ERASE_REPLACED)
+        && command.getTokensCount() <= CompactCommand.MAX_ENTRIES);
     boolean evicts = step == CompactionStep.TRIM || step == CompactionStep.ARCHIVE;
     if (command.getRevision() != storage.revision()
         || (evicts && (!storage.isOverLimit() || storage.archives() != (step == CompactionStep.ARCHIVE)))) {
@@ -126,8 +127,8 @@ final class CompactionDecider {
       long sequence = entry.header().sequence();
       boolean leavesLog = SegmentEvent.isPackable(entry.event());
       if (entry.header().isTemporary()) {
- temporary.addSequences(sequence);
- }
+        temporary.addSequences(sequence);
+      }
       if (leavesLog || entry.header().isTemporary() || tokens.contains(sequence)) {
         PackedEntry.Builder copy = packed.addEntriesBuilder().setEntry(wrap(bytes.get(i)));
         if (entry.event() instanceof AccessBatch) {
@@ -147,8 +148,8 @@ final class CompactionDecider {
         proposedRows.getOrDefault(wrap(SegmentKeys.entries(first)), ByteString.EMPTY).toByteArray())));
     replaceNodes(Tile.of(log.tree(), first, entries.getLast().header().logTime(), cuts), remaining);
     if (temporary.getSequencesCount() > 0) {
- changes.put(SegmentKeys.temporary(first), temporary.build().toByteArray());
- }
+      changes.put(SegmentKeys.temporary(first), temporary.build().toByteArray());
+    }
     changes.set(StorageState.Counter.PACKED_UP_TO, last);
   }
 

@@ -41,7 +41,9 @@ public enum CompactionStep {
   }
 
   int minFeatureLevel() {
-    return this == REMOVE_TEMPORARY || this == ERASE_REPLACED ? FeatureLevel.RECORD_REMOVAL : EntryKind.LOG_COMPACTED.minFeatureLevel();
+    return this == REMOVE_TEMPORARY || this == ERASE_REPLACED
+        ? FeatureLevel.RECORD_REMOVAL
+        : EntryKind.LOG_COMPACTED.minFeatureLevel();
   }
 
   /** Throws {@link IllegalArgumentException} for an unknown code. */

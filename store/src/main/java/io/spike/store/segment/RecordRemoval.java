@@ -52,10 +52,11 @@ record RecordRemoval(CompactLog command, LogView log, SegmentChanges changes) {
       require(header.isTemporary() && sequence >= tile.first() && sequence <= tile.last() && removed.add(sequence)
           && log.logTime() >= EntryLifetime.removableFrom(header, !isCurrent(header)));
       // No older content may remain, or a restore to an earlier position could take it for the record of that time.
-      log.entry(header.previousSequence()).map(Entry::header).filter(previous -> !removed.contains(previous.sequence())).ifPresent(previous -> {
-        require(!previous.isTemporary());
-        eraseValue(previous.sequence());
-      });
+      log.entry(header.previousSequence()).map(Entry::header).filter(previous -> !removed.contains(previous.sequence()))
+          .ifPresent(previous -> {
+            require(!previous.isTemporary());
+            eraseValue(previous.sequence());
+          });
       remove(header);
     }
     shrink(tile, listed, removed);
@@ -76,7 +77,8 @@ record RecordRemoval(CompactLog command, LogView log, SegmentChanges changes) {
         }
       }
     }
-    changes.put(SegmentKeys.tile(tile.last()), Tile.of(new MerkleTree(tile::hash), tile.first(), tile.time(), cuts).encode());
+    changes.put(SegmentKeys.tile(tile.last()),
+        Tile.of(new MerkleTree(tile::hash), tile.first(), tile.time(), cuts).encode());
     changes.put(SegmentKeys.temporary(tile.first()), left.getSequencesCount() == 0 ? null : left.build().toByteArray());
   }
 

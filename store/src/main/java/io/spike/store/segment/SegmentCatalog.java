@@ -87,7 +87,8 @@ public record SegmentCatalog(Rows rows) {
   /** The first sequences, from {@code from} on, of the packed ranges that still have temporary entries. */
   public List<Long> rangesWithTemporaryEntries(long from) {
     List<Long> ranges = new ArrayList<>();
-    scan(SegmentKeys.prefix(SegmentKeys.TEMPORARY), SegmentKeys.temporary(from), (key, _) -> ranges.add(SegmentKeys.fields(key).getLong()));
+    scan(SegmentKeys.prefix(SegmentKeys.TEMPORARY), SegmentKeys.temporary(from),
+        (key, _) -> ranges.add(SegmentKeys.fields(key).getLong()));
     return ranges;
   }
 

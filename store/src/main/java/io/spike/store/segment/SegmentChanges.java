@@ -60,7 +60,8 @@ final class SegmentChanges {
   /** Leaves the request fingerprint to the deduplication window, if that has it. */
   void removeEntry(Header header) {
     changes.add(Change.delete(Family.ENTRIES, RowKeys.entry(header.sequence())));
-    header.payloads().stream().map(PayloadInfo::type).filter(type -> type != PayloadType.REQUEST || !header.isDeduplicated())
+    header.payloads().stream().map(PayloadInfo::type)
+        .filter(type -> type != PayloadType.REQUEST || !header.isDeduplicated())
         .forEach(type -> changes.add(Change.delete(Family.PAYLOADS, RowKeys.payload(header.sequence(), type))));
   }
 

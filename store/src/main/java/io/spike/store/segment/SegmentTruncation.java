@@ -96,7 +96,9 @@ public record SegmentTruncation(SegmentCatalog source, long last, Set<Integer> t
       }
       case SegmentKeys.TEMPORARY -> {
         TemporaryEntries all = SegmentCodec.parse(TemporaryEntries.parser(), value);
-        yield all.toBuilder().clearSequences().addAllSequences(all.getSequencesList().stream().filter(sequence -> sequence <= last).toList()).build().toByteArray();
+        yield all.toBuilder().clearSequences()
+            .addAllSequences(all.getSequencesList().stream().filter(sequence -> sequence <= last).toList()).build()
+            .toByteArray();
       }
       case SegmentKeys.BLOCK_TABLE -> BlockTable.newBuilder()
           .addAllBlocks(SegmentCodec.parse(BlockTable.parser(), value)

@@ -129,8 +129,10 @@ final class CompactedStore implements AutoCloseable, SegmentArchive {
   }
 
   byte[] recordProposal(int tenant, String name, EntryLifetime lifetime, byte[] content) {
-    return store.requestProposals().encrypt(tenant, NODE, "record-" + ++requests, fixture.clock + EntryLifetime.PROPOSAL_VALIDITY_NANOS, store.state(),
-        List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(store.metadata().sequence(tenant, name), lifetime), content)));
+    return store.requestProposals().encrypt(tenant, NODE, "record-" + ++requests,
+        fixture.clock + EntryLifetime.PROPOSAL_VALIDITY_NANOS, store.state(),
+        List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(store.metadata().sequence(tenant, name), lifetime),
+            content)));
   }
 
   EntryLifetime lasting(Duration time) {

@@ -161,11 +161,12 @@ class RandomCompactionTest {
         case 3, 4 -> c.checkpoint();
         case 5 -> c.fixture.apply(c.store.controlProposals().requestStateComparison(Optional.empty()));
         case 6 -> c.flush(c.readIn(c.acme, actor, random.nextLong(Duration.ofMinutes(20).toNanos())));
-        case 7, 8, 9 -> c.writeRecord(c.acme, RecordKind.SECRET_IDS.name("bucket-" + random.nextInt(6)), switch (random.nextInt(8)) {
-          case 0 -> EntryLifetime.PERMANENT;
-          case 1, 2 -> EntryLifetime.UNTIL_REPLACED;
-          default -> c.lasting(Duration.ofSeconds(random.nextInt(300)));
-        }, new byte[0]);
+        case 7, 8, 9 ->
+          c.writeRecord(c.acme, RecordKind.SECRET_IDS.name("bucket-" + random.nextInt(6)), switch (random.nextInt(8)) {
+            case 0 -> EntryLifetime.PERMANENT;
+            case 1, 2 -> EntryLifetime.UNTIL_REPLACED;
+            default -> c.lasting(Duration.ofSeconds(random.nextInt(300)));
+          }, new byte[0]);
         default -> c.read(actor);
       }
       if (step % 50 == 25) {

@@ -155,11 +155,13 @@ class RecordRemovalTest {
     assertThat(isStored(current)).isTrue();
 
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    try (LogCopy copy = LogCopy.asOf(c.store.log(), position, directory.resolve("past")); EventStore restored = EventStore.open(directory.resolve("restored"))) {
+    try (LogCopy copy = LogCopy.asOf(c.store.log(), position, directory.resolve("past"));
+        EventStore restored = EventStore.open(directory.resolve("restored"))) {
       BackupFile.write(copy, Optional.empty(), file);
       Backups.restore(restored.replica(), new ByteArrayInputStream(file.toByteArray()));
       c.fixture.unseal(restored);
-      assertThat(restored.metadata().read(c.acme, RecordKind.SECRET_IDS, "a")).isEqualTo(new StoredRecord<>(RecordKind.SECRET_IDS, "a", permanent, Optional.empty()));
+      assertThat(restored.metadata().read(c.acme, RecordKind.SECRET_IDS, "a"))
+          .isEqualTo(new StoredRecord<>(RecordKind.SECRET_IDS, "a", permanent, Optional.empty()));
     }
   }
 
@@ -175,15 +177,19 @@ class RecordRemovalTest {
     assertThat(tryRemove(List.of(first))).isFalse();
     c.advance(Duration.ofMinutes(5));
 
-    assertThat(List.of(List.of(permanent), List.of(revocation), List.of(second), List.of(first, first), List.of(first, second, current))).noneMatch(this::tryRemove);
-    assertThat(c.fixture.apply(c.store.prunableValues().proposeErasure(List.of(replacing))).getFirst()).isInstanceOf(Outcome.Refused.class);
+    assertThat(List.of(List.of(permanent), List.of(revocation), List.of(second), List.of(first, first),
+        List.of(first, second, current))).noneMatch(this::tryRemove);
+    assertThat(c.fixture.apply(c.store.prunableValues().proposeErasure(List.of(replacing))).getFirst())
+        .isInstanceOf(Outcome.Refused.class);
     assertThat(tryRemove(List.of(first, second))).isTrue();
   }
 
   private boolean tryRemove(List<Long> entries) {
     try (SecretBytes key = LogKeys.of(c.store)) {
-      return c.fixture.apply(CompactCommand.propose(CompactLog.newBuilder().setStep(CompactionStep.REMOVE_TEMPORARY.code())
-          .setRevision(c.store.log().storage().revision()).setFirst(1).addAllTokens(entries).build(), c.store.state().requireCluster(), key)).getFirst() instanceof Outcome.Accepted;
+      return c.fixture.apply(CompactCommand.propose(
+          CompactLog.newBuilder().setStep(CompactionStep.REMOVE_TEMPORARY.code())
+              .setRevision(c.store.log().storage().revision()).setFirst(1).addAllTokens(entries).build(),
+          c.store.state().requireCluster(), key)).getFirst() instanceof Outcome.Accepted;
     }
   }
 
@@ -197,10 +203,13 @@ class RecordRemovalTest {
     long end = prunable.newestPrunableSequence(c.store.state());
     long erasure = c.fixture.accept(prunable.proposeErasure(prunable.scan(0, end, 1000).replacingEntries())).sequence();
 
-    assertThat(List.of(old, recent, current)).filteredOn(each -> c.store.log().hasPayload(each, PayloadType.VALUE)).containsExactly(recent, current);
-    assertThat(c.store.state().requireCluster().lastRemovalSequence()).as("nodes erase it from their files").isEqualTo(erasure);
+    assertThat(List.of(old, recent, current)).filteredOn(each -> c.store.log().hasPayload(each, PayloadType.VALUE))
+        .containsExactly(recent, current);
+    assertThat(c.store.state().requireCluster().lastRemovalSequence()).as("nodes erase it from their files")
+        .isEqualTo(erasure);
     assertThat(prunable.scan(0, end, 1000).replacingEntries()).isEmpty();
-    assertThatThrownBy(() -> LogCopy.asOf(c.store.log(), old, directory.resolve("old"))).hasMessageContaining("restore to entry " + recent);
+    assertThatThrownBy(() -> LogCopy.asOf(c.store.log(), old, directory.resolve("old")))
+        .hasMessageContaining("restore to entry " + recent);
     try (LogCopy copy = LogCopy.asOf(c.store.log(), recent, directory.resolve("recent"))) {
       assertThat(copy.state().sequence()).isEqualTo(recent);
     }
@@ -223,7 +232,8 @@ class RecordRemovalTest {
       written.put(c.fixture.accept(c.fixture.encrypt(c.acme, change)).sequence(), definition);
       bytes += change.content().length;
     }
-    written.forEach((sequence, definition) -> assertThat(c.store.issuers().definition(sequence)).asString(UTF_8).isEqualTo(definition));
+    written.forEach((sequence, definition) -> assertThat(c.store.issuers().definition(sequence)).asString(UTF_8)
+        .isEqualTo(definition));
     assertThat(bytes / 300).isLessThan(400);
   }
 }

@@ -16,7 +16,8 @@ class RecordKindTest {
 
   @Test
   void listHasEveryKind() {
-    assertThat(RecordKind.ALL.stream().<Class<?>>map(Object::getClass)).containsExactlyInAnyOrder(RecordKind.class.getPermittedSubclasses());
+    assertThat(RecordKind.ALL.stream().<Class<?>>map(Object::getClass))
+        .containsExactlyInAnyOrder(RecordKind.class.getPermittedSubclasses());
   }
 
   @Test
@@ -32,11 +33,13 @@ class RecordKindTest {
     var command = io.spike.store.proto.Command.newBuilder();
     new MetadataCommand.WriteMetadata(1, new EntryLifetime(2, 3)).writeTo(command);
     String text = "a".repeat(16);
-    Stream<byte[]> formats = Stream.of(command.build().toByteArray(), new SecretIdCreation(Instant.ofEpochMilli(5)).encode(),
+    Stream<byte[]> formats = Stream.of(command.build().toByteArray(),
+        new SecretIdCreation(Instant.ofEpochMilli(5)).encode(),
         new PruningProgress(7, Map.of(), true).encode(),
         IssuerDifference.encodeSmallest((text + "b}").getBytes(UTF_8), 1, (text + "c}").getBytes(UTF_8)));
     try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("record-kinds.txt"))) {
-      assertThat(Stream.concat(RecordKind.ALL.stream().map(kind -> kind.name() + " " + kind.auditName()), formats.map(HexFormat.of()::formatHex)))
+      assertThat(Stream.concat(RecordKind.ALL.stream().map(kind -> kind.name() + " " + kind.auditName()),
+          formats.map(HexFormat.of()::formatHex)))
           .containsAll(new String(in.readAllBytes(), UTF_8).lines().toList());
     }
   }
