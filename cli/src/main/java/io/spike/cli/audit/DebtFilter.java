@@ -66,7 +66,7 @@ record DebtFilter(List<String> paths, String actor, String login) {
           .flatMap(prefix -> client.names(new ListNamesRequest(prefix, true, "", true, "", 1)).names().stream())
           .anyMatch(name -> isWithin(name.path(), path));
     } catch (SpikeException e) {
-      if (e.isOutage())
+      if (e.kind() == SpikeException.Kind.UNAVAILABLE || e.kind() == SpikeException.Kind.NOT_READY)
         throw e;
       return false;
     }
