@@ -133,9 +133,9 @@ class DebtRotationIT {
     assertThat(List.of("--login sso:nobody", "--actor spiffe://spike.ist/nobody", "--path /tenants/shop",
         "--path tenants/sho"))
         .allSatisfy(
-            filter -> assertThat(nexus.shell().run(ROTATE + " " + filter).out()).contains("INCOMPLETE", "spelling"));
+            filter -> assertThat(nexus.shell().run(ROTATE + " " + filter).out()).contains("INCOMPLETE", "_unknown"));
     create("tenants/shop/unread", "password=f4");
-    assertThat(nexus.shell().run(ROTATE + " --path tenants/shop/unread").out()).doesNotContain("spelling");
+    assertThat(nexus.shell().run(ROTATE + " --path tenants/shop/unread").out()).doesNotContain("_unknown");
     assertThat(paths).map(DebtRotationIT::requests).containsExactly(1L, 0L, 0L);
   }
 

@@ -8,8 +8,7 @@ import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.RowKeys;
-import io.spike.store.segment.CompactionStep;
-import io.spike.store.segment.LogCompacted;
+import io.spike.store.segment.SegmentEvent;
 import io.spike.store.segment.SegmentKeys;
 import io.spike.store.segment.SegmentTruncation;
 import io.spike.store.segment.Tile;
@@ -157,10 +156,9 @@ public final class LogCopy implements AutoCloseable {
       if (header.kind() == EntryKind.NOTE_WRITTEN && previous <= last && log.entryBytes(previous).isPresent()
           && !log.hasPayload(previous, PayloadType.VALUE)) {
         firstReplacement[0] = Math.min(firstReplacement[0], header.sequence());
-      } else if (header.kind() == EntryKind.LOG_COMPACTED
-          && EntryCodec.decode(stored).event() instanceof LogCompacted step
-          && step.step() == CompactionStep.ERASE_REPLACED) {
-        erasedUpTo[0] = Math.max(erasedUpTo[0], step.last());
+      } else if (header.kind() == EntryKind.LOG_COMPACTED) {
+        erasedUpTo[0] = Math.max(erasedUpTo[0],
+            SegmentEvent.replacedRecordsErasedUpTo(EntryCodec.decode(stored).event()));
       }
       return true;
     });

@@ -37,6 +37,13 @@ public sealed interface SegmentEvent extends Event permits AccessBatch, StorageC
     };
   }
 
+  /** The newest entry whose predecessor's content this event erased; 0 for none. */
+  static long replacedRecordsErasedUpTo(Event event) {
+    return event instanceof LogCompacted compacted && compacted.step() == CompactionStep.ERASE_REPLACED
+        ? compacted.last()
+        : 0;
+  }
+
   /** Whether packing moves this event's entry out of the log. */
   static boolean isPackable(Event event) {
     // An erasure changes the cluster's head, so a replay needs it.
