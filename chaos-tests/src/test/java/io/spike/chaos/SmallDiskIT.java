@@ -22,15 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes on small file systems, under reads whose audit records would fill them. */
+/** Real processes on small file systems, which writes or the audit records of reads would fill. */
 @Tag("nightly")
 class SmallDiskIT {
 
@@ -39,9 +41,11 @@ class SmallDiskIT {
   /** Other files, which shorten the test. The reserve is 32 MiB. */
   private static final int BALLAST_BYTES = 56 << 20;
   private static final long RECOVERED_BYTES = 52L << 20;
-  /** More than fill a disk without a limit, as the second test checks. */
+  /** More than fill a disk without a limit, as the last test checks. */
   private static final int READS = 60_000;
   private static final int READERS = 16;
+  private static final int WRITERS = 4;
+  private static final String NOISY_PATH = "tenants/noisy/big";
   private static final List<String> NODES = List.of("nexus-1", "nexus-2", "nexus-3");
   /** Long, so that fewer reads fill a disk. */
   private static final String PATH = "tenants/acme/" + "long-name/".repeat(45) + "db";
@@ -78,7 +82,7 @@ class SmallDiskIT {
     }
     // The Raft log is scaled down with the disk.
     return ProcessCluster.start(home, "--set", LIMIT, "--set", "SPIKE_NEXUS_RAFT_SEGMENT_BYTES=1048576", "--set",
-        "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=20");
+        "SPIKE_NEXUS_RAFT_KEPT_ENTRIES=20", "--set", "SPIKE_NEXUS_ERASURE_INTERVAL=5s");
   }
 
   @Test
@@ -94,6 +98,60 @@ class SmallDiskIT {
       }
       Evidence.report("%d reads with a limit on %s of disk: none refused; free: %s", reads.get(),
           ByteSize.format(DISK_BYTES - BALLAST_BYTES), freeSpace(cluster));
+    }
+  }
+
+  @Test
+  void endlessWriterStopsNoOtherTenant() throws Exception {
+    try (ProcessCluster cluster = start("--set", LIMIT); ProcessCluster.Client client = cluster.client()) {
+      SpikeClient spike = client.spike();
+      Map<String, Long> processes = cluster.processes();
+      for (String node : NODES) {
+        Files.delete(cluster.directory().resolve(node).resolve("ballast"));
+      }
+      AtomicInteger refusals = new AtomicInteger();
+      AtomicBoolean isDone = new AtomicBoolean();
+      try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+        for (int i = 0; i < WRITERS; i++) {
+          writers.execute(() -> writeUntilDone(spike, refusals, isDone));
+        }
+        try {
+          while (refusals.get() < WRITERS && reads.get() < READS) {
+            assertThat(readUntilRefused(spike, reads.get() + 4)).isEmpty();
+          }
+          assertThat(readUntilRefused(spike, reads.get() + 2000)).isEmpty();
+          assertThat(cluster.spikeAs(SUPERUSER, "secret", "put", "tenants/acme/new", "v=x").status()).isZero();
+        } finally {
+          isDone.set(true);
+        }
+      }
+      assertThat(refusals).hasPositiveValue();
+      assertAllReadsCounted(spike);
+      Evidence.report("%d reads, none refused, beside %d refused writes; free: %s", reads.get(), refusals.get(),
+          freeSpace(cluster));
+
+      // Erasing one value rewrites the files of all the others.
+      spike.destroy(NOISY_PATH, List.of(1L));
+      assertThat(readUntilRefused(spike, reads.get() + 2000)).isEmpty();
+      spike.destroy(NOISY_PATH, LongStream.rangeClosed(1, 1000).boxed().toList());
+      await().atMost(TIMEOUT).until(() -> {
+        assertThat(readUntilRefused(spike, reads.get() + 20)).isEmpty();
+        return NODES.stream().allMatch(node -> freeBytes(cluster, node) > DISK_BYTES * 2 / 3);
+      });
+      assertThat(cluster.spikeAs(SUPERUSER, "secret", "put", NOISY_PATH, "v=x").status()).isZero();
+      assertThat(cluster.processes()).isEqualTo(processes);
+    }
+  }
+
+  private static void writeUntilDone(SpikeClient spike, AtomicInteger refusals, AtomicBoolean isDone) {
+    while (!isDone.get()) {
+      try (SecretValues values = SecretValues.of(Map.of("v", "x".repeat(100_000)))) {
+        spike.put(NOISY_PATH, values);
+      } catch (SpikeException e) {
+        if (e.reason() == Reason.DISK_FULL) {
+          refusals.incrementAndGet();
+        }
+      }
     }
   }
 

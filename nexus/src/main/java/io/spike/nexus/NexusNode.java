@@ -263,7 +263,7 @@ public final class NexusNode implements AutoCloseable {
         .add(new LeaderKeyTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
     DiskSpaceTask disk = components.add(new DiskSpaceTask(raft, candidates, config.dataDirectory(), store.log()));
     state.useDiskForecast(disk);
-    components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
+    SpaceReclaimTask reclaim = components.add(new SpaceReclaimTask(store.log(), index, raft, reserve));
     ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
     Upgrades upgrades = new Upgrades(store, raft, reader, writer);
     writer.setRequiredUpgradeAction(level -> upgrades.requiredAction(level, peers.reports()));
@@ -273,7 +273,8 @@ public final class NexusNode implements AutoCloseable {
     scaling = Optional.ofNullable(config.statefulSet())
         .map(statefulSet -> components.add(new ScalingTask(statefulSet, raft, membership, id)));
     InitialStorageTask initialStorage = components.add(new InitialStorageTask(store, reader, writer, config, id));
-    ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
+    ErasureTask erasure = components
+        .add(new ErasureTask(store, raft, self.name(), config.erasureInterval(), reclaim.rewriteRunner()));
     components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
     ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
     components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));

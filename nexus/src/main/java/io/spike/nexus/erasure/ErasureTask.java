@@ -9,6 +9,7 @@ import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.UnavailableException;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.proposal.Outcome;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class ErasureTask implements AutoCloseable {
   private final RaftNode raft;
   private final String nodeName;
   private final Duration interval;
+  private final RewriteRunner rewrites;
   private final LogPaddingSchedule padding;
   private final RunningTask running;
   private @Nullable Job job;
@@ -78,7 +80,8 @@ public final class ErasureTask implements AutoCloseable {
    * @param nodeName this node's name
    * @param interval the minimum time between the starts of two jobs
    */
-  public ErasureTask(EventStore store, RaftNode raft, String nodeName, Duration interval) {
+  public ErasureTask(EventStore store, RaftNode raft, String nodeName, Duration interval, RewriteRunner rewrites) {
+    this.rewrites = rewrites;
     this.store = store;
     this.raft = raft;
     this.nodeName = nodeName;
@@ -189,7 +192,7 @@ public final class ErasureTask implements AutoCloseable {
     long target = store.state().requireCluster().lastRemovalSequence();
     long index = store.log().lastRemovalIndex();
     LOG.info("erasing data removed by entries up to {}", target);
-    store.log().purgeRemoved();
+    store.log().purgeRemoved(rewrites);
     job = new Job(target, index, fileTransferId == 0 || previouslyErasedUpTo < target);
     nextStartNanos = System.nanoTime() + interval.toNanos();
     nextPeerPollNanos = System.nanoTime();

@@ -80,10 +80,10 @@ final class RewriteGuard {
     }
   }
 
-  /** In the reserve, waits until the files of earlier rewrites are released. */
+  /** Near the reserve, waits until the files of earlier rewrites are released. */
   private void awaitRelease() throws IOException, InterruptedException {
     long start = System.nanoTime();
-    while (hasUnreleasedFiles() && freeBytes.getAsLong() < reserveBytes.getAsLong()) {
+    while (hasUnreleasedFiles() && freeBytes.getAsLong() < 2 * reserveBytes.getAsLong()) {
       if (System.nanoTime() - start >= timeout.toNanos()) {
         throw new IOException("the disk is nearly full, and old snapshots cannot be deleted yet; "
             + "check that the cluster has a leader, wait for nodes that are catching up, or add disk space");

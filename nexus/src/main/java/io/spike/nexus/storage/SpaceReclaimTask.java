@@ -6,6 +6,7 @@ import io.spike.nexus.task.RunningTask;
 import io.spike.raft.RaftNode;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.log.LogStore;
+import io.spike.store.log.RewriteRunner;
 import io.spike.store.segment.StorageState;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,6 +55,11 @@ public final class SpaceReclaimTask implements AutoCloseable {
     this.releasing = PeriodicTask.every("release-snapshots", POLL_INTERVAL, this::releaseSnapshots)
         .onlyWhen(() -> raft.status().leader() != null && !raft.status().installingSnapshot())
         .afterFailure(INTERVAL_NEAR_RESERVE).start();
+  }
+
+  /** Runs other rewrites of the store's files so that they do not fill the disk. */
+  public RewriteRunner rewriteRunner() {
+    return guard::rewriteStore;
   }
 
   private void rewriteFiles() throws IOException, InterruptedException {

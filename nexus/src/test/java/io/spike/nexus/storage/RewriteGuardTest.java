@@ -34,8 +34,8 @@ class RewriteGuardTest {
   }
 
   @Test
-  void rewritesOutsideReserveDoNotWait() throws Exception {
-    free.set(RESERVE);
+  void rewritesFarFromReserveDoNotWait() throws Exception {
+    free.set(2 * RESERVE);
     guard.rewriteStore(counted);
     guard.rewriteStore(counted);
     assertThat(runs).hasValue(2);

@@ -1,10 +1,10 @@
 package io.spike.store.log;
 
 import io.spike.store.memory.MemoryBudget;
-import io.spike.store.rocks.Cancellation;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.KeyRange;
 import io.spike.store.rocks.Rows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -179,10 +179,16 @@ final class GuardedDatabase implements Rows {
     }
   }
 
-  void purgeRemoved() throws IOException {
+  void purgeRemoved(RewriteRunner runner) throws IOException, InterruptedException {
     awaitSnapshotClosed();
+    List<KeyRange> slices = read(open -> open.slices(Family.PAYLOADS, KeyRange.ALL));
+    for (KeyRange slice : slices) {
+      if (!(slices.size() == 1 ? RewriteRunner.IMMEDIATE : runner)
+          .run(cancellation -> withReadLock(() -> requireOpen().purge(Family.PAYLOADS, slice, cancellation)))) {
+        throw new IOException("the disk has no room to erase removed values; add disk space unless this recovers");
+      }
+    }
     withReadLock(() -> {
-      requireOpen().compact(Family.PAYLOADS);
       requireOpen().compact(Family.KEYS);
       // Each erasure flushes several times, however little was written.
       requireOpen().mergeSmallFiles(Family.ENTRIES);
@@ -190,8 +196,15 @@ final class GuardedDatabase implements Rows {
     });
   }
 
-  void compact(Family family, byte[] from, byte[] to, Cancellation cancellation) throws IOException {
-    withReadLock(() -> requireOpen().compact(family, from, to, cancellation));
+  /** Returns false if the runner canceled any slice of the range. */
+  boolean compact(RewriteRunner runner, Family family, KeyRange range) throws IOException, InterruptedException {
+    boolean isComplete = true;
+    for (KeyRange slice : read(open -> open.slices(family, range))) {
+      isComplete &= runner
+          .run(cancellation -> withReadLock(
+              () -> requireOpen().compact(family, slice.from(), slice.to(), cancellation)));
+    }
+    return isComplete;
   }
 
   private void awaitSnapshotClosed() throws IOException {

@@ -19,6 +19,7 @@ import io.spike.store.rocks.Database;
 import io.spike.store.rocks.DiskFaultHook;
 import io.spike.store.rocks.DiskStep;
 import io.spike.store.rocks.Family;
+import io.spike.store.rocks.KeyRange;
 import io.spike.store.rocks.RowKeys;
 import io.spike.store.segment.SegmentKeys;
 import java.io.IOException;
@@ -401,7 +402,17 @@ public final class LogStore extends LogReads implements Replica {
    * Takes seconds per gigabyte and blocks only a replacement of the whole state.
    */
   public void purgeRemoved() throws IOException {
-    rows.purgeRemoved();
+    purgeRemoved(RewriteRunner.IMMEDIATE);
+  }
+
+  /** As {@link #purgeRemoved()}. On a filling disk, {@code runner} paces the rewrite; throws if it cancels it. */
+  public void purgeRemoved(RewriteRunner runner) throws IOException {
+    try {
+      rows.purgeRemoved(runner);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while rewriting store " + directory, e);
+    }
   }
 
   /**
@@ -429,7 +440,7 @@ public final class LogStore extends LogReads implements Replica {
 
   private boolean rewrite(RewriteRunner runner, Family family, byte[] from, byte[] to)
       throws IOException, InterruptedException {
-    return runner.run(cancellation -> rows.compact(family, from, to, cancellation));
+    return rows.compact(runner, family, new KeyRange(from, to));
   }
 
   private void write(Transaction transaction) throws IOException {

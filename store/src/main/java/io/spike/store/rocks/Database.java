@@ -61,6 +61,7 @@ public final class Database implements AutoCloseable {
   private static final long CACHE_BYTES = 2 * MEMTABLE_BYTES;
   /** A compaction frees its input only when it ends, so its output must fit on a nearly full disk. */
   static final long MAX_COMPACTION_BYTES = 256L << 20;
+  private static final long MIN_COMPACTION_BYTES = 4L << 20;
   /** Eight shards keep contention low. */
   private static final int CACHE_SHARD_BITS = 3;
   /** The fraction of the cache in which data blocks cannot evict filters and indexes. */
@@ -113,7 +114,7 @@ public final class Database implements AutoCloseable {
     Files.createDirectories(directory);
     requireManifest(directory);
     List<AutoCloseable> resources = new ArrayList<>();
-    Setup setup = Setup.of(resources);
+    Setup setup = Setup.of(resources, compactionBytes(directory));
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try {
       RocksDB db = RocksDB.open(setup.options, directory.toString(), setup.families, handles);
@@ -125,6 +126,11 @@ public final class Database implements AutoCloseable {
               clause -> new DamagedException("store " + directory + " cannot be opened: " + clause, e))
           .orElseGet(() -> failure("cannot be opened", directory, e));
     }
+  }
+
+  /** Less on a volume below 4 GiB, whose reserve is smaller too. */
+  private static long compactionBytes(Path directory) {
+    return Math.clamp(directory.toFile().getTotalSpace() / 16, MIN_COMPACTION_BYTES, MAX_COMPACTION_BYTES);
   }
 
   /**
@@ -157,7 +163,7 @@ public final class Database implements AutoCloseable {
   public static void verify(Path directory, Path scratch) throws IOException {
     NativeLibrary.load();
     List<AutoCloseable> resources = new ArrayList<>();
-    Setup setup = Setup.of(resources);
+    Setup setup = Setup.of(resources, MAX_COMPACTION_BYTES);
     setup.options.setDbLogDir(scratch.toString());
     List<ColumnFamilyHandle> handles = new ArrayList<>();
     try (RocksDB db = RocksDB.openReadOnly(setup.options, directory.toString(), setup.families, handles)) {
@@ -176,7 +182,7 @@ public final class Database implements AutoCloseable {
   /** How the database is opened. */
   private record Setup(DBOptions options, List<ColumnFamilyDescriptor> families) {
 
-    static Setup of(List<AutoCloseable> resources) {
+    static Setup of(List<AutoCloseable> resources, long compactionBytes) {
       // RocksDB's default of 64 shards makes each too small for a large file's filter plus its share of the memtables.
       Cache cache = track(resources, new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS, false, CACHE_FOR_FILTERS));
       DBOptions options = track(resources, new DBOptions()).setCreateIfMissing(true)
@@ -192,6 +198,12 @@ public final class Database implements AutoCloseable {
           .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true);
       // Hardly any request id is looked up.
       ColumnFamilyOptions requests = rarelyCompacted(resources, table, 32);
+      for (ColumnFamilyOptions each : List.of(family, heads, requests)) {
+        // RocksDB's default proportions.
+        each.setMaxCompactionBytes(compactionBytes).setMaxBytesForLevelBase(compactionBytes)
+            .setTargetFileSizeBase(compactionBytes / 4)
+            .setWriteBufferSize(Math.min(MEMTABLE_BYTES / 3, compactionBytes / 4));
+      }
       List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
       descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
       for (Family f : Family.values()) {
@@ -221,8 +233,7 @@ public final class Database implements AutoCloseable {
     private static ColumnFamilyOptions family(List<AutoCloseable> resources, BlockBasedTableConfig table) {
       // Ciphertext does not compress; what is left is small.
       return track(resources, new ColumnFamilyOptions()).setTableFormatConfig(table)
-          .setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(MEMTABLE_BYTES / 3)
-          .setMaxCompactionBytes(MAX_COMPACTION_BYTES);
+          .setCompressionType(CompressionType.NO_COMPRESSION);
     }
   }
 
@@ -346,23 +357,49 @@ public final class Database implements AutoCloseable {
 
   /** Compacts a column family to the bottom level, so that its files hold no deleted or overwritten data. */
   public void compact(Family family) throws IOException {
-    compact(family, null, null, BottommostLevelCompaction.kForce, new Cancellation());
+    purge(family, KeyRange.ALL, new Cancellation());
+  }
+
+  /** As {@link #compact(Family)}, for a range of keys. */
+  public void purge(Family family, KeyRange range, Cancellation cancellation) throws IOException {
+    compact(family, range.from(), range.to(), BottommostLevelCompaction.kForce, cancellation);
+  }
+
+  /**
+   * Splits a range into slices that can be rewritten one at a time on a filling disk, where snapshots must release the
+   * old files in between. Returns the range itself if the disk has ample room for two more copies of the family.
+   */
+  public List<KeyRange> slices(Family family, KeyRange range) {
+    List<TableFile> files = files(family);
+    long compactionBytes = compactionBytes(directory);
+    return directory.toFile().getUsableSpace() > 2 * files.stream().mapToLong(TableFile::bytes).sum()
+        + 8 * compactionBytes
+            ? List.of(range)
+            : range.split(files, compactionBytes / 2);
+  }
+
+  private List<TableFile> files(Family family) {
+    byte[] name = family.label().getBytes(US_ASCII);
+    return db.getLiveFilesMetaData().stream().filter(file -> Arrays.equals(file.columnFamilyName(), name))
+        .map(file -> new TableFile(file.smallestKey(), file.size())).toList();
   }
 
   /**
    * Frees the space of deleted rows in a range of keys. Writes each file once, so it needs no more free space than the
    * files that it replaces.
    */
-  public void compact(Family family, byte[] from, byte[] to, Cancellation cancellation) throws IOException {
+  public void compact(Family family, byte @Nullable [] from, byte @Nullable [] to, Cancellation cancellation)
+      throws IOException {
     compact(family, from, to, BottommostLevelCompaction.kForceOptimized, cancellation);
   }
 
   /** Merges at most one sequence of {@link SmallFiles}. */
   public void mergeSmallFiles(Family family) throws IOException {
-    byte[] name = family.label().getBytes(US_ASCII);
-    List<TableFile> selected = SmallFiles.select(db.getLiveFilesMetaData().stream()
-        .filter(file -> Arrays.equals(file.columnFamilyName(), name))
-        .map(file -> new TableFile(file.smallestKey(), file.size())).toList());
+    // On a small volume every file is small, and merging full ones would never end.
+    long fileBytes = compactionBytes(directory) / 4;
+    List<TableFile> selected = SmallFiles.select(files(family).stream()
+        .map(file -> file.bytes() < fileBytes / 4 ? file : new TableFile(file.firstKey(), SmallFiles.SMALL_BYTES))
+        .toList());
     if (!selected.isEmpty()) {
       compact(family, selected.getFirst().firstKey(), selected.getLast().firstKey(), new Cancellation());
     }
