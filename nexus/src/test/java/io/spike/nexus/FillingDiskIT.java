@@ -7,6 +7,7 @@ import io.spike.api.Routes;
 import io.spike.api.SecretUse;
 import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.cluster.DiskSpace.Level;
+import io.spike.store.EventStore;
 import io.spike.testkit.Prerequisites;
 import io.spike.testkit.process.Disk;
 import java.io.IOException;
@@ -56,6 +57,8 @@ class FillingDiskIT {
         assertThat(response.body()).contains("fastest-growing");
         quiet.post(200, "secret/data/new", SMALL);
 
+        eraseOneValue(noisy, quiet, reader);
+
         fillUntil(cluster, 44, Level.READ_ONLY);
         assertThat(quiet.post(503, "secret/data/new", SMALL).body()).contains("disks are nearly full");
         read(quiet, reader);
@@ -78,6 +81,17 @@ class FillingDiskIT {
     }
   }
 
+  /** That rewrites the files of all values. */
+  private void eraseOneValue(StorageTenant noisy, StorageTenant quiet, RawHttps reader) throws Exception {
+    noisy.post(204, "secret/destroy/big", "{'versions':[1]}");
+    EventStore store = noisy.cluster.node(0).store();
+    long removal = store.state().requireCluster().lastRemovalSequence();
+    await().atMost(Duration.ofMinutes(2)).pollInSameThread().until(() -> {
+      read(quiet, reader);
+      return store.log().purgedSequenceByNode().values().stream().anyMatch(erased -> erased >= removal);
+    });
+  }
+
   private static void renewUntilRefusedThenRevoke(StorageTenant noisy) throws Exception {
     RawHttps workload = noisy.logIn(noisy.newSecretId());
     Response response;
@@ -85,6 +99,7 @@ class FillingDiskIT {
       response = workload.text("POST", "/v1/auth/token/renew-self", "");
     } while (response.status() == 200);
     assertThat(response.body()).contains("hourly allowance");
+    noisy.vault(workload, 204, "POST", "auth/token/revoke-self", "");
     noisy.pilot.ok(Routes.ISSUERS + "?action=block", "{'tenant':'noisy','issuer':'approle','subject':'web'}");
   }
 

@@ -5,8 +5,12 @@ import static io.spike.nexus.StorageTenant.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.nexus.RawHttps.Response;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +100,57 @@ class StoredBytesLimitIT {
     tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'stored-margin','name':'sso'}");
     tenant.pilot.ok(Routes.POLICIES + "?action=delete", "{'id':'web'}");
     tenant.vault(tenant.pilot.client(), 204, "DELETE", "secret/metadata/db", "");
+  }
+
+  @Test
+  void transitKeyIsRetiredOverLimit(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-transit");
+    tenant.post(200, "transit/keys/k/rotate", "");
+    tenant.limit(1);
+
+    tenant.post(200, "transit/keys/k/config",
+        "{'min_decryption_version':2,'min_encryption_version':2,'deletion_allowed':true}");
+    assertThat(tenant.post(400, "transit/keys/k/config", "{'min_decryption_version':1}").body()).contains(REACHED);
+    tenant.post(200, "transit/keys/k/trim", "{'min_available_version':2}");
+    tenant.vault(tenant.pilot.client(), 204, "DELETE", "transit/keys/k", "");
+  }
+
+  @Test
+  @Tag("nightly")
+  void repeatedDeletionsAndRenewalsStop(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-repeat");
+    RawHttps workload = tenant.logIn(tenant.newSecretId());
+    tenant.limit(1);
+
+    assertThat(repeat(() -> tenant.pilot.post(Routes.SECRETS + "?action=delete",
+        "{'path':'tenants/stored-repeat/db','versions':[1]}"))).isEqualTo(507);
+    tenant.post(204, "secret/destroy/db", "{'versions':[1]}");
+    assertThat(repeat(() -> workload.text("POST", "/v1/auth/token/renew-self", ""))).isEqualTo(429);
+    tenant.vault(workload, 204, "POST", "auth/token/revoke-self", "");
+  }
+
+  /** The first status other than 200, within more requests than a margin holds. */
+  private static int repeat(Callable<Response> request) throws Exception {
+    int status = 200;
+    for (int i = 0; i < 3000 && status == 200; i++) {
+      status = request.call().status();
+    }
+    return status;
+  }
+
+  @Test
+  void concurrentWritesOnOneNodeRespectLimit(TestCluster cluster) throws Exception {
+    StorageTenant tenant = new StorageTenant(cluster, "stored-race");
+    long limit = tenant.used("stored-bytes") + 40_000;
+    tenant.limit(limit);
+
+    try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+      writers.invokeAll(IntStream.range(0, 12)
+          .<Callable<Response>>mapToObj(i -> () -> tenant.pilot.post("/v1/stored-race/secret/data/" + i, VALUE))
+          .toList());
+    }
+
+    assertThat(tenant.used("stored-bytes")).isBetween(limit - 30_000, limit);
   }
 
   @Test

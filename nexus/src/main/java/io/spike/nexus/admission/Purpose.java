@@ -3,6 +3,8 @@ package io.spike.nexus.admission;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.log.WriteGate;
 import io.spike.store.EventStore;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Command;
 import io.spike.store.secret.SecretCommand;
 
@@ -27,7 +29,7 @@ enum Purpose {
   }
 
   /** @param store must have caught up, or a removal may seem to remove nothing */
-  static Purpose of(WriteGate.Write write, EventStore store) {
+  static Purpose of(WriteGate.Write write, EventStore store) throws DecryptionException {
     Operation operation = write.access().operation();
     return switch (operation) {
       case POLICY_DELETE, ISSUER_DELETE, SECRET_ID_REVOKE, TENANT_CLOSE -> REMOVAL;
@@ -37,7 +39,8 @@ enum Purpose {
               : SESSION;
       case TENANT_SEAL -> REVOCATION;
       case LOGIN, ROTATION_REPORT, TENANT_SHARD -> SESSION;
-      case TOKEN_CHANGE -> write.authorized().onlyRevokes() ? REVOCATION : SESSION;
+      case TOKEN_CHANGE ->
+        TokenExpiry.decode(write.mutations().getFirst().content()).expiresAt() == 0 ? REVOCATION : SESSION;
       case SECRET_ID_CREATE -> CONFIGURATION;
       default -> {
         if (!write.authorized().caller().spiffeId().equals(write.access().principal().toString())) {

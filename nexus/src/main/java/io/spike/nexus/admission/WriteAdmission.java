@@ -8,6 +8,7 @@ import io.spike.nexus.log.WriteGate;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.segment.SegmentEvent;
@@ -53,7 +54,7 @@ public final class WriteAdmission implements WriteGate {
     return PeriodicTask.every("write-allowances", AGING_INTERVAL, () -> age(AGING_INTERVAL)).start();
   }
 
-  void age(Duration elapsed) {
+  private void age(Duration elapsed) {
     limits.age(elapsed);
     shares.age(disk.get(), elapsed);
   }
@@ -98,7 +99,8 @@ public final class WriteAdmission implements WriteGate {
     return reserve(write, payer, bytes, pending);
   }
 
-  private List<Runnable> reserve(Write write, int payer, long bytes, AtomicLong pending) throws Failure {
+  private List<Runnable> reserve(Write write, int payer, long bytes, AtomicLong pending)
+      throws Failure, DecryptionException {
     Principal caller = write.access().principal();
     Purpose purpose = Purpose.of(write, store);
     Account account = new Account(payer, payer == SYSTEM ? caller.toString() : "", caller.isAdministrator(), purpose);

@@ -1,5 +1,6 @@
 package io.spike.nexus.transit;
 
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
@@ -73,19 +74,33 @@ final class KeyWriter {
     try {
       updater.update(author.cause, () -> {
         try (Slot slot = keys.find(tenant, name)) {
-          return new Plan<>(name, switch (edit.plan(slot.key())) {
+          Change change = edit.plan(slot.key());
+          boolean onlyRevokes = call.permissions().access().operation() == Operation.TRANSIT_KEY_CHANGE
+              && enablesNoVersion(slot.key(), change);
+          return new Plan<>(name, switch (change) {
             case Change.None _ -> List.of();
             case Change.Delete _ -> keys.list(tenant).remove(slot);
             case Change.Put put -> {
               open.add(put.next());
               yield put(call, tenant, slot, put);
             }
-          }, author.authorizer);
+          }, view -> {
+            LogWriter.Authorized authorized = author.authorizer.authorize(view);
+            return new LogWriter.Authorized(authorized.tenant(), authorized.caller(), onlyRevokes);
+          });
         }
       });
     } finally {
       open.forEach(TransitKey::close);
     }
+  }
+
+  /** Such a change must work when space runs out: disabling or trimming versions, and allowing or making a deletion. */
+  private static boolean enablesNoVersion(@Nullable TransitKey current, Change change) {
+    return !(change instanceof Change.Put put)
+        || (current != null && put.next().latestVersion() == current.latestVersion()
+            && put.next().settings().minDecryptionVersion() >= current.settings().minDecryptionVersion()
+            && put.next().settings().minEncryptionVersion() >= current.settings().minEncryptionVersion());
   }
 
   /** Throws a 503 failure unless all nodes can use such a key. */

@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.admission;
+
+import org.jspecify.annotations.NullMarked;
