@@ -300,7 +300,7 @@ class CompactedLogProofsIT {
     }
   }
 
-  private record MemoryArchive(Map<String, byte[]> objects) implements SegmentArchive {
+  record MemoryArchive(Map<String, byte[]> objects) implements SegmentArchive {
 
     @Override
     public void put(String name, byte[] content) {

@@ -9,7 +9,9 @@ import io.spike.api.Position;
 import io.spike.api.Routes;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.nexus.log.LogWriter;
+import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.compaction.Compactor;
 import io.spike.store.log.LogStore;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -19,7 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +123,7 @@ class RecordChangesIT {
       PeopleFixture tenant = new PeopleFixture(cluster, "acme");
       PeopleFixture other = new PeopleFixture(cluster, "other");
       LogStore log = cluster.leaderStore().log();
-      compact(cluster, 0, () -> true);
+      compact(cluster, new StorageConfigured(0, false), () -> true);
       vault(tenant, "sys/auth/approle", "{'type':'approle'}");
       vault(tenant, ROLE, "{'role_id':'web-id','secret_id_num_uses':1}");
       String revoked = VaultCalls.text(vault(tenant, ROLE + "/secret-id", ""), "data", "secret_id_accessor");
@@ -130,31 +136,68 @@ class RecordChangesIT {
       List<String> expected = List.of("secret-id approle/web " + revoked + " [valid] []",
           "secret-id approle/web " + VaultCalls.text(used, "data", "secret_id_accessor") + " [] [used]");
       assertThat(lines(tenant.pilot, from)).isEqualTo(expected);
-      List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
+      cluster.advanceClock(Duration.ofMinutes(1));
+mark(tenant);
+List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
 
-      compact(cluster, 0, () -> log.storage().packedUpTo() >= creation
-          && log.entry(creation).filter(entry -> entry.header().deletionTime() != 0).isEmpty());
+      compact(cluster, new StorageConfigured(0, false), () -> log.storage().packedUpTo() >= creation
+          && (level == 5 || log.entry(creation).isEmpty()));
       assertThat(diff(tenant.pilot, from).differences()).isEqualTo(beforeCompaction);
       assertThat(diff(tenant.pilot, from).gaps()).isEmpty();
       assertThat(lines(other.pilot, from)).isEmpty();
       assertThat(tenant.pilot.ok(Routes.AUDIT_QUERY, "{'from':" + creation + ",'to':" + creation + "}").body())
           .contains("\"recordKind\":\"secret IDs\"");
 
-      compact(cluster, 1, () -> log.storage().trimmedUpTo() >= creation);
+      compact(cluster, new StorageConfigured(1, false), () -> log.storage().trimmedUpTo() >= creation);
       assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason)
           .isEqualTo(level == 5 ? List.of() : List.of(AuditGap.RECORDS_TRIMMED));
       assertThat(diff(other.pilot, from).gaps()).isEmpty();
     }
   }
 
-  private static void compact(TestCluster cluster, long sizeLimit, BooleanSupplier isDone) throws Exception {
+  @Test
+  @Tag("faults")
+  void archivedAndErasedChangesAreNotDropped(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
+      PeopleFixture tenant = new PeopleFixture(cluster, "acme");
+      EventStore store = cluster.leaderStore();
+      store.auditLog().useArchive(new CompactedLogProofsIT.MemoryArchive(new ConcurrentHashMap<>()));
+      compact(cluster, new StorageConfigured(1, true), () -> true);
+      vault(tenant, "transit/keys/orders", "");
+      vault(tenant, "sys/auth/approle", "{'type':'approle'}");
+      vault(tenant, ROLE, "{'secret_id_num_uses':1}");
+      String from = mark(tenant);
+      String accessor = VaultCalls.text(vault(tenant, ROLE + "/secret-id", ""), "data", "secret_id_accessor");
+      long creation = diff(tenant.pilot, from).differences().getLast().position().sequence();
+      vault(tenant, ROLE + "/secret-id-accessor/destroy", "{'secret_id_accessor':'" + accessor + "'}");
+      vault(tenant, "transit/keys/orders/rotate", "");
+      cluster.advanceClock(Duration.ofMinutes(1));
+mark(tenant);
+List<Difference> all = diff(tenant.pilot, from).differences();
+
+      compact(cluster, new StorageConfigured(1, true), () -> store.log().entry(creation).isEmpty() && !store.log().storage().isOverLimit());
+      assertThat(diff(tenant.pilot, from).differences()).isEqualTo(all);
+      store.auditLog().useArchive(new CompactedLogProofsIT.MemoryArchive(new ConcurrentHashMap<>()));
+      assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.ARCHIVE_UNAVAILABLE);
+
+      cluster.advanceClock(Duration.ofDays(31));
+      mark(tenant);
+Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(lines(tenant.pilot, from)).contains("transit-key orders [unknown: erased after the history period; its last change was 'create'] [versions 1 to 2]"));
+    }
+  }
+
+  
+
+  private static void compact(TestCluster cluster, StorageConfigured settings, BooleanSupplier isDone) throws Exception {
     LogWriter writer = new LogWriter(cluster.leaderStore(), cluster.node(0).raft()::submit, InstantSource.system());
     // The API has a minimum limit, which would take far more records to exceed.
-    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", new StorageConfigured(sizeLimit, false))),
-        Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", settings)), Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+    Compactor compactor = cluster.leaderStore().newCompactor(CALLER, proposal -> writer.submitControlEntry(() -> proposal, Instant.now().plus(TestCluster.TIMEOUT)));
+    AtomicLong minutes = new AtomicLong();
     Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
-      cluster.leaderStore().newCompactor(CALLER,
-          proposal -> writer.submitControlEntry(() -> proposal, Instant.now().plus(TestCluster.TIMEOUT))).packAll();
+      compactor.packAll();
+      long ahead = TimeUnit.MINUTES.toNanos(minutes.incrementAndGet());
+      compactor.removeTemporaryEntries(0, System.nanoTime() + ahead);
       return isDone.getAsBoolean();
     });
   }
