@@ -137,8 +137,8 @@ class RecordChangesIT {
           "secret-id approle/web " + VaultCalls.text(used, "data", "secret_id_accessor") + " [] [used]");
       assertThat(lines(tenant.pilot, from)).isEqualTo(expected);
       cluster.advanceClock(Duration.ofMinutes(1));
-mark(tenant);
-List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
+      mark(tenant);
+      List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
 
       compact(cluster, new StorageConfigured(0, false), () -> log.storage().packedUpTo() >= creation
           && (level == 5 || log.entry(creation).isEmpty()));
@@ -172,27 +172,31 @@ List<Difference> beforeCompaction = diff(tenant.pilot, from).differences();
       vault(tenant, ROLE + "/secret-id-accessor/destroy", "{'secret_id_accessor':'" + accessor + "'}");
       vault(tenant, "transit/keys/orders/rotate", "");
       cluster.advanceClock(Duration.ofMinutes(1));
-mark(tenant);
-List<Difference> all = diff(tenant.pilot, from).differences();
+      mark(tenant);
+      List<Difference> all = diff(tenant.pilot, from).differences();
 
-      compact(cluster, new StorageConfigured(1, true), () -> store.log().entry(creation).isEmpty() && !store.log().storage().isOverLimit());
+      compact(cluster, new StorageConfigured(1, true),
+          () -> store.log().entry(creation).isEmpty() && !store.log().storage().isOverLimit());
       assertThat(diff(tenant.pilot, from).differences()).isEqualTo(all);
       store.auditLog().useArchive(new CompactedLogProofsIT.MemoryArchive(new ConcurrentHashMap<>()));
-      assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason).containsExactly(AuditGap.ARCHIVE_UNAVAILABLE);
+      assertThat(diff(tenant.pilot, from).gaps()).extracting(AuditGap::reason)
+          .containsExactly(AuditGap.ARCHIVE_UNAVAILABLE);
 
       cluster.advanceClock(Duration.ofDays(31));
       mark(tenant);
-Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(lines(tenant.pilot, from)).contains("transit-key orders [unknown: erased after the history period; its last change was 'create'] [versions 1 to 2]"));
+      Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(lines(tenant.pilot, from)).contains(
+          "transit-key orders [unknown: erased after the history period; its last change was 'create'] [versions 1 to 2]"));
     }
   }
 
-  
-
-  private static void compact(TestCluster cluster, StorageConfigured settings, BooleanSupplier isDone) throws Exception {
+  private static void compact(TestCluster cluster, StorageConfigured settings, BooleanSupplier isDone)
+      throws Exception {
     LogWriter writer = new LogWriter(cluster.leaderStore(), cluster.node(0).raft()::submit, InstantSource.system());
     // The API has a minimum limit, which would take far more records to exceed.
-    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", settings)), Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
-    Compactor compactor = cluster.leaderStore().newCompactor(CALLER, proposal -> writer.submitControlEntry(() -> proposal, Instant.now().plus(TestCluster.TIMEOUT)));
+    writer.write(UUID.randomUUID().toString(), List.of(Mutation.of("", settings)),
+        Instant.now().plus(TestCluster.TIMEOUT), _ -> new LogWriter.Authorized(0, CALLER));
+    Compactor compactor = cluster.leaderStore().newCompactor(CALLER,
+        proposal -> writer.submitControlEntry(() -> proposal, Instant.now().plus(TestCluster.TIMEOUT)));
     AtomicLong minutes = new AtomicLong();
     Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
       compactor.packAll();

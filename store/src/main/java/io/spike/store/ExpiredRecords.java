@@ -2,7 +2,7 @@ package io.spike.store;
 
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionState;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -32,14 +32,14 @@ public final class ExpiredRecords {
   }
 
   /** One kind of record in one tenant. */
-  public record Category(int tenant, RecordKind kind) {}
+  public record Category(int tenant, AuditKind kind) {}
 
   /** Retention in days for each tenant and kind of record. Omits unlimited retention and tenants without keys. */
   public Map<Category, Integer> retentionDays() {
     Map<Category, Integer> retentionDays = new LinkedHashMap<>();
     for (int tenant : new TreeMap<>(log.state().tenants()).keySet()) {
       RetentionState retention = log.retention(tenant);
-      for (RecordKind kind : RecordKind.values()) {
+      for (AuditKind kind : AuditKind.values()) {
         if (retention.days(kind) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
           retentionDays.put(new Category(tenant, kind), retention.days(kind));
         }
@@ -62,7 +62,7 @@ public final class ExpiredRecords {
     Map<Category, List<Long>> found = new LinkedHashMap<>();
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       Header header = log.requireEntry(sequence).header();
-      for (RecordKind kind : RecordKind.values()) {
+      for (AuditKind kind : AuditKind.values()) {
         Category category = new Category(header.tenant(), kind);
         if (kind.isStoredIn(header.kind()) && retentionDays.getOrDefault(category, 0) == days
             && sequence > log.retention(header.tenant()).removedUpTo(kind)) {

@@ -204,7 +204,7 @@ public final class TestAuditLog implements AutoCloseable {
     clock += 2 * 86_400 * SECOND;
     append(0, write("later"));
     propose(store.expiredRecords().buildRemovalProposal(
-        new ExpiredRecords.Category(0, RetentionState.RecordKind.ANSWERS), List.of(sequence),
+        new ExpiredRecords.Category(0, RetentionState.AuditKind.ANSWERS), List.of(sequence),
         SUPERUSER));
     sign();
   }

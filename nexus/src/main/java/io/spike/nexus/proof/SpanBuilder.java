@@ -6,7 +6,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.VisibleEntries;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.checkpoint.CheckpointState;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
@@ -41,7 +41,7 @@ public final class SpanBuilder {
   private final SortedSet<Long> leaves = new TreeSet<>();
   private final List<AuditSpan.Entry> entries = new ArrayList<>();
   /** For each tenant in the span, the kinds of its records there that have expired. */
-  private final Map<Integer, Set<RecordKind>> expiredByTenant = new HashMap<>();
+  private final Map<Integer, Set<AuditKind>> expiredByTenant = new HashMap<>();
   private final SortedMap<Long, LoggedEntry> support = new TreeMap<>();
   private long bytes;
 
@@ -60,9 +60,9 @@ public final class SpanBuilder {
     // After disclosure, so that a concurrent seal or expiry cannot leave an unexplained omission.
     for (int tenant : discloser.tenantsOf(logged)) {
       requireUnsealed(tenant, header.sequence());
-      Set<RecordKind> expired = expiredByTenant.computeIfAbsent(tenant, _ -> EnumSet.noneOf(RecordKind.class));
+      Set<AuditKind> expired = expiredByTenant.computeIfAbsent(tenant, _ -> EnumSet.noneOf(AuditKind.class));
       EntryKind kind = header.kind() == EntryKind.ACCESS_BATCH ? EntryKind.ACCESS_RECORDED : header.kind();
-      Stream.of(RecordKind.values()).filter(records -> records.isStoredIn(kind)
+      Stream.of(AuditKind.values()).filter(records -> records.isStoredIn(kind)
           && store.log().retention(tenant).removedUpTo(records) >= header.sequence()).forEach(expired::add);
     }
     bytes += EntryDiscloser.size(entries.getLast());
@@ -98,7 +98,7 @@ public final class SpanBuilder {
   }
 
   /** Records expire oldest first, so the newest removal accounts for all earlier ones. */
-  private long newestRemoval(int tenant, RecordKind records) {
+  private long newestRemoval(int tenant, AuditKind records) {
     Entry entry = store.log().requireEntry(store.log().retention(tenant).lastSequence());
     while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.records() == records)) {
       entry = store.log().requireEntry(entry.header().previousSequence());

@@ -137,7 +137,7 @@ public sealed interface AuditEvent extends Event, Command {
    * @param records the kind of all these records
    * @param entries sequences, ascending, at least one
    */
-  record RecordsRemoved(RetentionState.RecordKind records, List<Long> entries) implements AuditEvent {
+  record RecordsRemoved(RetentionState.AuditKind records, List<Long> entries) implements AuditEvent {
 
     @Override
     public EntryKind kind() {
@@ -186,7 +186,7 @@ public sealed interface AuditEvent extends Event, Command {
     // In a compacted log the event only marks the records as expired, and compaction deletes them.
     if (this instanceof RecordsRemoved removed && !StorageSettings.of(state::head).enabled()) {
       removed.entries().forEach(entry -> {
-        if (removed.records() == RetentionState.RecordKind.ANSWERS) {
+        if (removed.records() == RetentionState.AuditKind.ANSWERS) {
           state.removeValue(entry);
         } else {
           state.removeDescriptor(entry);
@@ -214,7 +214,7 @@ public sealed interface AuditEvent extends Event, Command {
       }
       case RETENTION_CHANGED -> new RetentionChanged(in.getInt(), in.getInt());
       case RETENTION_CHANGED_KEEPING_SUMMARY -> new RetentionChanged(in.getInt(), in.getInt(), true);
-      case RECORDS_REMOVED -> new RecordsRemoved(RetentionState.RecordKind.of(in.get()), Fields.readNumbers(in));
+      case RECORDS_REMOVED -> new RecordsRemoved(RetentionState.AuditKind.of(in.get()), Fields.readNumbers(in));
       default -> throw new IllegalArgumentException("kind " + kind + " is not an audit event");
     };
   }
@@ -236,7 +236,7 @@ public sealed interface AuditEvent extends Event, Command {
       case CHANGE_RETENTION ->
         new RetentionChanged(in.getChangeRetention().getAnswers(), in.getChangeRetention().getDenials(),
             in.getKind() == EntryKind.RETENTION_CHANGED_KEEPING_SUMMARY.code());
-      case REMOVE_RECORDS -> new RecordsRemoved(RetentionState.RecordKind.of(in.getRemoveRecords().getWhich()),
+      case REMOVE_RECORDS -> new RecordsRemoved(RetentionState.AuditKind.of(in.getRemoveRecords().getWhich()),
           List.copyOf(in.getRemoveRecords().getEntriesList()));
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not an audit command");
     };

@@ -31,13 +31,13 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
   }
 
   /** The kinds of record that can expire. */
-  public enum RecordKind {
+  public enum AuditKind {
     /** Access records. The name appears in the output of log listings, so it cannot change. */
     ANSWERS(1), DENIALS(2);
 
     private final int code;
 
-    RecordKind(int code) {
+    AuditKind(int code) {
       this.code = code;
     }
 
@@ -55,7 +55,7 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
     }
 
     /** Looks up a stored code; throws {@link IllegalArgumentException} for an unknown one. */
-    public static RecordKind of(int code) {
+    public static AuditKind of(int code) {
       return switch (code) {
         case 1 -> ANSWERS;
         case 2 -> DENIALS;
@@ -77,18 +77,18 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
       Arrays.copyOf(Crypto.sha256("spike/v1/retention".getBytes(StandardCharsets.US_ASCII)), BlindedName.BYTES));
 
   /** Retention of such records in days, 0 for unlimited. */
-  public int days(RecordKind recordKind) {
-    return recordKind == RecordKind.ANSWERS ? accessDays : denialDays;
+  public int days(AuditKind recordKind) {
+    return recordKind == AuditKind.ANSWERS ? accessDays : denialDays;
   }
 
   /** Sequence of the newest entry from which such records were removed, 0 for none. */
-  public long removedUpTo(RecordKind recordKind) {
-    return recordKind == RecordKind.ANSWERS ? accessRemovedUpTo : denialsRemovedUpTo;
+  public long removedUpTo(AuditKind recordKind) {
+    return recordKind == AuditKind.ANSWERS ? accessRemovedUpTo : denialsRemovedUpTo;
   }
 
   /** The sequence up to which such records have expired from the summary. */
-  public long summaryRemovedUpTo(RecordKind recordKind) {
-    return recordKind == RecordKind.ANSWERS ? summaryRemovedUpTo : denialsRemovedUpTo;
+  public long summaryRemovedUpTo(AuditKind recordKind) {
+    return recordKind == AuditKind.ANSWERS ? summaryRemovedUpTo : denialsRemovedUpTo;
   }
 
   RetentionState apply(long sequence, AuditEvent.RetentionChanged event) {
@@ -98,7 +98,7 @@ public record RetentionState(long lastSequence, int accessDays, int denialDays, 
 
   RetentionState apply(long sequence, AuditEvent.RecordsRemoved event) {
     long lastRemoved = event.entries().getLast();
-    return event.records() == RecordKind.ANSWERS
+    return event.records() == AuditKind.ANSWERS
         ? new RetentionState(sequence, accessDays, denialDays, lastRemoved, denialsRemovedUpTo, keepsSummary,
             keepsSummary ? summaryRemovedUpTo : lastRemoved)
         : new RetentionState(sequence, accessDays, denialDays, accessRemovedUpTo, lastRemoved, keepsSummary,

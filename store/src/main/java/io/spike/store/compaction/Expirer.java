@@ -37,7 +37,7 @@ final class Expirer {
   private static final long INTERVAL_NANOS = Duration.ofHours(12).toNanos();
   private static final int SYSTEM = 0;
 
-  private record Category(int tenant, RetentionState.RecordKind kind) {}
+  private record Category(int tenant, RetentionState.AuditKind kind) {}
 
   private final CompactionContext context;
   private final LogStore log;
@@ -95,7 +95,7 @@ final class Expirer {
     Map<Integer, Long> endByDays = new HashMap<>();
     for (int tenant : tenants) {
       RetentionState retention = log.retention(tenant);
-      for (RetentionState.RecordKind kind : RetentionState.RecordKind.values()) {
+      for (RetentionState.AuditKind kind : RetentionState.AuditKind.values()) {
         long end = retention.days(kind) == 0
             ? 0
             : endByDays.computeIfAbsent(retention.days(kind),
@@ -115,7 +115,7 @@ final class Expirer {
   private Map<Category, Long> oldestBlocks() {
     Map<Category, Long> oldest = new HashMap<>();
     for (SegmentInfo segment : context.catalog().segments(each -> !each.getExpired())) {
-      oldest.putIfAbsent(new Category(SYSTEM, RetentionState.RecordKind.ANSWERS), segment.getLast());
+      oldest.putIfAbsent(new Category(SYSTEM, RetentionState.AuditKind.ANSWERS), segment.getLast());
       context.catalog().blocks(segment.getFirst()).forEach(
           block -> category(block).ifPresent(category -> oldest.putIfAbsent(category, segment.getLast())));
     }
@@ -127,7 +127,7 @@ final class Expirer {
   }
 
   private boolean isSummaryExpiring(Category category) {
-    return category.kind == RetentionState.RecordKind.DENIALS || !log.retention(category.tenant).keepsSummary();
+    return category.kind == RetentionState.AuditKind.DENIALS || !log.retention(category.tenant).keepsSummary();
   }
 
   /** Whether the summary counts a record that old, whose segment the size limit may have deleted. */

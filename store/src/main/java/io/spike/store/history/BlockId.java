@@ -19,14 +19,14 @@ public record BlockId(int tenant, BlockKind kind) {
 
   public static BlockId ofDescriptor(Header header) {
     return new BlockId(header.tenant(),
-        RetentionState.RecordKind.DENIALS.isStoredIn(header.kind()) ? BlockKind.DENIALS : BlockKind.DESCRIPTORS);
+        RetentionState.AuditKind.DENIALS.isStoredIn(header.kind()) ? BlockKind.DENIALS : BlockKind.DESCRIPTORS);
   }
 
   /** The retention period that applies; empty for descriptors, which stay as long as their entries. */
-  public Optional<RetentionState.RecordKind> recordKind() {
+  public Optional<RetentionState.AuditKind> recordKind() {
     return switch (kind) {
-      case ACCESS_RECORDS -> Optional.of(RetentionState.RecordKind.ANSWERS);
-      case DENIALS -> Optional.of(RetentionState.RecordKind.DENIALS);
+      case ACCESS_RECORDS -> Optional.of(RetentionState.AuditKind.ANSWERS);
+      case DENIALS -> Optional.of(RetentionState.AuditKind.DENIALS);
       default -> Optional.empty();
     };
   }

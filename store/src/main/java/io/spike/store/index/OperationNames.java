@@ -38,7 +38,7 @@ public final class OperationNames {
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && kind != EntryKind.ACCESS_BATCH
-        && !RetentionState.RecordKind.DENIALS.isStoredIn(kind))
+        && !RetentionState.AuditKind.DENIALS.isStoredIn(kind))
         .forEach(kind -> names.add(of(kind)));
     RecordKind.ALL.forEach(kind -> names.add(kind.auditName()));
     return names;

@@ -52,7 +52,7 @@ public final class Summary {
     this.unsealedState = unsealedState;
   }
 
-  public static SummaryRow encrypt(TenantKeys keys, byte[] key, RetentionState.RecordKind kind,
+  public static SummaryRow encrypt(TenantKeys keys, byte[] key, RetentionState.AuditKind kind,
       SecretUseSummary total) {
     IndexedRecord newest = total.newestRecord();
     return new SummaryRow(kind, newest.position().sequence(), AuditEnvelope.encrypt(keys, key,

@@ -29,7 +29,7 @@ public enum SummaryTable {
   }
 
   /** Identifies a row before its names are blinded; {@code path} is that of a use or the ID of an identity, and otherwise empty. */
-  public record RowName(SummaryTable table, int tenant, RetentionState.RecordKind kind, String path, String item) {
+  public record RowName(SummaryTable table, int tenant, RetentionState.AuditKind kind, String path, String item) {
 
     public byte[] key(TenantKeys keys) {
       return SegmentKeys.summary(table.code, tenant, keys.blindSummaryName(table.code, path),
@@ -48,9 +48,9 @@ public enum SummaryTable {
     Map<RowName, SecretUseSummary> rows = new HashMap<>();
     for (IndexedRecord record : records) {
       AccessRecord access = record.access();
-      RetentionState.RecordKind kind = access.outcome().equals(IndexedRecord.DENIED)
-          ? RetentionState.RecordKind.DENIALS
-          : RetentionState.RecordKind.ANSWERS;
+      RetentionState.AuditKind kind = access.outcome().equals(IndexedRecord.DENIED)
+          ? RetentionState.AuditKind.DENIALS
+          : RetentionState.AuditKind.ANSWERS;
       List<SecretUseSummary> uses = SecretUseSummary.of(record);
       BiConsumer<SummaryTable, String> count = (table, item) -> rows
           .merge(new RowName(table, record.tenant(), kind, "", item), uses.getFirst(), SecretUseSummary::plus);

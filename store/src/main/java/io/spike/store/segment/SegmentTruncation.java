@@ -59,7 +59,7 @@ public record SegmentTruncation(SegmentCatalog source, long last, Set<Integer> t
     byte[] key = RowKeys.head(tenant, Subject.AUDIT, RetentionState.STREAM);
     RetentionState then = RetentionState.decodeOrEmpty(target.get(Family.HEADS, key));
     RetentionState now = RetentionState.decodeOrEmpty(source.rows().get(Family.HEADS, key));
-    long upTo = Stream.of(RetentionState.RecordKind.values())
+    long upTo = Stream.of(RetentionState.AuditKind.values())
         .filter(kind -> now.removedUpTo(kind) > then.removedUpTo(kind)
             || now.summaryRemovedUpTo(kind) > then.summaryRemovedUpTo(kind))
         .mapToLong(now::removedUpTo).reduce(source.expiredBeforeRestore(tenant), Math::max);

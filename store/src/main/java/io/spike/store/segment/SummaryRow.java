@@ -13,11 +13,11 @@ import java.nio.ByteBuffer;
  * @param envelope a {@link SummaryValue} in an {@link AuditEnvelope}, not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record SummaryRow(RetentionState.RecordKind kind, long sequence, byte[] envelope) {
+public record SummaryRow(RetentionState.AuditKind kind, long sequence, byte[] envelope) {
 
   public static SummaryRow decode(byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(row);
-    return new SummaryRow(RetentionState.RecordKind.of(in.get()), in.getLong(), Fields.readBytes(in, in.remaining()));
+    return new SummaryRow(RetentionState.AuditKind.of(in.get()), in.getLong(), Fields.readBytes(in, in.remaining()));
   }
 
   public byte[] encode() {

@@ -102,7 +102,7 @@ final class Examples {
       case ACCESS_DENIED_BY_NODE -> new AuditEvent.AccessDenied("nexus-2", 5, 6, 7);
       case ACCESS_RECORDED -> new AuditEvent.AccessRecorded("nexus-3", 0x0a0b, 8, 9, filled(32, 7));
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
-      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
+      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.AuditKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
       case RETENTION_CHANGED_KEEPING_SUMMARY -> new AuditEvent.RetentionChanged(0x0102, 0x0304, true);
       case STORAGE_CONFIGURED -> new StorageConfigured(0x0506, true);
@@ -163,7 +163,7 @@ final class Examples {
       case ACCESS_DENIED_BY_NODE -> new AuditEvent.AccessDenied("nexus-2", 5, 6, 7);
       case ACCESS_RECORDED -> new AuditEvent.AccessRecorded("nexus-3", 0x0a0b, 8, 9, filled(32, 7));
       case RETENTION_CHANGED -> new AuditEvent.RetentionChanged(0x0102, 0x0304);
-      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.DENIALS, List.of(5L, 0x0607L));
+      case RECORDS_REMOVED -> new AuditEvent.RecordsRemoved(RetentionState.AuditKind.DENIALS, List.of(5L, 0x0607L));
       case CHECKPOINTED -> new LogEvent.Checkpointed("\u2014 note\n");
       case RETENTION_CHANGED_KEEPING_SUMMARY -> new AuditEvent.RetentionChanged(0x0102, 0x0304, true);
       case STORAGE_CONFIGURED -> new StorageConfigured(0x0506, true);

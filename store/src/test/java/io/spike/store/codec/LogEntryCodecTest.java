@@ -139,7 +139,7 @@ class LogEntryCodecTest {
       case 22 -> new TenantEvent.TenantKeyRetired(random.nextInt(), random.nextInt(), random.nextLong());
       case 24 -> new AuditEvent.AccessRecorded("nexus-" + random.nextInt(9), random.nextLong(), random.nextLong(),
           random.nextLong(), bytes(random, 32));
-      case 26 -> new AuditEvent.RecordsRemoved(RetentionState.RecordKind.of(1 + random.nextInt(2)), versions(random));
+      case 26 -> new AuditEvent.RecordsRemoved(RetentionState.AuditKind.of(1 + random.nextInt(2)), versions(random));
       case 10 -> new PolicyEvent.PolicyWritten();
       case 11 -> new PolicyEvent.PolicyDeleted(random.nextLong());
       case 12 -> new TenantEvent.CipherKeyImported(random.nextInt());

@@ -6,7 +6,7 @@ import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.projection.ProjectionProgress.State;
 import io.spike.store.proposal.Mutation;
@@ -355,7 +355,7 @@ class AuditIndexTest {
     f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(31).toNanos();
     f.put(0, "other", "{}");
-    f.accept(f.store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS),
+    f.accept(f.store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(pepsi, AuditKind.ANSWERS),
         List.of(entry),
         StoreFixture.ALICE));
   }
@@ -454,7 +454,7 @@ class AuditIndexTest {
     long end = expired.newestExpiredSequence(f.store.state(), 30);
     assertThat(end).isLessThan(kept);
     var due = expired.find(expired.retentionDays(), 30, 0, end);
-    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Category(pepsi, RecordKind.ANSWERS), List.of(old)));
+    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Category(pepsi, AuditKind.ANSWERS), List.of(old)));
     f.accept(expired.buildRemovalProposal(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
 
     assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).containsExactlyInAnyOrder(

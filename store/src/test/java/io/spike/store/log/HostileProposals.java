@@ -225,7 +225,7 @@ final class HostileProposals implements AutoCloseable {
   /** Removes records that still exist and are sometimes old enough. */
   private Command removal() {
     int of = random.nextBoolean() ? target : 1;
-    RetentionState.RecordKind which = RetentionState.RecordKind.of(1 + random.nextInt(2));
+    RetentionState.AuditKind which = RetentionState.AuditKind.of(1 + random.nextInt(2));
     List<Long> entries = LongStream
         .rangeClosed(store.log().retention(of).removedUpTo(which) + 1, store.state().sequence())
         .filter(sequence -> {

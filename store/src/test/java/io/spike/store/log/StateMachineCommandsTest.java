@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.Cluster;
@@ -260,14 +260,14 @@ class StateMachineCommandsTest {
 
   @Test
   void auditRecordsAreRemovableOnlyAfterRetentionPeriod() {
-    AuditEvent accessRemoval = new AuditEvent.RecordsRemoved(RecordKind.ANSWERS, List.of(5L));
-    AuditEvent denials = new AuditEvent.RecordsRemoved(RecordKind.DENIALS, List.of(6L));
+    AuditEvent accessRemoval = new AuditEvent.RecordsRemoved(AuditKind.ANSWERS, List.of(5L));
+    AuditEvent denials = new AuditEvent.RecordsRemoved(AuditKind.DENIALS, List.of(6L));
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), accesses("n", 5, 1, 3),
         new AuditEvent.AccessDenied("n", 1, 5, 6)).later(100 * DAY).when(accessRemoval)
         .thenRefused(new Refusal.NothingNew())
         .when(new AuditEvent.RetentionChanged(-1, 0)).thenRefused(new Refusal.Malformed())
         .and(new AuditEvent.RetentionChanged(101, 200)).when(accessRemoval).thenRefused(new Refusal.NothingNew())
-        .later(DAY).when(new AuditEvent.RecordsRemoved(RecordKind.ANSWERS, List.of(6L)))
+        .later(DAY).when(new AuditEvent.RecordsRemoved(AuditKind.ANSWERS, List.of(6L)))
         .thenRefused(new Refusal.Malformed())
         .when(accessRemoval).then(accessRemoval).when(accessRemoval).thenRefused(new Refusal.NothingNew())
         .when(denials).thenRefused(new Refusal.NothingNew())

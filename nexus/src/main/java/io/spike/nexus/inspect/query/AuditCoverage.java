@@ -8,7 +8,7 @@ import io.spike.nexus.journal.RecordingMode;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
 import io.spike.store.audit.RetentionState;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
 import io.spike.store.index.IndexedRecord;
@@ -94,7 +94,7 @@ public final class AuditCoverage {
             .ifPresent(newest -> gaps.add(missingRecordsGap(number, newest)));
       }
     }
-    if (needsDenialDetails && selects(filter, RecordKind.DENIALS)) {
+    if (needsDenialDetails && selects(filter, AuditKind.DENIALS)) {
       indexReader.newestOverflowTime(filter).ifPresent(time -> gaps.add(aggregatedDenialsGap(filter, time)));
     }
     if (!summarySuffices) {
@@ -228,7 +228,7 @@ public final class AuditCoverage {
 
   private Optional<AuditGap> retentionGap(int tenant, AuditFilter filter, boolean summarySuffices) {
     RetentionState retention = store.log().retention(tenant);
-    long newest = Stream.of(RecordKind.values()).filter(category -> selects(filter, category))
+    long newest = Stream.of(AuditKind.values()).filter(category -> selects(filter, category))
         .mapToLong(kind -> summarySuffices ? retention.summaryRemovedUpTo(kind) : retention.removedUpTo(kind))
         .reduce(store.log().segments().expiredBeforeRestore(tenant), Math::max);
     return newest == 0 || !reachesBackTo(newest, filter)
@@ -237,8 +237,8 @@ public final class AuditCoverage {
             + describe(tenant) + " up to " + Clocks.instant(logTime(newest)) + "; only later times are complete"));
   }
 
-  private static boolean selects(AuditFilter filter, RecordKind category) {
-    return category == RecordKind.ANSWERS
+  private static boolean selects(AuditFilter filter, AuditKind category) {
+    return category == AuditKind.ANSWERS
         ? !filter.outcome().equals(IndexedRecord.DENIED)
         : List.of("", AuditFilter.FAILED, IndexedRecord.DENIED).contains(filter.outcome());
   }

@@ -10,7 +10,7 @@ import io.spike.store.ExpiredRecords;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
-import io.spike.store.audit.RetentionState.RecordKind;
+import io.spike.store.audit.RetentionState.AuditKind;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
@@ -124,7 +124,7 @@ class AuditCoverageTest {
     clock += Duration.ofDays(2).toNanos();
     put(0, "db/creds");
     apply(
-        store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(acme, RecordKind.ANSWERS), List.of(old),
+        store.expiredRecords().buildRemovalProposal(new ExpiredRecords.Category(acme, AuditKind.ANSWERS), List.of(old),
             NODE));
     catchUpIndex();
 
