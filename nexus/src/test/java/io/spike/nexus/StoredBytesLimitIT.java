@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,24 +79,17 @@ class StoredBytesLimitIT {
   }
 
   @Test
+  @Tag("nightly")
   void repeatedRevocationsStopButRemovalsDoNot(TestCluster cluster) throws Exception {
     StorageTenant tenant = new StorageTenant(cluster, "stored-margin");
-    String blocks = IntStream.range(0, 1500).mapToObj(i -> "{'subject':'" + "u".repeat(40) + i + "'}")
-        .collect(Collectors.joining(","));
-    tenant.admin.ok(Routes.ISSUERS, new TestIssuer().definition(tenant.name, "sso", "").replace("\"roles\"",
-        "'blocks':[" + blocks + "],'roles'"));
+    String unchanged = policy("^" + "d".repeat(450) + "$");
+    tenant.pilot.ok(Routes.POLICIES, unchanged);
     tenant.limit(1);
-    String block = "{'tenant':'stored-margin','issuer':'sso','subject':'%s'}";
 
-    int accepted = 0;
-    while (accepted < 30 && tenant.pilot.post(Routes.ISSUERS + "?action=block", block.replace("%s", "n" + accepted))
-        .status() == 200) {
-      accepted++;
-    }
-
-    assertThat(accepted).isBetween(3, 20);
-    tenant.admin.ok(Routes.ISSUERS + "?action=block", block.replace("%s", "ann"));
-    tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'stored-margin','name':'sso'}");
+    assertThat(repeat(() -> tenant.pilot.post(Routes.POLICIES, unchanged))).isEqualTo(507);
+    assertThat(tenant.used("stored-bytes")).isBetween(800_000L, 1_300_000L);
+    tenant.admin.ok(Routes.ISSUERS + "?action=block", "{'tenant':'stored-margin','issuer':'approle','subject':'web'}");
+    tenant.pilot.ok(Routes.ISSUERS + "?action=delete", "{'tenant':'stored-margin','name':'approle'}");
     tenant.pilot.ok(Routes.POLICIES + "?action=delete", "{'id':'web'}");
     tenant.vault(tenant.pilot.client(), 204, "DELETE", "secret/metadata/db", "");
   }

@@ -30,7 +30,7 @@ public final class WriteAdmission implements WriteGate {
   private static final int SYSTEM = 0;
   private static final Duration AGING_INTERVAL = Duration.ofSeconds(10);
   /** About what an entry takes besides its value, path and caller. */
-  private static final int ENTRY_BYTES = 640;
+  private static final int ENTRY_BYTES = 768;
 
   private final EventStore store;
   private final LogWriter.CatchUp catchUp;

@@ -5,20 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.Backups;
 import io.spike.store.EventStore;
+import io.spike.store.PrunableValues;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogCopy;
+import io.spike.store.metadata.EntryLifetime;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
 import io.spike.store.rocks.RowKeys;
 import io.spike.store.rocks.Rows;
 import io.spike.store.secret.SecretCommand;
+import io.spike.store.segment.CompactionStep;
 import io.spike.store.segment.SegmentEvent;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.tenant.TenantMutation;
@@ -64,6 +69,9 @@ class StoredBytesTest {
         }
         assertCounted(c.store);
       }
+      assertThat(c.fixture.raftLog).flatMap(applied -> Batch.parseFrom(applied.batch()).getProposalsList())
+          .map(proposal -> io.spike.store.proto.Proposal.parseFrom(proposal).getCommands(0).getCompactLog().getStep())
+          .contains(CompactionStep.REMOVE_TEMPORARY.code(), CompactionStep.ERASE_REPLACED.code());
       assertRestoredAlike(c);
       try (EventStore sealed = EventStore.open(directory.resolve("replica"))) {
         for (StoreFixture.Applied applied : c.fixture.raftLog) {
@@ -80,7 +88,7 @@ class StoredBytesTest {
     Mutation put = StoreFixture.write(path, "{\"v\":\"" + "x".repeat(random.nextInt(3000)) + "\"}");
     List<Long> versions = List.of(random.nextLong(12), random.nextLong(12));
     Mutation destroy = Mutation.of(path, new SecretCommand.DestroyVersions(versions));
-    switch (random.nextInt(14)) {
+    switch (random.nextInt(16)) {
       case 0 -> f.apply(f.encrypt(tenant, destroy));
       case 1 -> f.apply(f.encrypt(tenant, Mutation.of(path, new SecretCommand.DeleteVersions(versions))));
       case 2 -> f.apply(f.encrypt(tenant, put),
@@ -94,8 +102,25 @@ class StoredBytesTest {
         c.compact();
         c.compactor.runOnce(true);
         f.prune();
+        removeSupersededRecords(c);
+      }
+      case 8 -> c.writeRecord(tenant, RecordKind.TRANSIT_KEY.name("a"), EntryLifetime.PERMANENT, new byte[0]);
+      case 9, 10 -> {
+        if (c.store.state().requireCluster().featureLevel() > 5) {
+          c.writeRecord(tenant, RecordKind.SECRET_IDS.name(path), c.lasting(Duration.ZERO), new byte[0]);
+        }
       }
       default -> f.accept(f.encrypt(tenant, put));
+    }
+  }
+
+  private static void removeSupersededRecords(CompactedStore c) throws Exception {
+    c.compactor.removeTemporaryEntries(c.fixture.clock, c.fixture.clock);
+    PrunableValues prunable = c.store.prunableValues();
+    long end = prunable.newestPrunableSequence(c.store.state());
+    List<Long> replacing = end == 0 ? List.of() : prunable.scan(0, end, 1000).replacingEntries();
+    if (!replacing.isEmpty()) {
+      c.fixture.accept(prunable.proposeErasure(replacing));
     }
   }
 
