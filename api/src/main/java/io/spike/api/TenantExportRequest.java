@@ -6,6 +6,14 @@ package io.spike.api;
  * @param name the tenant's name
  * @param taker the destination cluster's import key
  * @param after {@code next} of the previous response; empty for the first chunk
+ * @param withoutHistory whether to leave out the audit history, which may need the audit archive
  */
 @Json
-public record TenantExportRequest(String name, String taker, @OmitEmpty String after) {}
+public record TenantExportRequest(String name, String taker, @OmitEmpty String after,
+    @OmitEmpty boolean withoutHistory) {
+
+  /** A request that includes the history. */
+  public TenantExportRequest(String name, String taker, String after) {
+    this(name, taker, after, false);
+  }
+}

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param versionsThere the number of versions that already existed
  * @param policies the number of policies imported
  * @param policiesThere the number of policies that already existed
- * @param notCarried what was not imported unchanged
+ * @param notCarried what still differs between the file and this cluster, or cannot be compared
  * @param history a page of the tenant's history in that log, as {@link AuditHistory} JSON, if the chunk has one; not
  *     copied
- * @param warnings imported policies and secrets that will not work in this cluster as they are
+ * @param warnings what needs attention although it does not differ, such as a policy for an unknown trust domain
+ * @param changes the changes to existing data that would make it match the file
+ * @param compared whether the node compared both sides; release 0.2.0 and earlier do not
  * @param err null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -29,7 +31,15 @@ import org.jspecify.annotations.Nullable;
 public record TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file,
     long number, boolean last, long versions, long versionsThere, long policies, long policiesThere,
     List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @OmitEmpty List<String> warnings,
-    @Nullable ErrorCode err) {
+    @OmitEmpty List<Change> changes, @OmitEmpty boolean compared, @Nullable ErrorCode err) {
+
+  /** A result without a comparison. */
+  public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
+      boolean last, long versions, long versionsThere, long policies, long policiesThere, List<Loss> notCarried,
+      byte @Nullable [] history, List<String> warnings, @Nullable ErrorCode err) {
+    this(tenant, logKey, position, time, file, number, last, versions, versionsThere, policies, policiesThere,
+        notCarried, history, warnings, List.of(), false, err);
+  }
 
   /** A result without warnings. */
   public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
@@ -42,4 +52,16 @@ public record TenantImportAnswer(String tenant, String logKey, Position position
   /** Something that was not transferred, and why. */
   @Json
   public record Loss(String what, String why) {}
+
+  /**
+   * A change to something that came from the same source and is unchanged since.
+   *
+   * @param id approves this change when this file is imported
+   * @param what the item
+   * @param action what happens to it
+   * @param destroys whether it permanently removes a value or key
+   * @param applied whether this request made the change
+   */
+  @Json
+  public record Change(String id, String what, String action, boolean destroys, boolean applied) {}
 }

@@ -1,5 +1,6 @@
 package io.spike.api;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param part the chunk from {@link TenantExportAnswer}
  * @param logKey the key of the log that must have signed it; empty for any
  * @param dryRun whether to report what would be done without changing anything
+ * @param approved the IDs of the changes to existing data that may be applied, from a dry run of this chunk
+ * @param preparing whether to add nothing, and only apply the approved changes that should precede new data. Send the
+ *     whole file in this way first, so that a revoked policy never covers a new value
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 @Json
-public record TenantImportRequest(byte @Nullable [] part, @OmitEmpty String logKey, @OmitEmpty boolean dryRun) {}
+public record TenantImportRequest(byte @Nullable [] part, @OmitEmpty String logKey, @OmitEmpty boolean dryRun,
+    @OmitEmpty List<String> approved, @OmitEmpty boolean preparing) {
+
+  /** A request that changes no existing data. */
+  public TenantImportRequest(byte @Nullable [] part, String logKey, boolean dryRun) {
+    this(part, logKey, dryRun, List.of(), false);
+  }
+}

@@ -28,7 +28,7 @@ class TenantMoveCommandsTest {
       """;
   private static final String IMPORTED = "{'tenant':'acme','logKey':'spike/ab/1+cd+ef','position':'1.42','time':"
       + "'2026-01-02T03:04:05.6Z','file':'00','number':0,'last':true,'versions':4,'versionsThere':1,'policies':2,"
-      + "'policiesThere':0,'notCarried':[]}";
+      + "'policiesThere':0,'notCarried':[],'compared':true}";
 
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
@@ -129,7 +129,7 @@ class TenantMoveCommandsTest {
         versions  4         1                0
         policies  2         0                0
         """, "spike: tenant acme as of 1.42, 2026-01-02T03:04:05Z, signed by spike/ab/1+cd+ef\n"
-        + "spike: an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies\n"));
+        + "spike: an export never contains cipher keys, tokens, group memberships, break-glass grants, a suspension or system policies\n"));
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/tenants/import {'part':'AAEC','logKey':'k'}");
 
     byte[] file = Files.readAllBytes(directory.resolve("acme.tenant"));
@@ -141,6 +141,18 @@ class TenantMoveCommandsTest {
     assertThat(shell.run("tenant import acme.tenant").err()).endsWith(
         "cannot be imported: the file is encrypted for import key key-of-b, but this cluster's import key is key-of-c.\n");
     assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is required.\n");
+  }
+
+  @Test
+  void importIntoReleasedServerReportsUnknownDifferences() {
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
+        .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
+        .respond("/v1/tenants/import", 200, IMPORTED.replace(",'compared':true", ""));
+    shell.run("tenant export acme --for key-of-b -o acme.tenant --no-history");
+    assertThat(nexus.requests.getLast()).contains("'withoutHistory':true");
+    Result result = shell.run("tenant import acme.tenant");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(result.out()).contains("they are unknown");
   }
 
   @Test

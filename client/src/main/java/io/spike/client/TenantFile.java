@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -30,14 +31,15 @@ final class TenantFile {
 
   private TenantFile() {}
 
-  static Tenants.Exported write(Tenants tenants, String name, String importKey, OutputStream file) throws IOException {
+  static Tenants.Exported write(Tenants tenants, String name, String importKey, boolean withoutHistory,
+      OutputStream file) throws IOException {
     DataOutputStream out = new DataOutputStream(file);
     long secrets = 0;
     long versions = 0;
     List<TenantImportAnswer.Loss> omissions = new ArrayList<>();
     String pageToken = "";
     do {
-      TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, pageToken));
+      TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, pageToken, withoutHistory));
       byte[] chunk = response.part() == null ? new byte[0] : response.part();
       if (pageToken.isEmpty()) {
         out.write(FORMAT_LINE);
@@ -54,7 +56,8 @@ final class TenantFile {
     return new Tenants.Exported(secrets, versions, List.copyOf(omissions));
   }
 
-  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun,
+  static void read(Tenants tenants, InputStream file, String logKey, boolean dryRun, Map<Long, List<String>> approved,
+      boolean preparing,
       Consumer<TenantImportAnswer> onChunkImported)
       throws IOException {
     DataInputStream in = new DataInputStream(file);
@@ -72,7 +75,8 @@ final class TenantFile {
     boolean isLastChunk = false;
     try {
       for (long chunkNumber = 0; !isLastChunk; chunkNumber++) {
-        TenantImportAnswer imported = tenants.take(new TenantImportRequest(readChunk(in), signer, dryRun));
+        TenantImportAnswer imported = tenants.take(new TenantImportRequest(readChunk(in), signer, dryRun,
+            approved.getOrDefault(chunkNumber, List.of()), preparing));
         if (imported.number() != chunkNumber || !fileId.isEmpty() && !fileId.equals(imported.file())) {
           throw new IOException("chunk " + chunkNumber + " of the file is out of place");
         }

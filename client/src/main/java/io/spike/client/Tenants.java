@@ -204,7 +204,12 @@ public final class Tenants {
    * @throws IOException if {@code file} cannot be written
    */
   public Exported export(String name, String importKey, OutputStream file) throws IOException {
-    return TenantFile.write(this, name, importKey, file);
+    return TenantFile.write(this, name, importKey, false, file);
+  }
+
+  /** Likewise without the audit history, and so without reading the audit archive. */
+  public Exported exportWithoutHistory(String name, String importKey, OutputStream file) throws IOException {
+    return TenantFile.write(this, name, importKey, true, file);
   }
 
   /** Exports one chunk of a tenant. */
@@ -224,7 +229,18 @@ public final class Tenants {
    */
   public void take(InputStream file, String logKey, boolean dryRun, Consumer<TenantImportAnswer> each)
       throws IOException {
-    TenantFile.read(this, file, logKey, dryRun, each);
+    TenantFile.read(this, file, logKey, dryRun, Map.of(), false, each);
+  }
+
+  /**
+   * Likewise, and applies changes to existing data that a dry run of this file has listed. Call it twice: first with
+   * {@link TenantImportRequest#preparing preparing} set, then without.
+   *
+   * @param approved the IDs of the changes, by the number of their chunk
+   */
+  public void importWithChanges(InputStream file, String logKey, Map<Long, List<String>> approved, boolean preparing,
+      Consumer<TenantImportAnswer> each) throws IOException {
+    TenantFile.read(this, file, logKey, false, approved, preparing, each);
   }
 
   /** Imports one chunk of an export file. */

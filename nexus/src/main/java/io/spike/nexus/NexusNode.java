@@ -320,7 +320,7 @@ public final class NexusNode implements AutoCloseable {
     spikeApi = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
         auditing.routes(accessRules, tenants),
-        tenants.routes(secrets, policies, grants, scopeUsage, identity),
+        tenants.routes(secrets, policies, auth, grants, scopeUsage, identity),
         KeyFeature.routes(node, keepers, collector, unsealing, restorer, rotations, tenantRotations, tenants,
             initialStorage,
             maxFeatureLevel),

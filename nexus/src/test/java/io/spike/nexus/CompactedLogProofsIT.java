@@ -131,6 +131,18 @@ class CompactedLogProofsIT {
     assertThat(caller().post(Routes.AUDIT_PROVE, "{'sequence':" + archived + "}").status()).isEqualTo(503);
     assertThat(caller().post(Routes.AUDIT_LOG, "{}").status()).isEqualTo(503);
     assertPermanentProofs(checkpoint);
+    assertExportWorksWithoutHistory();
+  }
+
+  private void assertExportWorksWithoutHistory() throws Exception {
+    assertThatThrownBy(() -> exportHistory(true)).hasMessageContaining("audit archive");
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    assertThat(admin.tenants().exportWithoutHistory("pepsi", admin.tenants().importKey(), file).notCarried())
+        .anyMatch(loss -> loss.what().equals("audit history"));
+    List<TenantImportAnswer> chunks = new ArrayList<>();
+    admin.tenants().take(new ByteArrayInputStream(file.toByteArray()), "", true, chunks::add);
+    assertThat(chunks.getFirst().versionsThere()).isPositive();
+    assertThat(chunks.getLast().warnings()).anyMatch(warning -> warning.contains("no audit history"));
   }
 
   @Test

@@ -194,9 +194,10 @@ class TenantMoveIT {
     put(from, "tenants/moved/db/creds", "theirs");
     List<TenantImportAnswer> late = importChunks(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key,
         false);
-    assertThat(late.stream().flatMap(chunk -> chunk.notCarried().stream()).toList()).containsExactly(
-        new Loss("secret tenants/moved/db/creds, version 5 and later",
-            "version 5 already exists with different values"));
+    assertThat(late.stream().flatMap(chunk -> chunk.notCarried().stream()).toList()).hasSize(2)
+        .anyMatch(loss -> loss.what().endsWith("creds, version 3")).contains(
+            new Loss("secret tenants/moved/db/creds, version 5 and later",
+                "version 5 already exists with different values"));
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
   }
 
@@ -294,9 +295,10 @@ class TenantMoveIT {
       last = exportChunk(to, "retained", back, last.next());
     }
     assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "mount alias kv/",
-        "cipher keys", "rotation debt", "tokens",
+        "tokens", "cipher keys", "rotation debt",
         "system policies");
-    assertThat(losses(importChunks(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
+    assertThat(losses(importChunks(from, export(to, "retained", back), "", true))).containsExactly("mount alias kv/",
+        "tenant-held key");
   }
 
   @Test
@@ -353,9 +355,10 @@ class TenantMoveIT {
       List<byte[]> file = List.of(from.encrypt(chunk, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
       String why = "it is not a valid secret path prefix";
       for (boolean dryRun : List.of(true, false)) {
-        assertThat(importChunks(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
-            new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
-            new Loss("limits of scope " + "x".repeat(500), why));
+        assertThat(importChunks(to, file, "", dryRun).getFirst().notCarried()).hasSize(4)
+            .anyMatch(loss -> loss.what().equals("export file") && loss.why().contains("unknown")).startsWith(
+                new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
+                new Loss("limits of scope " + "x".repeat(500), why));
       }
     }
     assertThat(post(to, "/v1/tenants/parts?action=list", "{\"name\":\"misparted\"}").body())
@@ -554,7 +557,8 @@ class TenantMoveIT {
       assertThat(importChunks(to, chunks, "", dryRun)).flatMap(TenantImportAnswer::warnings).satisfiesExactly(
           secret -> assertThat(secret).startsWith("secret tenants/domains/db names the trust domain old.example,"),
           policy -> assertThat(policy).startsWith("policy old names the trust domain old.example,"),
-          policy -> assertThat(policy).startsWith("policy re2 names the trust domain other.example,"));
+          policy -> assertThat(policy).startsWith("policy re2 names the trust domain other.example,"),
+          suspension -> assertThat(suspension).contains("was not suspended"));
     }
   }
 }

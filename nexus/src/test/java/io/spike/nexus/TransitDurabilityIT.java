@@ -109,7 +109,7 @@ class TransitDurabilityIT {
 
       new AuditCaller(target, TestCluster.SUPERUSER).ok(Routes.UPGRADE_FINALIZE, "{}");
       assertThat(to.decrypt("plain", VaultCalls.text(plain, "data", "ciphertext"))).isEqualTo("hi");
-      assertThat(move(source, target, tenant, false)).isEmpty();
+      assertThat(move(source, target, tenant, false)).extracting(Loss::what).containsExactly("transit key plain");
       to.call(200, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'YQ=='}");
       to.call(400, "POST decrypt/k", "{'ciphertext':'" + ciphertext + "','context':'Yg=='}");
     }

@@ -134,9 +134,9 @@ public final class TenantEndpoints {
       .read(Routes.TENANT_EXPORT, TenantExportRequest.class, TenantExportAnswer.class, "tenant export");
 
   /**
-   * Import one chunk of a tenant export. Send the chunks in order. Existing data is not changed, so a chunk can be sent
-   * again. If {@code logKey} is set to the source cluster's {@code /v1/audit/key}, a chunk signed by another key is
-   * rejected.
+   * Import one chunk of a tenant export. Send the chunks in order. Existing data changes only as {@code approved}
+   * allows, so a chunk can be sent again. {@code notCarried} lists all that still differs. If {@code logKey} is set to
+   * the source cluster's {@code /v1/audit/key}, a chunk signed by another key is rejected.
    */
   public static final Endpoint<TenantImportRequest, TenantImportAnswer> TENANT_IMPORT = Endpoint
       .write(Routes.TENANT_IMPORT, TenantImportRequest.class, TenantImportAnswer.class, "tenant import");

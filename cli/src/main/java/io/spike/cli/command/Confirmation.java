@@ -27,6 +27,16 @@ public final class Confirmation {
     return parsed.has(YES) || prompt(console, prompt);
   }
 
+  /** Whether a person types {@code expected}. Always false with {@code --yes} or without a terminal, so scripts never block. */
+  public static boolean confirmByTyping(ParsedArguments parsed, Console console, String prompt, String expected)
+      throws CommandException {
+    if (parsed.has(YES) || !console.isInteractive())
+      return false;
+    console.out().print(prompt + ": ");
+    console.out().flush();
+    return readLine(console).strip().equals(expected);
+  }
+
   /** For a program that has no {@link Console}. Prompts on standard error, and only if a person can reply. */
   public static boolean confirmOnTerminal(String prompt) throws CommandException {
     Console console = Console.ofProcess((_, _) -> {

@@ -19,6 +19,9 @@ final class ImportReport {
   /** Something that was not imported unchanged. */
   private record Omission(String what, String reason) {}
 
+  /** A change to existing data. */
+  private record Change(String what, String action) {}
+
   /** The counts for one kind of item. */
   private static final class Count {
     private long imported;
@@ -36,6 +39,7 @@ final class ImportReport {
   /** The paths of the mount aliases that were created or already present. */
   private final List<String> aliases = new ArrayList<>();
   private final List<Omission> omissions = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>();
   private boolean complete;
   private String abortedBy = "";
 
@@ -124,6 +128,10 @@ final class ImportReport {
     omissions.add(new Omission(what, reason));
   }
 
+  void addChange(String what, String action) {
+    changes.add(new Change(what, action));
+  }
+
   /** Marks the run as finished. */
   void markComplete() {
     complete = true;
@@ -148,6 +156,9 @@ final class ImportReport {
             omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason))
                 .toList())
         .add("endedBy", abortedBy);
+    if (!changes.isEmpty())
+      document.add("changed",
+          changes.stream().map(change -> new Fields().add("what", change.what).add("action", change.action)).toList());
     new Renderer(out, format).print(document, () -> printText(out));
   }
 
@@ -176,6 +187,12 @@ final class ImportReport {
     if (!aliases.isEmpty()) {
       out.print('\n');
       out.println("Mount aliases: " + String.join(" ", aliases));
+    }
+    if (!changes.isEmpty()) {
+      out.print('\n');
+      Table table = new Table("CHANGED", "ACTION");
+      changes.forEach(change -> table.row(change.what, change.action));
+      table.print(out);
     }
     if (!omissions.isEmpty()) {
       out.print('\n');

@@ -2,6 +2,7 @@ package io.spike.cli.importing;
 
 import io.spike.api.TenantImportAnswer;
 import io.spike.cli.command.ClusterVerb;
+import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
 import io.spike.cli.line.Command;
@@ -13,18 +14,29 @@ import io.spike.cli.output.Format;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The {@code spike tenant import} command: uploads a file that {@code spike tenant export} wrote on another cluster,
- * chunk by chunk, and reports what was imported, what already existed and what was left out.
+ * chunk by chunk, and reports what was imported, what already existed and what still differs.
  */
 public final class TenantImport extends ClusterVerb {
 
   private static final String LOG_KEY = "--log-key";
   private static final String HISTORY = "--history";
   private static final String DRY_RUN = "--dry-run";
+  private static final String PRUNE = "--prune";
+  private static final TenantImportAnswer.Loss NOT_COMPARED = new TenantImportAnswer.Loss("differences",
+      "they are unknown, because this cluster runs release 0.2.0 or earlier; upgrade it and import again, or compare by hand");
 
   public TenantImport() {
     super(/* write= */ true);
@@ -32,17 +44,22 @@ public final class TenantImport extends ClusterVerb {
 
   @Override
   protected Command declareCommand() {
-    return Format.addTo(Command.named("import", "<file>",
+    return Format.addTo(Confirmation.addTo(Command.named("import", "<file>",
         "Import a tenant that another cluster exported for this cluster.",
         "Version numbers and timestamps are preserved, and numbering continues from them. Existing data is not",
-        "overwritten, so run the command again to resume. Lists anything that could not be imported and then\n"
-            + "exits with 5." + "\n\nExample:" + "\n  spike tenant import acme.tenant --log-key @source.log.key")
+        "overwritten without --prune, so run the command again to resume, or with a newer export. Lists every\n"
+            + "difference that remains between the file and this cluster, and then exits with 5." + "\n\nExample:"
+            + "\n  spike tenant import acme.tenant --log-key @source.log.key")
+        .with(Flag.toggle(
+            "show the source's removals and changes, and apply them to what is unchanged since its import", PRUNE))
+        .with(Flag.value("NAME", "with --prune, repeat the tenant name to also destroy values and transit keys",
+            PrunePlan.CONFIRM_DESTROY))
         .with(Flag.value("KEY",
             "accept only a file signed with this key ('spike audit key' on the source cluster), or @FILE",
             LOG_KEY))
         .with(Flag.value("FILE",
             "write the tenant's audit history from the source cluster to this file, for 'spike audit verify'", HISTORY))
-        .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN)));
+        .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN))));
   }
 
   @Override
@@ -52,22 +69,40 @@ public final class TenantImport extends ClusterVerb {
     boolean dryRun = parsed.has(DRY_RUN);
     String historyFileName = parsed.value(HISTORY, "");
     Format format = Format.of(parsed);
+    boolean prunes = parsed.has(PRUNE) && !dryRun;
+    if (parsed.has(PrunePlan.CONFIRM_DESTROY) && !parsed.has(PRUNE))
+      throw CommandException.usage(PrunePlan.CONFIRM_DESTROY + " requires " + PRUNE + ".");
     return client -> {
       ImportReport report = new ImportReport(dryRun);
+      Set<Object> reported = new HashSet<>();
       HistoryFile historyFile = HistoryFile.open(historyFileName, console);
-      try (historyFile;
-          InputStream exportStream = new BufferedInputStream(
-              Progress.openFile(console.directory().resolve(exportFileName), console,
-                  dryRun ? "checking" : "importing"))) {
-        // take() imports the file, and calls back with the result of each chunk.
-        client.tenants().take(exportStream, sourceLogKey, dryRun, chunkResult -> {
-          addToReport(chunkResult, report, console);
-          historyFile.addPage(chunkResult.history());
-        });
+      Consumer<TenantImportAnswer> onChunk = chunkResult -> {
+        addToReport(chunkResult, report, reported, console);
+        historyFile.addPage(chunkResult.history());
+      };
+      try (historyFile) {
+        Path file = console.directory().resolve(exportFileName);
+        if (prunes) {
+          if (Files.exists(file) && !Files.isRegularFile(file))
+            throw new IOException(PRUNE + " reads it more than once, so it must be a regular file");
+          PrunePlan plan = new PrunePlan();
+          read(file, console, "checking", in -> client.tenants().take(in, sourceLogKey, true, plan::add));
+          Map<Long, List<String>> approved = plan.confirm(parsed, console.withOutputOnStderr()).orElse(null);
+          if (approved == null)
+            return ExitCode.CONFLICT;
+          if (!approved.isEmpty())
+            read(file, console, "pruning", in -> client.tenants().importWithChanges(in, sourceLogKey, approved, true,
+                chunk -> addChanges(chunk, report)));
+          read(file, console, "importing",
+              in -> client.tenants().importWithChanges(in, sourceLogKey, approved, false, onChunk));
+        } else {
+          read(file, console, dryRun ? "checking" : "importing",
+              in -> client.tenants().take(in, sourceLogKey, dryRun, onChunk));
+        }
         historyFile.finish().ifPresent(reason -> report.skip("history", reason));
         report.markComplete();
         console.notice(
-            "an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies");
+            "an export never contains cipher keys, tokens, group memberships, break-glass grants, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
         throw CommandException.usage("the file '" + exportFileName + "' cannot be imported: " + e.getMessage() + ".");
       } finally {
@@ -77,14 +112,34 @@ public final class TenantImport extends ClusterVerb {
     };
   }
 
-  private static void addToReport(TenantImportAnswer chunkResult, ImportReport report, Console console) {
+  @FunctionalInterface
+  private interface Upload {
+    void send(InputStream file) throws IOException;
+  }
+
+  private static void read(Path file, Console console, String activity, Upload upload) throws IOException {
+    try (InputStream in = new BufferedInputStream(Progress.openFile(file, console, activity))) {
+      upload.send(in);
+    }
+  }
+
+  private static void addChanges(TenantImportAnswer chunkResult, ImportReport report) {
+    chunkResult.changes().stream().filter(TenantImportAnswer.Change::applied)
+        .forEach(change -> report.addChange(change.what(), change.action()));
+  }
+
+  /** @param reported the warnings and differences so far, because several chunks can have the same one */
+  private static void addToReport(TenantImportAnswer chunkResult, ImportReport report, Set<Object> reported,
+      Console console) {
     if (chunkResult.number() == 0)
       console.notice("tenant " + chunkResult.tenant() + " as of " + chunkResult.position() + ", "
           + chunkResult.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + chunkResult.logKey());
-    chunkResult.warnings().forEach(console::notice);
+    chunkResult.warnings().stream().filter(reported::add).forEach(console::notice);
     // "There" counts what already existed in this cluster; notCarried() lists what was not imported unchanged.
     report.countVersions(chunkResult.versions(), chunkResult.versionsThere());
     report.countPolicies(chunkResult.policies(), chunkResult.policiesThere());
-    chunkResult.notCarried().forEach(omission -> report.skip(omission.what(), omission.why()));
+    addChanges(chunkResult, report);
+    Stream.concat(chunkResult.notCarried().stream(), chunkResult.compared() ? Stream.empty() : Stream.of(NOT_COMPARED))
+        .filter(reported::add).forEach(omission -> report.skip(omission.what(), omission.why()));
   }
 }

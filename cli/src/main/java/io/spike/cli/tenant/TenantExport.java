@@ -1,5 +1,6 @@
 package io.spike.cli.tenant;
 
+import io.spike.api.Reason;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
@@ -9,6 +10,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
+import io.spike.client.SpikeException;
 import io.spike.client.Tenants;
 import java.io.IOException;
 
@@ -20,6 +22,7 @@ public final class TenantExport extends ClusterVerb {
 
   private static final String FOR = "--for";
   private static final String OUT = "--out";
+  private static final String NO_HISTORY = "--no-history";
 
   public TenantExport() {
     super(/* write= */ false);
@@ -29,12 +32,13 @@ public final class TenantExport extends ClusterVerb {
   protected Command declareCommand() {
     return Command.named("export", "<name>", "Export a tenant to a file that only the destination cluster can decrypt.",
         "The file contains all secret versions, policies, limits, labels and audit retention settings. It does",
-        "not contain keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
+        "not contain cipher keys or tokens; the command lists what is left out. Load it with 'spike tenant import'.",
         "The tenant's administrator can also run this. Suspend the tenant first, so that no later writes are missed."
             + "\n\nExample:" + "\n  spike tenant export acme --for @destination.key -o acme.tenant")
         .with(
             Flag.value("KEY", "the destination cluster's key from 'spike tenant import-key', or @FILE; required", FOR))
-        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT));
+        .with(Flag.value("FILE", "output file, readable only by its owner; required", "-o", OUT))
+        .with(Flag.toggle("leave out the audit history, for example if the audit archive is lost", NO_HISTORY));
   }
 
   @Override
@@ -48,7 +52,13 @@ public final class TenantExport extends ClusterVerb {
       try (OutputTarget file = OutputTarget.of(out, console)) {
         Tenants.Exported exported;
         try (Progress progress = Progress.start(console, "exporting")) {
-          exported = client.tenants().export(name, importKey, progress.counting(file));
+          exported = parsed.has(NO_HISTORY)
+              ? client.tenants().exportWithoutHistory(name, importKey, progress.counting(file))
+              : client.tenants().export(name, importKey, progress.counting(file));
+        } catch (SpikeException e) {
+          if (e.reason() == Reason.ARCHIVE_UNAVAILABLE && !parsed.has(NO_HISTORY))
+            console.notice("to export the tenant without its audit history, add " + NO_HISTORY);
+          throw e;
         }
         file.finish();
         console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "

@@ -27,7 +27,7 @@ import java.util.List;
 public final class SecretFeature {
 
   final MetadataReader metadata;
-  final SecretImport imports;
+  private final SecretImport imports;
   private final SecretService secrets;
   private final RotationService rotations;
   private final Watches watches;

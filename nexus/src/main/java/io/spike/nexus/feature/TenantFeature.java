@@ -1,21 +1,24 @@
 package io.spike.nexus.feature;
 
+import io.spike.api.Issuer;
 import io.spike.api.wire.AuditCodecs;
+import io.spike.api.wire.Codecs;
 import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SvidSource;
+import io.spike.nexus.api.spike.ScopeLimitRoutes;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TenantGrantRoutes;
 import io.spike.nexus.api.spike.TenantMoveRoutes;
-import io.spike.nexus.api.spike.ScopeLimitRoutes;
 import io.spike.nexus.api.spike.TenantRoutes;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.move.ManualItems;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
 import io.spike.nexus.tenant.OperatorGrants;
-import io.spike.nexus.tenant.ScopeUsageTask;
 import io.spike.nexus.tenant.ScopeLimits;
+import io.spike.nexus.tenant.ScopeUsageTask;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
@@ -35,7 +38,8 @@ public final class TenantFeature {
     lifecycle = new TenantLifecycle(node.store(), node.tenants(), node.reader(), node.writer());
   }
 
-  public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, OperatorGrants grants,
+  public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, AuthFeature auth,
+      OperatorGrants grants,
       ScopeUsageTask scopeUsage, SvidSource identity) {
     EventStore store = node.store();
     LogReader reader = node.reader();
@@ -44,9 +48,10 @@ public final class TenantFeature {
     routes.addAll(TenantRoutes.of(lifecycle, policy.policies));
     routes.addAll(TenantGrantRoutes.of(grants));
     routes.addAll(ScopeLimitRoutes.of(new ScopeLimits(store, node.tenants(), reader, writer, scopeUsage)));
+    ManualItems manualItems = new ManualItems(store, auth.issuers(), auth.secretIds(), Codecs.of(Issuer.class)::encode);
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata, node.clock()),
-        new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
-        new TenantImport(store, reader, writer, secrets.imports, policy.policies, lifecycle, ValuesJson::areValues,
+        new TenantExport(store, reader, manualItems, AuditCodecs.HISTORY::encode),
+        new TenantImport(store, reader, writer, lifecycle, manualItems, ValuesJson::areValues,
             trustDomain -> identity.current().bundles().containsKey(trustDomain))));
     return routes;
   }

@@ -3,6 +3,7 @@ package io.spike.nexus.issuer;
 import io.spike.api.AppRoleSettings;
 import io.spike.api.CreateSecretIdRequest;
 import io.spike.api.CreateSecretIdResponse;
+import io.spike.api.Issuer;
 import io.spike.api.IssuerRole;
 import io.spike.api.SecretIdDetails;
 import io.spike.api.SecretIdsRequest;
@@ -270,6 +271,11 @@ public final class SecretIds {
   private AppRole requireRole(String tenant, String issuer, String role) throws Failure, TenantClosedException {
     return findRole(tenant, issuer, role).orElseThrow(() -> Failure.notFound(
         "there is no such AppRole role; check the issuer's name, its tenant and the role with 'spike auth issuer list'"));
+  }
+
+  /** Whether the role has a secret ID that can still log in. The caller authorizes the read. */
+  public boolean hasValid(Issuer issuer, String role) throws Failure, TenantClosedException {
+    return findRole(issuer.tenant(), issuer.name(), role).flatMap(found -> table.all(found).findAny()).isPresent();
   }
 
   private Optional<AppRole> findRole(String tenant, String issuer, String role) throws Failure, TenantClosedException {

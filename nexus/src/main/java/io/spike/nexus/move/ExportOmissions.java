@@ -1,11 +1,13 @@
 package io.spike.nexus.move;
 
-import io.spike.nexus.move.TenantImport.Loss;
+import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Lists what a tenant's export to another cluster does not contain, each with advice for the operator. */
 final class ExportOmissions {
@@ -26,7 +28,8 @@ final class ExportOmissions {
   }
 
   /** @param logTime nanoseconds since 1970 */
-  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts, boolean lacksHistory) {
+  static List<Loss> of(Tenant tenant, long logTime, boolean hasIssuers, MountTable mounts, boolean lacksHistory,
+      boolean withoutHistory) {
     List<Loss> losses = new ArrayList<>();
     if (tenant.hasTenantHeldKey()) {
       losses.add(TENANT_HELD_KEY_LOSS);
@@ -37,24 +40,51 @@ final class ExportOmissions {
     if (tenant.settings().get(TenantSetting.GRANTED_UNTIL) > logTime) {
       losses.add(new Loss("break-glass grant", "it applies to this cluster only"));
     }
+    if (withoutHistory) {
+      losses.add(new Loss("audit history",
+          "it was left out on request; erasing the tenant from this cluster makes it unreadable"));
+    }
     if (lacksHistory) {
       losses.add(new Loss("older reads and denials", "audit retention or the size limit removed them from the log, so "
           + "verify the history with 'spike audit verify --removed'"));
     }
-    mounts.folders().forEach((path, folder) -> losses.add(new Loss("mount alias " + path,
-        "create it in the new cluster with 'spike mount put', for the folder " + (folder.isEmpty() ? "/" : folder))));
+    RecordKind.ALL.forEach(kind -> losses.addAll(omissionsOf(kind, hasIssuers, mounts)));
     losses
         .add(new Loss("cipher keys",
             "decrypt data encrypted with 'spike cipher encrypt' before you erase the tenant from this cluster"));
     if (hasIssuers) {
       losses.add(new Loss("issuers",
-          "copy them with 'spike auth issuer get' and 'spike auth issuer apply', and create new AppRole secret IDs"));
+          "copy them with 'spike auth issuer get' and 'spike auth issuer apply'"));
     }
     losses.add(new Loss("rotation debt", "the new cluster does not know who read a secret here; run "
         + "'spike audit rotation-debt' before you erase the tenant from this cluster, and rotate what it lists"));
-    losses.add(new Loss("tokens", "clients must log in to the new cluster"));
     losses
         .add(new Loss("system policies", "apply the system policies that cover the tenant's paths in the new cluster"));
     return losses;
+  }
+
+  /** Without a default branch, so that a new kind does not compile until it is exported or declared here. */
+  static List<Loss> omissionsOf(RecordKind<?> kind, boolean hasIssuers, MountTable mounts) {
+    Function<String, List<Loss>> ofIssuers = advice -> hasIssuers ? List.of(new Loss(kind.label(), advice)) : List.of();
+    return switch (kind) {
+      // TenantExport writes these. The destination builds its own list of keys.
+      case RecordKind.SecretMetadata _,RecordKind.TenantDefaults _,RecordKind.TransitKeys _,RecordKind.TransitKeyNames _ ->
+        List.of();
+      // These mean nothing in another cluster.
+      case RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.Pruning _ -> List.of();
+      // ManualItems lets the import compare the next two.
+      case RecordKind.Mounts _ -> mounts.folders().entrySet().stream()
+          .map(alias -> new Loss("mount alias " + alias.getKey(),
+              "create it in the new cluster with 'spike mount put', for the folder "
+                  + (alias.getValue().isEmpty() ? "/" : alias.getValue())))
+          .toList();
+      case RecordKind.SecretIds _ -> ofIssuers.apply("give each AppRole client a new one from the new cluster");
+      case RecordKind.Token _ -> List.of(new Loss("tokens", "clients must log in to the new cluster"));
+      case RecordKind.Groups _ -> ofIssuers.apply("the new cluster records a person's groups at their first login");
+      case RecordKind.AccountSubjects _ ->
+        ofIssuers.apply("the new cluster does not know a person's earlier addresses");
+      case RecordKind.SubjectAccounts _ -> ofIssuers
+          .apply("in the new cluster, a block covers only its own address unless that person has logged in there");
+    };
   }
 }

@@ -2,6 +2,7 @@ package io.spike.nexus.move;
 
 import io.spike.api.AuditHistory;
 import io.spike.api.Position;
+import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -22,6 +23,8 @@ import io.spike.store.metadata.MountTable;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.ImportKey;
+import io.spike.store.move.Inventory;
+import io.spike.store.move.Inventory.Section;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
@@ -31,9 +34,9 @@ import io.spike.store.move.TenantChunk;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.secret.Secret;
+import io.spike.store.tenant.PastSetting;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
-import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
 import io.spike.store.transit.TransitKey;
@@ -49,6 +52,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exports a tenant's secrets, transit keys, policies and history (its log entries, with proofs) as of one point in time, in chunks
@@ -58,8 +62,8 @@ public final class TenantExport {
 
   /** A chunk is full at this size: one more value of up to 1 MiB and its metadata still fit in a request. */
   private static final int MAX_CHUNK_BYTES = 384 * 1024;
-  /** The importer writes each version separately, within one request's timeout. */
-  private static final int MAX_VERSIONS = 100;
+  /** The importer writes or compares each version, key or other item separately, within one request's timeout. */
+  private static final int MAX_ITEMS = 100;
   /** As many folder quotas with paths of the maximum length fit beside a page of the history. */
   private static final int MAX_SCOPES = 500;
   /** Log entries scanned per history page. */
@@ -69,10 +73,13 @@ public final class TenantExport {
   private final EventStore store;
   private final LogReader reader;
   private final Prover prover;
+  private final ManualItems manualItems;
   private final Function<AuditHistory, byte[]> historyEncoder;
 
   /** @param historyEncoder serializes a history page to its file format */
-  public TenantExport(EventStore store, LogReader reader, Function<AuditHistory, byte[]> historyEncoder) {
+  public TenantExport(EventStore store, LogReader reader, ManualItems manualItems,
+      Function<AuditHistory, byte[]> historyEncoder) {
+    this.manualItems = manualItems;
     this.store = store;
     this.reader = reader;
     this.prover = new Prover(store);
@@ -89,14 +96,15 @@ public final class TenantExport {
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Chunk(byte[] encrypted, String next, long secrets, long versions,
-      List<TenantImport.Loss> omissions) {}
+      List<Loss> omissions) {}
 
   public Result<ImportKey> importKey() {
     return new Result<>(store.tenantChunks().importKey(), store.state().position());
   }
 
   /** Exports one chunk; {@code after} is the previous chunk's {@code next}, empty for the first. */
-  public Result<Chunk> exportChunk(Call call, String tenant, ImportKey recipient, String after) throws Exception {
+  public Result<Chunk> exportChunk(Call call, String tenant, ImportKey recipient, String after, boolean withoutHistory)
+      throws Exception {
     Cursor cursor = after.isEmpty() ? initialCursor(call) : Cursor.parse(after);
     reader.await(new Position(store.state().position().clusterEpoch(), cursor.sequence), call.deadline());
     LogState view = store.state();
@@ -106,25 +114,32 @@ public final class TenantExport {
     TenantClosedException.requireKeys(record.state());
     ExportSource exportSource = store.tenantChunks().buildExportSource(tenant, cursor.sequence, cursor.exportId);
     ChunkBuilder builder = new ChunkBuilder(exportSource, number, cursor);
-    Optional<Cursor> next = builder.fill();
+    Optional<Cursor> next = builder.fill(withoutHistory);
     TenantDescription description = cursor.chunkNumber == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
     byte[] metadata = cursor.chunkNumber == 0 ? metadata(number, RecordKind.TENANT_DEFAULTS.name()) : new byte[0];
     try (TenantChunk chunk = new TenantChunk(exportSource, cursor.chunkNumber, next.isEmpty(), description, metadata,
         builder.secrets,
         builder.policies, next.isEmpty() ? exportedSettings(record) : TenantSettings.NONE,
         builder.scopes,
-        builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys)) {
+        builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE, builder.transitKeys,
+        Optional.of(new Inventory(builder.ranges, builder.manualStates,
+            next.isEmpty() && isSuspendedSince(record, cursor.sequence), withoutHistory)))) {
       return new Result<>(
           new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
               builder.secretCount, builder.versions,
-              next.isEmpty() ? omissions(record, view, builder.lacksHistory) : List.of()),
+              next.isEmpty() ? omissions(record, view, builder.lacksHistory, withoutHistory) : List.of()),
           view.position());
     }
   }
 
-  private List<TenantImport.Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory) {
+  private boolean isSuspendedSince(Tenant tenant, long sequence) {
+    PastSetting suspended = PastSetting.of(tenant, TenantSetting.SUSPENDED, Long.MAX_VALUE, store.log()::requireEntry);
+    return suspended.value() == 1 && suspended.setAtSequence() <= sequence;
+  }
+
+  private List<Loss> omissions(Tenant tenant, LogState view, boolean lacksHistory, boolean withoutHistory) {
     return ExportOmissions.of(tenant, view.logTime(), !store.issuers().definitionSequences(tenant.number()).isEmpty(),
-        MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory);
+        MountTable.decode(metadata(tenant.number(), RecordKind.MOUNTS.name())), lacksHistory, withoutHistory);
   }
 
   private Cursor initialCursor(Call call) throws Exception {
@@ -157,7 +172,7 @@ public final class TenantExport {
    * last chunk of the history, and get chunks of their own only if there are many.
   */
   private enum Stage {
-    SECRETS, KEYS, POLICIES, HISTORY, SCOPES
+    SECRETS, KEYS, POLICIES, MANUAL_ITEMS, HISTORY, SCOPES
   }
 
   /**
@@ -173,7 +188,7 @@ public final class TenantExport {
 
     private static final Pattern TEXT = Pattern
         .compile(
-            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|KEYS|POLICIES|HISTORY|SCOPES)\\.([0-9]{1,18})\\.(.*)",
+            "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|KEYS|POLICIES|MANUAL_ITEMS|HISTORY|SCOPES)\\.([0-9]{1,18})\\.(.*)",
             Pattern.DOTALL);
 
     static Cursor parse(String text) throws Failure {
@@ -209,7 +224,10 @@ public final class TenantExport {
     private final List<MovedPolicy> policies = new ArrayList<>();
     private final List<MovedTransitKey> transitKeys = new ArrayList<>();
     private final SortedMap<String, TenantSettings> scopes = new TreeMap<>();
+    private final SortedMap<String, String> manualStates = new TreeMap<>();
+    private final Map<Section, Inventory.Range> ranges = new EnumMap<>(Section.class);
     private byte[] history = {};
+    private int items;
     private boolean lacksHistory;
     private long secretCount;
     private long versions;
@@ -224,75 +242,118 @@ public final class TenantExport {
     }
 
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
-    Optional<Cursor> fill() {
-      if (cursor.stage == Stage.SCOPES) {
-        lacksHistory = cursor.version != 0;
-        return addScopes(cursor.name);
-      }
-      if (cursor.stage == Stage.HISTORY) {
-        AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence,
-            cursor.version + 1,
-            MAX_ENTRIES);
-        history = historyEncoder.apply(page);
-        lacksHistory = page.removed() > 0 || cursor.name.equals(HISTORY_REMOVED);
-        return page.last() == cursor.sequence
-            ? addScopes("")
-            : nextCursor(Stage.HISTORY, page.last(), lacksHistory ? HISTORY_REMOVED : "");
-      }
-      String last = cursor.name;
-      if (cursor.stage == Stage.SECRETS) {
-        long from = cursor.version;
-        for (Optional<String> next = nextPath(last, from); next.isPresent(); next = nextPath(last, from)) {
-          last = next.get();
-          from = addSecretVersions(last, from);
-          if (isFull()) {
-            return nextCursor(Stage.SECRETS, from, last);
-          }
+    Optional<Cursor> fill(boolean withoutHistory) throws Exception {
+      return switch (cursor.stage) {
+        case SECRETS -> addSecrets();
+        case KEYS -> addKeys(cursor.name);
+        case POLICIES -> addPolicies(cursor.name);
+        case MANUAL_ITEMS -> addManualItems(cursor.name);
+        case HISTORY -> withoutHistory ? addScopes("") : addHistory();
+        case SCOPES -> {
+          lacksHistory = cursor.version != 0;
+          yield addScopes(cursor.name);
         }
-        last = "";
+      };
+    }
+
+    /** @param last null at the end of the section */
+    private void cover(Section section, String after, @Nullable String last) {
+      ranges.put(section, new Inventory.Range(after, Optional.ofNullable(last)));
+    }
+
+    private Optional<Cursor> addSecrets() throws Exception {
+      if (!cursor.name.isEmpty() && !cursor.name.startsWith(tenantPrefix)) {
+        throw Failure.badRequest("after must be the 'next' value from a previous response");
       }
-      if (cursor.stage != Stage.POLICIES) {
-        // In their current state, so that a rotation during the export is included.
-        StoredTransitKeys keys = new StoredTransitKeys(store.metadata());
-        for (String name : keys.list(tenant).names().tailSet(last, false)) {
-          if (isFull()) {
-            return nextCursor(Stage.KEYS, 0, last);
-          }
-          last = name;
-          TransitKey key = keys.find(tenant, name).key();
-          if (key != null) {
-            transitKeys.add(new MovedTransitKey(name, key));
-            bytes += name.length() + key.encoded().length;
-          }
+      String after = cursor.name.isEmpty() ? "" : cursor.name.substring(tenantPrefix.length());
+      StoredPaths paths = new StoredPaths(store, tenant, tenantPrefix, cursor.sequence);
+      long from = cursor.version;
+      for (Optional<String> next = from > 0 ? Optional.of(after) : paths.after(after); next
+          .isPresent(); next = paths.after(next.get())) {
+        from = addSecretVersions(next.get(), from);
+        if (isFull()) {
+          cover(Section.SECRETS, after, next.get());
+          return nextCursor(Stage.SECRETS, from, tenantPrefix + next.get());
         }
-        last = "";
       }
+      cover(Section.SECRETS, after, null);
+      return addKeys("");
+    }
+
+    /** In their current state, so that a rotation during the export is included. */
+    private Optional<Cursor> addKeys(String after) throws Exception {
+      StoredTransitKeys keys = new StoredTransitKeys(store.metadata());
+      for (String name : keys.list(tenant).names().tailSet(after, false)) {
+        TransitKey key = keys.find(tenant, name).key();
+        if (key != null) {
+          transitKeys.add(new MovedTransitKey(name, key));
+          count(name.length() + key.encoded().length);
+        }
+        if (isFull()) {
+          cover(Section.KEYS, after, name);
+          return nextCursor(Stage.KEYS, 0, name);
+        }
+      }
+      cover(Section.KEYS, after, null);
+      return addPolicies("");
+    }
+
+    private Optional<Cursor> addPolicies(String after) throws Exception {
       for (ActivePolicy policy : past.policies(tenant)) {
-        if (policy.name().compareTo(last) > 0) {
+        if (policy.name().compareTo(after) > 0) {
+          policies.add(new MovedPolicy(policy.name(), policy.text()));
+          count(policy.name().length() + policy.text().encode().length);
           if (isFull()) {
-            return nextCursor(Stage.POLICIES, 0, last);
+            cover(Section.POLICIES, after, policy.name());
+            return nextCursor(Stage.POLICIES, 0, policy.name());
           }
-          last = policy.name();
-          policies.add(new MovedPolicy(last, policy.text()));
-          bytes += last.length() + policy.text().encode().length;
         }
       }
+      cover(Section.POLICIES, after, null);
+      return addManualItems("");
+    }
+
+    private Optional<Cursor> addManualItems(String after) throws Exception {
+      for (var item : manualItems.of(tenant).tailMap(after, false).entrySet()) {
+        String state = item.getValue().call();
+        if (!state.isEmpty()) {
+          manualStates.put(item.getKey(), state);
+        }
+        count(item.getKey().length() + state.length());
+        if (isFull()) {
+          cover(Section.MANUAL_ITEMS, after, item.getKey());
+          return nextCursor(Stage.MANUAL_ITEMS, 0, item.getKey());
+        }
+      }
+      cover(Section.MANUAL_ITEMS, after, null);
       return nextCursor(Stage.HISTORY, 0, "");
+    }
+
+    private Optional<Cursor> addHistory() {
+      AuditHistory page = prover.proveTenantHistory(tenant, exportSource.checkpoint(), cursor.sequence,
+          cursor.version + 1, MAX_ENTRIES);
+      history = historyEncoder.apply(page);
+      lacksHistory = page.removed() > 0 || cursor.name.equals(HISTORY_REMOVED);
+      return page.last() == cursor.sequence
+          ? addScopes("")
+          : nextCursor(Stage.HISTORY, page.last(), lacksHistory ? HISTORY_REMOVED : "");
     }
 
     private Optional<Cursor> addScopes(String after) {
       for (var scope : ScopeLimits.limitsByFolder(store.scopes().list(tenant)).tailMap(after + "\0").entrySet()) {
         if (scopes.size() == MAX_SCOPES) {
+          cover(Section.SCOPES, after, scopes.lastKey());
           return nextCursor(Stage.SCOPES, lacksHistory ? 1 : 0, scopes.lastKey());
         }
         scopes.put(scope.getKey(), scope.getValue());
       }
+      cover(Section.SCOPES, after, null);
       return Optional.empty();
     }
 
-    /** The next secret, or the same one if it has versions left. */
-    private Optional<String> nextPath(String last, long version) {
-      return past.firstPath(tenantPrefix, last.isEmpty() ? tenantPrefix : version > 0 ? last : last + "\0");
+    private void count(int itemBytes) {
+      items++;
+      bytes += itemBytes;
     }
 
     private Optional<Cursor> nextCursor(Stage stage, long version, String name) {
@@ -300,18 +361,27 @@ public final class TenantExport {
     }
 
     private boolean isFull() {
-      return bytes >= MAX_CHUNK_BYTES || versions + transitKeys.size() >= MAX_VERSIONS;
+      return bytes >= MAX_CHUNK_BYTES || items >= MAX_ITEMS;
     }
 
     /** Adds at least one version after {@code from}. Returns the last one added if more remain, otherwise 0. */
-    private long addSecretVersions(String fullPath, long from) {
-      String path = TenantPath.parse(fullPath).path();
-      Secret secret = past.secret(tenant, path).orElseThrow();
+    private long addSecretVersions(String path, long from) {
       // In every part of a secret, because its attributes decide whether the versions may be imported.
-      byte[] metadata = metadata(tenant, RecordKind.SECRET_METADATA.name(path));
-      bytes += fullPath.length() + metadata.length;
+      long metadataSequence = store.metadata().sequence(tenant, RecordKind.SECRET_METADATA.name(path), cursor.sequence);
+      byte[] metadata = metadataSequence == 0 ? new byte[0] : store.metadata().readContent(metadataSequence);
+      bytes += tenantPrefix.length() + path.length() + metadata.length;
+      Secret secret = past.secret(tenant, path).orElse(null);
+      if (secret == null) {
+        if (metadataSequence != 0) {
+          // The time and the version limit are unused, but released versions require them.
+          secrets.add(new MovedSecret(path, exportSource.time(), 1, metadata, List.of(), MovedSecret.Extent.NONE));
+        }
+        items++;
+        return 0;
+      }
       List<MovedSecret.Version> exportedVersions = new ArrayList<>();
-      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, exportedVersions));
+      secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, exportedVersions,
+          new MovedSecret.Extent(from, secret.highest(), secret.versions().size())));
       secretCount += from == 0 ? 1 : 0;
       for (Secret.Version version : secret.versions()) {
         if (version.number() > from) {
@@ -320,7 +390,7 @@ public final class TenantExport {
             return exportedVersions.getLast().number();
           }
           exportedVersions.add(exportVersion(version));
-          bytes += exportedVersions.getLast().value().map(value -> value.length).orElse(0);
+          count(exportedVersions.getLast().value().map(value -> value.length).orElse(0));
           versions++;
         }
       }

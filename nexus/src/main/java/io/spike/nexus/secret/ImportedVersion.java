@@ -26,11 +26,13 @@ public record ImportedVersion(TenantPath tenantPath, long number, byte[] json, I
   /**
    * The mutations that write the version and, if it is unreadable at the source, remove it atomically so that no reader
    * sees it.
+   *
+   * @param replacesMaxVersions whether an existing secret takes the version limit too
    */
-  List<Mutation> mutations(int defaultMaxVersions) {
+  public List<Mutation> mutations(int defaultMaxVersions, boolean replacesMaxVersions) {
     Mutation write = Mutation.withReason(sourceDescription, tenantPath.path(),
         new SecretCommand.ImportSecret(number, Clocks.nanos(created),
-            Clocks.nanos(secretCreated), maxVersions == 0 ? defaultMaxVersions : maxVersions),
+            Clocks.nanos(secretCreated), maxVersions == 0 ? defaultMaxVersions : maxVersions, replacesMaxVersions),
         json);
     return switch (state) {
       case LIVE -> List.of(write);

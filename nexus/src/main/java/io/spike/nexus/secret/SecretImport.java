@@ -6,8 +6,8 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.LogReader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.Crypto;
@@ -55,17 +55,7 @@ public final class SecretImport {
   public Result<Boolean> importVersion(Call call, ImportedVersion version) throws Exception {
     call.permissions().requireAuthorized(version.tenantPath());
     reader.catchUp(call.deadline());
-    return importVersion(call, call.requestId(), tenants.getOrCreate(call, version.tenantPath().tenant()), version);
-  }
-
-  /**
-   * Imports the version as one step of {@code call}, which is already authorized and {@linkplain LogReader#catchUp
-   * caught up}.
-   *
-   * @param requestId the ID of this step
-   */
-  public Result<Boolean> importVersion(Call call, String requestId, int tenant, ImportedVersion version)
-      throws Exception {
+    int tenant = tenants.getOrCreate(call, version.tenantPath().tenant());
     LogPosition before = store.state().position();
     if (isImported(tenant, version)) {
       return new Result<>(false, before);
@@ -75,7 +65,7 @@ public final class SecretImport {
         .maxVersions(maxVersions);
     try {
       return new Result<>(true,
-          writer.write(call, requestId, tenant, version.mutations(effectiveMaxVersions)).position());
+          writer.write(call, call.requestId(), tenant, version.mutations(effectiveMaxVersions, false)).position());
     } catch (RefusedException e) {
       if (!(e.refusal() instanceof Refusal.VersionConflict)) {
         throw e;
@@ -91,7 +81,7 @@ public final class SecretImport {
   }
 
   /** Whether the version already exists; throws if it can never be imported. */
-  public boolean isImported(int tenant, ImportedVersion imported) throws Failure {
+  private boolean isImported(int tenant, ImportedVersion imported) throws Failure {
     Optional<Secret> known = store.secrets().find(tenant, imported.tenantPath().path());
     if (known.isEmpty()) {
       return false;
@@ -99,7 +89,9 @@ public final class SecretImport {
     Secret secret = known.get();
     Optional<Secret.Version> existing = secret.version(imported.number());
     if (existing.isPresent()) {
-      requireSame(existing.get(), imported);
+      if (imported.state() != MovedSecret.State.GONE && hasOtherValue(store, existing.get(), imported.json())) {
+        throw conflict("version " + imported.number() + " already exists with different values");
+      }
       return true;
     }
     if (imported.number() < secret.highest()) {
@@ -114,20 +106,13 @@ public final class SecretImport {
     return false;
   }
 
-  /** A version deleted here stays deleted, and a destroyed one has no value to compare. */
-  private void requireSame(Secret.Version existing, ImportedVersion imported) throws Failure {
-    Optional<byte[]> value = imported.state() == MovedSecret.State.GONE
-        ? Optional.empty()
-        : store.secrets().value(existing);
-    if (value.isEmpty()) {
-      return;
-    }
+  /** False for a destroyed version, which has no value to compare. */
+  public static boolean hasOtherValue(EventStore store, Secret.Version existing, byte[] json) {
+    Optional<byte[]> value = store.secrets().value(existing);
     try {
-      if (!MessageDigest.isEqual(value.get(), imported.json())) {
-        throw conflict("version " + existing.number() + " already exists with different values");
-      }
+      return value.filter(stored -> !MessageDigest.isEqual(stored, json)).isPresent();
     } finally {
-      Crypto.wipe(value.get());
+      value.ifPresent(Crypto::wipe);
     }
   }
 

@@ -39,7 +39,7 @@ public final class TransitRules {
         : "a key name must have 1 to 128 letters, digits, '_', '-' and '.', and cannot begin or end with '-' or '.'";
   }
 
-  static void requireRoom(StoredTransitKeys.KeyList keys) throws Failure {
+  public static void requireRoom(StoredTransitKeys.KeyList keys) throws Failure {
     if (keys.names().size() >= MAX_KEYS) {
       throw Failure.of(ErrorCode.TENANT_LIMIT_REACHED,
           "a tenant can have at most " + MAX_KEYS + " transit keys: delete one first");

@@ -51,6 +51,9 @@ public final class FeatureLevel {
   public static final int APP_ROLE = 5;
   /** From this level on, a transit key can derive a key for each context. */
   public static final int DERIVED_KEYS = 6;
+
+  /** From this level on, an imported version can change how many versions its secret keeps. */
+  public static final int IMPORTED_VERSION_LIMITS = 6;
   /** From this level on, replaced metadata records are removed, and an issuer can be stored as a difference. */
   public static final int RECORD_REMOVAL = 6;
   /** From this level on, a tenant can have a limit on its stored bytes, which all nodes enforce. */

@@ -33,25 +33,21 @@ import java.util.TreeMap;
  * @param history a page of the tenant's history in the source log, in a chunk of its own after the other data; not
  *     copied, empty for none
  * @param controls audit retention and key custody, in the last chunk
+ * @param inventory empty in a chunk from release 0.2.0 or earlier
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TenantChunk(ExportSource source, long number, boolean last, TenantDescription description,
     byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls,
-    List<MovedTransitKey> transitKeys) implements AutoCloseable {
+    List<MovedTransitKey> transitKeys, Optional<Inventory> inventory) implements AutoCloseable {
 
-  public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
-      List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
-      SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) {
-    this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, controls,
-        List.of());
-  }
-
+  /** A chunk in the format of the first release. */
   public TenantChunk(ExportSource source, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {
-    this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE);
+    this(source, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE,
+        List.of(), Optional.empty());
   }
 
   @Override
@@ -69,7 +65,9 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
         .setDescription(ByteString.copyFrom(description.encode())).setTerms(ByteString.copyFrom(metadata));
     secrets.forEach(secret -> {
       var exported = out.addSecretsBuilder().setPath(secret.path()).setCreated(secret.created())
-          .setMaxVersions(secret.maxVersions()).setTerms(ByteString.copyFrom(secret.metadata()));
+          .setMaxVersions(secret.maxVersions()).setTerms(ByteString.copyFrom(secret.metadata()))
+          .setAfter(secret.extent().after()).setHighest(secret.extent().highest())
+          .setVersionCount(secret.extent().count());
       // Wrapped, not copied: there is no further copy to wipe.
       secret.versions().forEach(version -> exported.addVersionsBuilder().setNumber(version.number())
           .setCreated(version.created()).setState(version.state().ordinal())
@@ -84,6 +82,7 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
       // Older versions would drop the keys without a report, but they reject a chunk with an empty secret.
       out.addSecretsBuilder();
     }
+    inventory.map(Inventory::toProto).ifPresent(out::setInventory);
     out.addAllSettings(settings.toProto());
     scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.toProto()));
     out.setAnswerRetentionDays(controls.accessDays()).setDenialRetentionDays(controls.denialDays())
@@ -129,7 +128,8 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
           metadata(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
           TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
           new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()),
-          List.copyOf(transitKeys));
+          List.copyOf(transitKeys),
+          in.hasInventory() ? Optional.of(Inventory.of(in.getInventory())) : Optional.empty());
     } catch (IOException | IllegalArgumentException | DecryptionException e) {
       secrets.forEach(MovedSecret::wipe);
       transitKeys.forEach(moved -> moved.key().close());
@@ -149,7 +149,7 @@ public record TenantChunk(ExportSource source, long number, boolean last, Tenant
           version.getSequence(), version.getAuthor()));
     }
     return new MovedSecret(in.getPath(), in.getCreated(), in.getMaxVersions(), metadata(in.getTerms()),
-        List.copyOf(versions));
+        List.copyOf(versions), new MovedSecret.Extent(in.getAfter(), in.getHighest(), in.getVersionCount()));
   }
 
   private static byte[] metadata(ByteString in) throws DecryptionException {

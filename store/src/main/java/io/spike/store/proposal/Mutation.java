@@ -86,9 +86,13 @@ public interface Mutation {
    * @param precondition the proposal is refused unless all of these are still current
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition)
-      implements
-        Mutation {}
+  record Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition,
+      String reason) implements Mutation {
+
+    public Planned(String path, Command command, byte[] content, byte[] requestHash, List<Revision> precondition) {
+      this(path, command, content, requestHash, precondition, "");
+    }
+  }
 
   /** See {@link #unrepeatable}. */
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared

@@ -2,6 +2,7 @@ package io.spike.store.secret;
 
 import static io.spike.store.proposal.ProtoFields.require;
 
+import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.proposal.Command;
@@ -169,11 +170,24 @@ public sealed interface SecretCommand extends Command {
    * @param created when it was originally written, above 0
    * @param secretCreated when the secret was originally created, above 0
    * @param maxVersions number of versions kept if this creates the secret, 1 to {@value #MAX_VERSIONS_KEPT}
+   * @param replacesMaxVersions whether an existing secret takes that number too
    */
-  record ImportSecret(long version, long created, long secretCreated, int maxVersions) implements SecretCommand {
+  record ImportSecret(long version, long created, long secretCreated, int maxVersions,
+      boolean replacesMaxVersions) implements SecretCommand {
 
     /** Leaves room for later versions, and is the largest integer that every JSON parser reads exactly. */
     public static final long MAX_VERSION = (1L << 53) - 1;
+
+    public ImportSecret(long version, long created, long secretCreated, int maxVersions) {
+      this(version, created, secretCreated, maxVersions, false);
+    }
+
+    /** Older versions ignore the flag, so it has no effect below their level. */
+    ImportSecret atLevelOf(LogView log) {
+      return replacesMaxVersions && Cluster.of(log).featureLevel() < FeatureLevel.IMPORTED_VERSION_LIMITS
+          ? new ImportSecret(version, created, secretCreated, maxVersions)
+          : this;
+    }
 
     @Override
     public EntryKind kind() {
@@ -194,7 +208,7 @@ public sealed interface SecretCommand extends Command {
     @Override
     public void writeTo(io.spike.store.proto.Command.Builder out) {
       out.getImportSecretBuilder().setVersion(version).setCreated(created).setSecretCreated(secretCreated)
-          .setMaxVersions(maxVersions);
+          .setMaxVersions(maxVersions).setReplacesMaxVersions(replacesMaxVersions);
     }
   }
 
@@ -310,7 +324,8 @@ public sealed interface SecretCommand extends Command {
         var body = in.getImportSecret();
         require(body.getMaxVersions() >= 1 && body.getMaxVersions() <= MAX_VERSIONS_KEPT);
         require(body.getVersion() > 0 && body.getCreated() > 0 && body.getSecretCreated() > 0);
-        yield new ImportSecret(body.getVersion(), body.getCreated(), body.getSecretCreated(), body.getMaxVersions());
+        yield new ImportSecret(body.getVersion(), body.getCreated(), body.getSecretCreated(), body.getMaxVersions(),
+            body.getReplacesMaxVersions());
       }
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a secret command");
     };

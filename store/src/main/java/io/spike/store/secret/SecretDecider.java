@@ -47,7 +47,7 @@ public final class SecretDecider {
       case SecretCommand.UndeleteVersions c -> undelete(secret, c);
       case SecretCommand.DestroyVersions c -> destroy(secret, c, new StoredSecretEntries(log));
       case SecretCommand.PruneVersions c -> PruneDecider.prune(secret, c, new StoredSecretEntries(log), log.logTime());
-      case SecretCommand.ImportSecret c -> importVersion(secret, c,
+      case SecretCommand.ImportSecret c -> importVersion(secret, c.atLevelOf(log),
           sequence -> log.entry(sequence).orElseThrow().header().kind() == EntryKind.SECRET_IMPORTED);
     };
   }
@@ -97,9 +97,10 @@ public final class SecretDecider {
     if (command.version() <= secret.highest() || !imported.test(secret.versions().getLast().sequence())) {
       return Decision.refuse(new Refusal.VersionConflict(secret.highest()));
     }
+    int maxVersions = command.replacesMaxVersions() ? command.maxVersions() : secret.maxVersions();
     return Decision.acceptWrite(command.version(), secret.generation(),
-        new SecretEvent.SecretImported(secret.maxVersions(),
-            command.created(), command.secretCreated(), versionsToDrop(secret)));
+        new SecretEvent.SecretImported(maxVersions, command.created(), command.secretCreated(),
+            versionsToDrop(secret, maxVersions)));
   }
 
   /**

@@ -141,9 +141,11 @@ public final class TransitKey implements AutoCloseable {
     });
   }
 
-  /** Adds the later versions of a key that {@linkplain #sharesHistoryWith shares its history}. */
+  /** Adds the later versions of a key that {@linkplain #sharesHistoryWith shares its history}, and which ones it has exhausted. */
   public TransitKey withLaterVersionsOf(TransitKey other) {
     TransitKeyRecord.Builder next = record.toBuilder();
+    IntStream.rangeClosed(firstVersion(), latestVersion()).filter(other::hasVersion).filter(other::isExhausted)
+        .forEach(number -> next.getVersionsBuilder(number - firstVersion()).setExhausted(true));
     IntStream.rangeClosed(latestVersion() + 1, other.latestVersion()).mapToObj(other::version)
         .forEach(next::addVersions);
     return of(next);

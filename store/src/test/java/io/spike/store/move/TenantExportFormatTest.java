@@ -36,7 +36,8 @@ class TenantExportFormatTest {
         List.of(
             new MovedSecret.Version(versionNumber, 6, State.HIDDEN, Optional.of("{\"a\":\"b\"}".getBytes(UTF_8)), 41,
                 "spiffe://a/b"),
-            new MovedSecret.Version(versionNumber + 1, 7, State.GONE, Optional.empty(), 42, "")));
+            new MovedSecret.Version(versionNumber + 1, 7, State.GONE, Optional.empty(), 42, "")),
+        MovedSecret.Extent.NONE);
     return new TenantChunk(
         new ExportSource("key", "head", new LogPosition(1, 43), 8, "acme", new byte[ExportSource.FILE_ID_BYTES]), 3,
         true,
@@ -54,12 +55,27 @@ class TenantExportFormatTest {
   }
 
   @Test
+  void inventoryMatchesGoldenBytes() throws DecryptionException {
+    String stored = STORED + "aa011a" + "0a061201611a0162" + "0a020803" + "12080a016e1203796573" + "18012001";
+    TenantChunk chunk = TenantChunk.decode(HexFormat.of().parseHex(stored));
+    assertThat(chunk.inventory()).contains(new Inventory(
+        Map.of(Inventory.Section.SECRETS, new Inventory.Range("a", Optional.of("b")), Inventory.Section.MANUAL_ITEMS,
+            new Inventory.Range("", Optional.empty())),
+        new TreeMap<>(Map.of("n", "yes")), true, true));
+    assertThat(HexFormat.of().formatHex(chunk.encode())).isEqualTo(stored);
+    assertThat(TenantChunk
+        .decode(HexFormat.of().parseHex(STORED + "6214" + "0a0161" + "110500000000000000" + "180a" + "300138034002"))
+        .secrets().getLast().extent())
+        .isEqualTo(new MovedSecret.Extent(1, 3, 2));
+  }
+
+  @Test
   void transitKeysAreNeverDroppedSilently() throws Exception {
     TenantChunk base = part(2, 10);
     try (TransitKey key = TransitKey.generate(9, 0, false)) {
       byte[] encoded = new TenantChunk(base.source(), 3, true, base.description(), new byte[0], base.secrets(),
           List.of(), base.settings(), base.scopes(), new byte[0], MovedControls.NONE,
-          List.of(new MovedTransitKey("k", key))).encode();
+          List.of(new MovedTransitKey("k", key)), Optional.empty()).encode();
       assertThat(TenantChunk.decode(encoded).transitKeys()).singleElement()
           .matches(moved -> moved.key().hasSameContentAs(key));
       byte[] asOlderVersionsReadIt = TenantPart.parseFrom(encoded).toBuilder().clearTransitKeys().build().toByteArray();

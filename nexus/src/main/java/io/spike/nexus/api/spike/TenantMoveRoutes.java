@@ -14,19 +14,17 @@ import io.spike.api.TenantRestoreRequest;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Result;
-import io.spike.nexus.log.Clocks;
 import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.ImportKey;
-import io.spike.store.move.ExportSource;
 import io.spike.store.tenant.TenantPath;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,27 +76,15 @@ public final class TenantMoveRoutes {
 
   private Result<TenantExportAnswer> export(Call call, TenantExportRequest request) throws Exception {
     Result<TenantExport.Chunk> chunk = exports.exportChunk(call, request.name(), ImportKey.parse(request.taker()),
-        request.after());
+        request.after(), request.withoutHistory());
     return new Result<>(new TenantExportAnswer(chunk.value().encrypted(),
         chunk.value().next(), chunk.value().secrets(), chunk.value().versions(),
-        chunk.value().omissions().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason()))
-            .toList(),
-        null), chunk.position());
+        chunk.value().omissions(), null), chunk.position());
   }
 
   private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
-    Result<TenantImport.ChunkResult> result = imports.importChunk(call, Objects.requireNonNull(request.part()),
-        request.logKey(),
-        request.dryRun());
-    TenantImport.ChunkResult imported = result.value();
-    ExportSource origin = imported.origin();
-    return new Result<>(new TenantImportAnswer(origin.tenant(), origin.logKey(),
-        position(origin.position()), Clocks.instant(origin.time()), HexFormat.of().formatHex(origin.fileId()),
-        imported.number(), imported.last(), imported.versions().imported(), imported.versions().existing(),
-        imported.policies().imported(), imported.policies().existing(),
-        imported.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.item(), loss.reason())).toList(),
-        imported.history().length == 0 ? null : imported.history(), imported.warnings(), null),
-        result.position());
+    return imports.importChunk(call, Objects.requireNonNull(request.part()), request.logKey(),
+        new TenantImport.Options(request.dryRun(), Set.copyOf(request.approved()), request.preparing()));
   }
 
   private static @Nullable String validationError(TenantRestoreRequest request) {

@@ -1,0 +1,64 @@
+package io.spike.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.cli.line.ExitCode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The confirmations and exit codes of {@code spike tenant import --prune}. */
+@ExtendWith(RealNexus.Shared.class)
+class TenantPruneIT {
+
+  private static final String SECRET = "tenants/pruned/db";
+
+  @Test
+  void destructionNeedsItsOwnConfirmation(RealNexus source, @TempDir Path directory) throws Exception {
+    try (RealNexus destination = new RealNexus(directory)) {
+      Path file = directory.resolve("export");
+      String export = "tenant export pruned --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String prune = "tenant import " + file + " --prune";
+      source.run("secret put " + SECRET + " v=1", "secret put " + SECRET + " v=2", "secret put " + SECRET + " v=3",
+          export);
+      assertThat(destination.run(prune).err()).contains("was not suspended");
+      source.run("secret destroy " + SECRET + " --versions 1", "secret delete " + SECRET, export);
+
+      Shell shell = destination.shell();
+      assertThat(shell.run("tenant import " + file).exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(shell.run(prune + " --yes --confirm-destroy pruned --dry-run").exitCode())
+          .isEqualTo(ExitCode.CONFLICT);
+      assertThat(shell.run(prune).exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(shell.run(prune + " --yes --confirm-destroy other").exitCode()).isEqualTo(ExitCode.USAGE);
+      shell.input = "n\n".getBytes(UTF_8);
+      Shell.Result canceled = shell.run(prune);
+      assertThat(canceled.exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(canceled.err()).containsPattern("version 1 +yes +destroy it")
+          .containsPattern("version 3 +no +delete it");
+      assertThat(isReadable(destination, 3)).isTrue();
+
+      Shell.Result partial = shell.run(prune + " --yes -f json");
+      assertThat(partial.exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(partial.out()).startsWith("{").contains("\"changed\"", "--confirm-destroy");
+      assertThat(isReadable(destination, 3)).isFalse();
+      shell.terminal = true;
+      shell.input = "y\ny\n".getBytes(UTF_8);
+      assertThat(shell.run(prune).exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(isReadable(destination, 1)).isTrue();
+      shell.input = "y\npruned\n".getBytes(UTF_8);
+      assertThat(shell.run(prune).exitCode()).isZero();
+      assertThat(isReadable(destination, 1)).isFalse();
+
+      source.run("secret destroy " + SECRET + " --versions 2", "tenant suspend pruned", export,
+          "tenant resume pruned");
+      assertThat(destination.run(prune + " --yes --confirm-destroy pruned").err()).doesNotContain("was not suspended");
+      assertThat(isReadable(destination, 2)).isFalse();
+    }
+  }
+
+  private static boolean isReadable(RealNexus nexus, int version) {
+    return nexus.shell().run("secret get " + SECRET + " --version " + version).exitCode() == ExitCode.OK;
+  }
+}

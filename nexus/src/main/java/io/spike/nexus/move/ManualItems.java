@@ -1,0 +1,122 @@
+package io.spike.nexus.move;
+
+import io.spike.api.Issuer;
+import io.spike.nexus.issuer.Issuers;
+import io.spike.nexus.issuer.SecretIds;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.metadata.MountTable;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.move.Inventory;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The items of a tenant that are moved by hand. An export has only their names and states, so that an import can report
+ * those that differ. Both are part of the file format. Thread-safe.
+ */
+public final class ManualItems {
+
+  private static final String PRESENT = "present";
+
+  private enum Kind {
+    ISSUER("issuer ", "copy it with 'spike auth issuer get' and 'spike auth issuer apply', or delete it"), BLOCK(
+        "block of ", "run 'spike auth block' or 'spike auth unblock'"), SECRET_IDS("secret IDs of ",
+            "give the role's clients new ones from 'spike auth secret-id create'"), MOUNT("mount alias ",
+                "run 'spike mount put' or 'spike mount delete'"), SUMMARY("audit retention with --keep-summary",
+                    "run 'spike audit retention'");
+
+    private final String prefix;
+    private final String advice;
+
+    Kind(String prefix, String advice) {
+      this.prefix = prefix;
+      this.advice = advice;
+    }
+
+    boolean matches(String name) {
+      return name.startsWith(prefix);
+    }
+  }
+
+  private final EventStore store;
+  private final Issuers issuers;
+  private final SecretIds secretIds;
+  private final Function<Issuer, byte[]> issuerEncoder;
+
+  public ManualItems(EventStore store, Issuers issuers, SecretIds secretIds, Function<Issuer, byte[]> issuerEncoder) {
+    this.store = store;
+    this.issuers = issuers;
+    this.secretIds = secretIds;
+    this.issuerEncoder = issuerEncoder;
+  }
+
+  /** The states by name, empty for an item that turns out not to exist. They are read on demand, because some take many reads. */
+  NavigableMap<String, Callable<String>> of(int tenant) {
+    NavigableMap<String, Callable<String>> items = new TreeMap<>();
+    for (Issuer issuer : issuers.definitions(tenant)) {
+      items.put(Kind.ISSUER.prefix + issuer.name(), () -> hashOf(issuer));
+      issuer.blockedSubjects().forEach(subject -> items
+          .put(Kind.BLOCK.prefix + issuer.name() + ":" + subject.toLowerCase(Locale.ROOT), () -> PRESENT));
+      if (issuer.isAppRole()) {
+        issuer.roles().forEach(role -> items.put(Kind.SECRET_IDS.prefix + issuer.name() + ":" + role.name(),
+            () -> secretIds.hasValid(issuer, role.name()) ? PRESENT : ""));
+      }
+    }
+    store.metadata().find(tenant, RecordKind.MOUNTS.name())
+        .ifPresent(stored -> MountTable.decode(stored.content()).folders()
+            .forEach((path, folder) -> items.put(Kind.MOUNT.prefix + path, () -> "/" + folder)));
+    if (store.log().retention(tenant).keepsSummary()) {
+      items.put(Kind.SUMMARY.prefix, () -> PRESENT);
+    }
+    return items;
+  }
+
+  /** Without what each cluster assigns. The client secret is already redacted: a pilot could test guesses against its hash. */
+  private String hashOf(Issuer issuer) {
+    return HexFormat.of().formatHex(Crypto.sha256(issuerEncoder
+        .apply(issuer.withBlocks(List.of()).with(issuer.roles().stream().map(role -> role.withId(0)).toList(), 0))));
+  }
+
+  void compare(ChunkImport run) throws Exception {
+    if (run.range(Inventory.Section.MANUAL_ITEMS).isEmpty()) {
+      return;
+    }
+    Map<String, String> exported = run.chunk.inventory().orElseThrow().manualItems();
+    Map<String, Callable<String>> local = run.tenant.map(this::of).orElseGet(TreeMap::new);
+    for (Map.Entry<String, String> item : exported.entrySet()) {
+      String name = item.getKey();
+      String state = local.getOrDefault(name, () -> "").call();
+      if (!state.equals(item.getValue())) {
+        report(run, name, state.isEmpty() ? "only in the source" : "different in the source");
+      } else if (Kind.SECRET_IDS.matches(name)) {
+        run.warn("the source's " + name + " do not work here; check that each client has a new one");
+      } else if (Kind.BLOCK.matches(name)) {
+        run.warn(
+            "a block covers a person's other addresses only if this cluster has seen them; it does not know the source's logins");
+      }
+    }
+    for (String name : run.missingInSource(Inventory.Section.MANUAL_ITEMS, _ -> local.keySet().stream(),
+        exported.keySet().stream())) {
+      // Each cluster issues its own.
+      if (!Kind.SECRET_IDS.matches(name)) {
+        report(run, name, "only in this cluster");
+      }
+    }
+    run.tenant.map(issuers::definitions).orElse(List.of()).stream()
+        .filter(issuer -> !issuer.clientSecret().isEmpty() && exported.containsKey(Kind.ISSUER.prefix + issuer.name()))
+        .forEach(issuer -> run.warn("the client secret of issuer " + issuer.name() + " is not compared; test a login"));
+  }
+
+  private static void report(ChunkImport run, String name, String difference) {
+    run.report(name, difference + "; " + Stream.of(Kind.values()).filter(kind -> kind.matches(name)).findFirst()
+        .map(kind -> kind.advice).orElse("upgrade this cluster"));
+  }
+}

@@ -1,0 +1,77 @@
+package io.spike.nexus.move;
+
+import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.tenant.OperatorLockout;
+import io.spike.store.move.Inventory;
+import io.spike.store.move.MovedPolicy;
+import io.spike.store.policy.ActivePolicy;
+import io.spike.store.policy.Permission;
+import io.spike.store.policy.PolicyCommand;
+import io.spike.store.policy.PolicyHistory;
+import io.spike.store.policy.PolicyText;
+import io.spike.store.proposal.Mutation;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Imports the policies of one chunk. */
+record PolicyImport(ChunkImport run) {
+
+  void importAll() throws Exception {
+    for (String name : run.missingInSource(Inventory.Section.POLICIES,
+        tenant -> run.store.policies().activePolicies(tenant).all().stream().map(ActivePolicy::name),
+        run.chunk.policies().stream().map(MovedPolicy::name))) {
+      PolicyHistory.Change last = lastChange(name).orElseThrow();
+      if (run.provenanceAt(last.sequence()) == Provenance.IMPORTED) {
+        run.change("policy " + name, "delete it",
+            () -> run.write(Mutation.of(name, new PolicyCommand.DeletePolicy(OptionalLong.of(last.version())))));
+      } else {
+        run.report("policy " + name, ChunkImport.ONLY_HERE);
+      }
+    }
+    for (MovedPolicy policy : run.chunk.policies()) {
+      importPolicy(policy);
+    }
+  }
+
+  private Optional<PolicyHistory.Change> lastChange(String name) {
+    return run.tenant.flatMap(tenant -> run.store.policies().history(tenant, name, 0, 1))
+        .map(history -> history.changes().getFirst());
+  }
+
+  private void importPolicy(MovedPolicy policy) throws Exception {
+    String what = "policy " + policy.name();
+    Optional<PolicyHistory.Change> last = lastChange(policy.name());
+    long version = last.filter(change -> !change.deleted()).map(PolicyHistory.Change::version).orElse(0L);
+    if (run.tenant.flatMap(tenant -> run.store.policies().activePolicies(tenant).policy(policy.name()))
+        .filter(local -> local.text().equals(policy.text())).isPresent()) {
+      run.policies.existing++;
+      return;
+    }
+    if (run.provenanceAt(last.map(PolicyHistory.Change::sequence).orElse(0L)) == Provenance.LOCAL) {
+      run.report(what, version == 0 ? ChunkImport.DELETED_HERE : ChunkImport.CHANGED_HERE);
+      return;
+    }
+    PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
+        policy.text().permissions().stream().map(Permission::wireName).toList());
+    String error = run.tenant.filter(tenant -> OperatorLockout.isClosedToOperators(run.store.state(), tenant))
+        .isPresent()
+            ? OperatorLockout.POLICY_WRITE_DENIED
+            : draft.validationError();
+    if (error != null) {
+      run.report(what, error);
+      return;
+    }
+    PolicyText text = draft.toPolicyText(run.chunk.source().tenant());
+    if (!run.requireFeatureLevel(what, text.minFeatureLevel(), "it uses a newer feature")) {
+      return;
+    }
+    ChunkImport.Write write = () -> run
+        .write(Mutation.of(policy.name(), new PolicyCommand.WritePolicy(OptionalLong.of(version)), text.encode()));
+    if (version != 0) {
+      run.change(what, "make it grant " + String.join(",", draft.permissions()) + " on " + text.pathPattern() + " to "
+          + text.spiffeIdPattern(), write);
+    } else if (run.add(what, write)) {
+      run.policies.imported++;
+    }
+  }
+}

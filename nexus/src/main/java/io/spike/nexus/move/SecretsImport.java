@@ -1,0 +1,140 @@
+package io.spike.nexus.move;
+
+import io.spike.api.SecretAttributes;
+import io.spike.nexus.secret.SecretPaths;
+import io.spike.store.StoredMetadata.VersionedRecord;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.move.Inventory;
+import io.spike.store.move.MovedSecret;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.secret.Secret;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Imports the secrets of one chunk with their metadata, and the tenant's defaults. */
+record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
+
+  private static final String REPLACE = "replace it with the source's";
+
+  void importAll() throws Exception {
+    if (run.chunk.number() == 0) {
+      importDefaults();
+    }
+    reportLocalSecrets();
+    for (MovedSecret secret : run.chunk.secrets()) {
+      if (secret.path().isEmpty() || SecretPaths.validationError(run.fullPath(secret.path())) != null) {
+        run.report("a secret", "its path is invalid");
+      } else {
+        importSecret(secret);
+      }
+    }
+  }
+
+  private VersionedRecord find(String name) {
+    return run.tenant.flatMap(tenant -> run.store.metadata().find(tenant, name))
+        .orElseGet(() -> new VersionedRecord(0, new byte[0]));
+  }
+
+  private static boolean isSame(VersionedRecord local, byte[] exported) {
+    return local.sequence() == 0 ? exported.length == 0 : MovedSecret.isSameMetadata(local.content(), exported);
+  }
+
+  private void importDefaults() throws Exception {
+    String what = "tenant-wide secret settings";
+    VersionedRecord local = find(RecordKind.TENANT_DEFAULTS.name());
+    if (isSame(local, run.chunk.metadata())) {
+      return;
+    }
+    ChunkImport.Write write = () -> run.write(
+        Mutation.of(RecordKind.TENANT_DEFAULTS.name(), new MetadataCommand.WriteMetadata(local.sequence()),
+            run.chunk.metadata()));
+    switch (run.provenanceAt(local.sequence())) {
+      case NEVER_WRITTEN -> run.add(what, write);
+      case IMPORTED -> run.change(what, REPLACE, write);
+      case LOCAL -> run.report(what, ChunkImport.CHANGED_HERE);
+    }
+  }
+
+  /** A source never forgets a path, so none of these came from it. */
+  private void reportLocalSecrets() throws DecryptionException {
+    for (String path : run.missingInSource(Inventory.Section.SECRETS, this::localPaths,
+        run.chunk.secrets().stream().map(MovedSecret::path))) {
+      boolean hasValue = run.store.secrets().find(run.tenant.orElseThrow(), path).stream()
+          .flatMap(secret -> secret.versions().stream()).anyMatch(Secret.Version::hasValue);
+      if (hasValue || MetadataFields.decode(find(RecordKind.SECRET_METADATA.name(path)).content()).created() != 0) {
+        run.report("secret " + run.fullPath(path),
+            "the source does not have it; destroy it and its metadata by hand if it is not needed");
+      }
+    }
+  }
+
+  private Stream<String> localPaths(int tenant) {
+    Inventory.Range range = run.range(Inventory.Section.SECRETS).orElseThrow();
+    StoredPaths paths = new StoredPaths(run.store, tenant, run.fullPath(""), run.store.state().sequence());
+    return Stream.iterate(paths.after(range.after()), Optional::isPresent, last -> last.flatMap(paths::after))
+        .map(Optional::orElseThrow).takeWhile(range::contains);
+  }
+
+  private void importSecret(MovedSecret secret) throws Exception {
+    String what = "secret " + run.fullPath(secret.path());
+    MetadataFields exported = MetadataFields.decode(secret.metadata());
+    if ((exported.rotation().isPresent()
+        && !run.requireFeatureLevel(what, FeatureLevel.ROTATION_RULES, "it has a rotation rule"))
+        || (!exported.attributes().equals(SecretAttributes.NONE)
+            && !run.requireFeatureLevel(what, FeatureLevel.SECRET_ATTRIBUTES, "it has attributes"))) {
+      return;
+    }
+    VersionImport versions = new VersionImport(run, secret,
+        Math.max(localMaxVersions(RecordKind.SECRET_METADATA.name(secret.path())),
+            localMaxVersions(RecordKind.TENANT_DEFAULTS.name())),
+        isValidValuesJson);
+    boolean isSameSecret = versions.compareExisting();
+    if (importMetadata(secret, exported, versions) && isSameSecret) {
+      versions.addNew();
+    }
+  }
+
+  private int localMaxVersions(String name) throws DecryptionException {
+    VersionedRecord local = find(name);
+    return run.provenanceAt(local.sequence()) == Provenance.LOCAL
+        ? MetadataFields.decode(local.content()).maxVersions()
+        : 0;
+  }
+
+  /** Returns whether versions may be added. Neither side's values may come under the other side's type or binding. */
+  private boolean importMetadata(MovedSecret secret, MetadataFields exported, VersionImport versions) throws Exception {
+    String what = "metadata of " + run.fullPath(secret.path());
+    String name = RecordKind.SECRET_METADATA.name(secret.path());
+    VersionedRecord local = find(name);
+    if (isSame(local, secret.metadata())) {
+      return true;
+    }
+    Provenance provenance = run.provenanceAt(local.sequence());
+    boolean hasSameConsumer = MetadataFields.decode(local.content()).attributes().hasConsumerOf(exported.attributes());
+    // Deleting a secret with its metadata hides the old values from Vault clients, and lifts their binding.
+    boolean removesValues = versions.hasValueUpTo(exported.removed());
+    ChunkImport.Write write = () -> versions
+        .write(List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(local.sequence()), secret.metadata())));
+    if (provenance == Provenance.NEVER_WRITTEN && (versions.isNewSecret() || (hasSameConsumer && !removesValues))) {
+      return run.add(what, write);
+    }
+    if (provenance == Provenance.LOCAL || versions.hasLocalChanges()) {
+      run.report(what, ChunkImport.CHANGED_HERE);
+    } else if (removesValues || (!hasSameConsumer && versions.hasPendingDestruction())
+        ? run.destroy(what, REPLACE, write)
+        : run.change(what, REPLACE, write)) {
+      return true;
+    }
+    if (!hasSameConsumer) {
+      run.report("secret " + run.fullPath(secret.path()),
+          "it has a different type or SPIFFE ID in this cluster, so no versions are imported");
+    }
+    return hasSameConsumer;
+  }
+}

@@ -1,0 +1,265 @@
+package io.spike.nexus.move;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.Limits;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.ImportedVersion;
+import io.spike.nexus.secret.SecretImport;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.RecordKind;
+import io.spike.store.move.ExportSource;
+import io.spike.store.move.MovedSecret;
+import io.spike.store.move.MovedSecret.State;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Revision;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.SecretCommand;
+import io.spike.store.secret.SecretEvent;
+import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Imports the versions that one chunk has of one secret. Not thread-safe. */
+final class VersionImport {
+
+  private static final byte[] NO_VALUES = "null".getBytes(UTF_8);
+
+  private final ChunkImport run;
+  private final MovedSecret exported;
+  private final Predicate<byte[]> isValidValuesJson;
+  /** The secret in this cluster before this chunk. */
+  private final Optional<Secret> local;
+  private final List<Secret.Version> localVersions;
+  private final long localHighest;
+  /** The newest entries that this import has seen or written of the versions and of the metadata. */
+  private final Map<Subject, Long> revisions = new EnumMap<>(Subject.class);
+  private final int maxVersions;
+  private boolean hasConflict;
+  private boolean hasPendingDestruction;
+
+  /** @param localMaxVersions a version limit that was set in this cluster, which the source cannot lower; 0 for none */
+  VersionImport(ChunkImport run, MovedSecret exported, int localMaxVersions, Predicate<byte[]> isValidValuesJson) {
+    this.run = run;
+    this.exported = exported;
+    this.isValidValuesJson = isValidValuesJson;
+    this.local = run.tenant.flatMap(tenant -> run.store.secrets().find(tenant, exported.path()));
+    this.localVersions = local.map(Secret::versions).orElse(List.of());
+    this.localHighest = local.map(Secret::highest).orElse(0L);
+    this.maxVersions = Math.max(Math.max(exported.maxVersions(), localMaxVersions),
+        isNewestLocal() ? local.orElseThrow().maxVersions() : 0);
+    revisions.put(Subject.SECRET, local.map(Secret::lastSequence).orElse(0L));
+    revisions.put(Subject.NOTE,
+        run.tenant
+            .map(tenant -> run.store.metadata().sequence(tenant, RecordKind.SECRET_METADATA.name(exported.path())))
+            .orElse(0L));
+  }
+
+  boolean isNewSecret() {
+    return local.isEmpty();
+  }
+
+  boolean hasValueUpTo(long number) {
+    return localVersions.stream().anyMatch(version -> version.number() <= number && version.hasValue());
+  }
+
+  /** Whether a value remains that the source no longer has. */
+  boolean hasPendingDestruction() {
+    return hasPendingDestruction;
+  }
+
+  boolean hasLocalChanges() {
+    return hasConflict || isNewestLocal();
+  }
+
+  private boolean isNewestLocal() {
+    return local.isPresent() && run.provenanceAt(localVersions.getLast().sequence()) == Provenance.LOCAL;
+  }
+
+  private String describe(long number) {
+    return "secret " + run.fullPath(exported.path()) + ", version " + number;
+  }
+
+  /** Compares the versions that this cluster has. Returns false if one has other values. */
+  boolean compareExisting() throws Exception {
+    for (MovedSecret.Version version : exported.versions()) {
+      Secret.Version existing = local.flatMap(secret -> secret.version(version.number())).orElse(null);
+      if (existing == null) {
+        if (version.number() < localHighest && version.state() != State.GONE) {
+          run.report(describe(version.number()),
+              "this cluster has dropped or skipped it, and version numbers can only increase");
+        }
+      } else if (version.value().filter(value -> SecretImport.hasOtherValue(run.store, existing, value)).isPresent()) {
+        hasConflict = true;
+        run.report(describe(version.number()) + " and later",
+            "version " + version.number() + " already exists with different values");
+        return false;
+      } else {
+        run.versions.existing++;
+        alignState(existing, version.state());
+      }
+    }
+    if (run.chunk.inventory().isPresent()) {
+      compareVersionsMissingInSource();
+    }
+    return true;
+  }
+
+  private void compareVersionsMissingInSource() throws Exception {
+    MovedSecret.Extent extent = exported.extent();
+    List<Long> numbers = exported.versions().stream().map(MovedSecret.Version::number).toList();
+    long last = numbers.isEmpty() ? 0 : numbers.getLast();
+    if (last == extent.highest() && localHighest > last) {
+      run.report(describe(localHighest), "it was written in this cluster, and the source does not have it");
+    }
+    List<Secret.Version> missing = localVersions.stream()
+        .filter(version -> version.number() > extent.after() && version.number() < last
+            && !numbers.contains(version.number()))
+        .toList();
+    // New versions push the oldest ones out, as they did in the source.
+    long dropped = extent.highest() > localHighest
+        ? Math.max(0, (long) missing.size() + extent.count() - nextMaxVersions())
+        : 0;
+    for (Secret.Version version : missing) {
+      if (dropped-- <= 0 || version.number() > numbers.getFirst() || extent.after() != 0) {
+        alignState(version, State.GONE);
+      }
+    }
+  }
+
+  private int nextMaxVersions() {
+    return run.hasFeatureLevel(FeatureLevel.IMPORTED_VERSION_LIMITS)
+        ? maxVersions
+        : local.map(Secret::maxVersions).orElse(maxVersions);
+  }
+
+  private static State stateOf(Secret.Version version) {
+    return version.live() ? State.LIVE : version.hasValue() ? State.HIDDEN : State.GONE;
+  }
+
+  private static String nameOf(State state) {
+    return switch (state) {
+      case LIVE -> "not deleted";
+      case HIDDEN -> "deleted";
+      case GONE -> "permanently removed";
+    };
+  }
+
+  private void alignState(Secret.Version version, State target) throws Exception {
+    if (stateOf(version) == target) {
+      return;
+    }
+    String what = describe(version.number());
+    if (!version.hasValue() || isNewestLocal() || isChangedHere(version)) {
+      hasConflict = true;
+      run.report(what, "it is " + nameOf(target) + " in the source and " + nameOf(stateOf(version))
+          + " here, where it was last changed by hand or by another import; make both sides equal by hand");
+      return;
+    }
+    List<Long> numbers = List.of(version.number());
+    switch (target) {
+      case LIVE -> run.change(what, "undelete it", () -> write(new SecretCommand.UndeleteVersions(numbers)));
+      case HIDDEN -> run.change(what, "delete it", () -> write(new SecretCommand.DeleteVersions(numbers)));
+      case GONE -> hasPendingDestruction |= !run.destroy(what, "destroy it",
+          () -> write(new SecretCommand.DestroyVersions(numbers)));
+    }
+  }
+
+  /** Pruning follows from a deletion, and so is no change of its own. */
+  private boolean isChangedHere(Secret.Version version) {
+    long lastChange = run.entriesBackFrom(local.orElseThrow().lastSequence()).filter(entry -> switch (entry.event()) {
+      case SecretEvent.SecretDeleted e -> e.versions().contains(version.number());
+      case SecretEvent.SecretUndeleted e -> e.versions().contains(version.number());
+      case SecretEvent.SecretDestroyed e -> e.versions().contains(version.number());
+      default -> entry.header().sequence() == version.sequence();
+    }).findFirst().orElseThrow().header().sequence();
+    return run.provenanceAt(lastChange) == Provenance.LOCAL;
+  }
+
+  void addNew() throws Exception {
+    List<MovedSecret.Version> added = exported.versions().stream().filter(version -> version.number() > localHighest)
+        .toList();
+    if (added.isEmpty()) {
+      return;
+    }
+    String obstacle = findObstacle();
+    if (obstacle != null) {
+      run.report(describe(added.getFirst().number()) + " and later", obstacle);
+      return;
+    }
+    int count = localVersions.size();
+    for (MovedSecret.Version version : added) {
+      // After a failure, later versions would leave a gap that this one could never fill.
+      String what = describe(version.number()) + " and later";
+      byte[] json = version.value().orElse(NO_VALUES);
+      if (json.length > Limits.MAX_VALUE_BYTES || !isValidValuesJson.test(json)) {
+        run.report(what, "the secret's values are malformed or exceed the size limit");
+        return;
+      }
+      boolean needsHigherLimit = ++count > nextMaxVersions() && exported.maxVersions() > nextMaxVersions();
+      if ((needsHigherLimit && !run.requireFeatureLevel(what, FeatureLevel.IMPORTED_VERSION_LIMITS,
+          "the source has raised its version limit"))
+          || !run.add(what, () -> write(mutations(version, json)))) {
+        return;
+      }
+      run.versions.imported++;
+    }
+  }
+
+  private @Nullable String findObstacle() {
+    if (run.isAdding() && localHighest < exported.extent().after()) {
+      return "an earlier version was not imported";
+    }
+    if (local.isEmpty()) {
+      return null;
+    }
+    Secret.Version newest = localVersions.getLast();
+    if (!run.store.secrets().isImported(newest)) {
+      return "version " + localHighest + " was written in this cluster, so later versions cannot be imported";
+    }
+    boolean isDeletedInSource = exported.versions().stream()
+        .anyMatch(version -> version.number() == localHighest && version.state() != State.LIVE);
+    return !newest.live() && !isDeletedInSource && isChangedHere(newest)
+        ? "version " + localHighest
+            + " was deleted in this cluster, so the secret is not created again; undelete that version, or delete it in the source too"
+        : null;
+  }
+
+  private List<Mutation> mutations(MovedSecret.Version version, byte[] json) {
+    ExportSource source = run.chunk.source();
+    String reason = "entry " + new LogPosition(source.position().clusterEpoch(), version.sequence()) + " of the log "
+        + source.logKey().substring(0, source.logKey().indexOf('+'))
+        + (version.author().isEmpty() ? "" : ", by " + version.author());
+    return new ImportedVersion(TenantPath.parse(run.fullPath(exported.path())), version.number(), json,
+        Clocks.instant(version.created()),
+        Clocks.instant(exported.created()), 0, version.state(), reason)
+        .mutations(nextMaxVersions(), run.hasFeatureLevel(FeatureLevel.IMPORTED_VERSION_LIMITS));
+  }
+
+  private void write(SecretCommand command) throws Exception {
+    write(List.of(Mutation.of(exported.path(), command)));
+  }
+
+  /** Writes to the versions or to the metadata, unless someone else has changed either since they were compared. */
+  void write(List<Mutation> mutations) throws Exception {
+    List<Mutation> marked = new ArrayList<>(run.marked(mutations));
+    Mutation first = marked.getFirst();
+    if (run.hasFeatureLevel(FeatureLevel.PRECONDITIONS)) {
+      List<Revision> precondition = revisions.entrySet().stream()
+          .map(seen -> run.store.requestProposals().revision(run.tenant.orElseThrow(), seen.getKey(),
+              seen.getKey() == Subject.SECRET ? exported.path() : RecordKind.SECRET_METADATA.name(exported.path()),
+              seen.getValue()))
+          .toList();
+      marked.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), run.chunk.source().fileId(),
+          precondition, first.reason()));
+    }
+    revisions.put(first.command().kind().subject(), run.submit(marked));
+  }
+}

@@ -1,0 +1,320 @@
+package io.spike.nexus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.spike.api.Routes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a second import does after either cluster has changed. */
+@ExtendWith({SharedCluster.class, MovingTenant.SharedDestination.class})
+@Tag("faults")
+class RepeatedImportIT {
+
+  private static final AtomicInteger TENANTS = new AtomicInteger();
+
+  private final MovingTenant from;
+  private final MovingTenant to;
+
+  RepeatedImportIT(TestCluster source, MovingTenant.Destination destination) {
+    from = new MovingTenant(source, "repeated-" + TENANTS.incrementAndGet());
+    to = new MovingTenant(destination.cluster(), from.name());
+  }
+
+  private List<byte[]> export() throws Exception {
+    return from.exportFor(to);
+  }
+
+  private void move() throws Exception {
+    assertThat(to.importFile(export())).isEmpty();
+  }
+
+  private String secret(String rest) {
+    return "secret " + from.path(rest);
+  }
+
+  @Test
+  void revokedPolicyIsRemovedBeforeNewValuesArrive() throws Exception {
+    from.put("db", "old");
+    from.allow("app");
+    move();
+    from.deletePolicy("app");
+    from.put("db", "new");
+    List<byte[]> file = export();
+    assertThat(to.dryRun(file)).containsExactly("policy app");
+
+    to.send(file, false, to.approve(file, false), true);
+    assertThat(to.get(to.workload("app"), "db", 0).status()).isEqualTo(401);
+    assertThat(to.get("db", 0).body()).contains("old");
+    assertThat(to.importFile(file)).isEmpty();
+    assertThat(to.get("db", 0).body()).contains("new");
+  }
+
+  @Test
+  void versionStatesFollowOnlyWithApproval() throws Exception {
+    for (int version = 1; version <= 3; version++) {
+      from.put("db", "value-" + version);
+    }
+    from.changeVersion("delete", "db", 2);
+    String ciphertext = from.transit().encrypt("k", "a");
+    move();
+    from.changeVersion("destroy", "db", 1);
+    from.changeVersion("undelete", "db", 2);
+    from.changeVersion("delete", "db", 3);
+    from.deleteKey("k");
+    List<byte[]> file = export();
+
+    assertThat(to.importFile(file)).hasSize(4);
+    assertThat(to.get("db", 0).body()).contains("value-3");
+    assertThat(to.prune(file, false)).containsExactly(secret("db, version 1"), "transit key k");
+    assertThat(to.get("db", 0).body()).contains("value-2");
+    to.transit().tryDecrypt(200, "k", ciphertext);
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(to.get("db", 1).status()).isEqualTo(404);
+    to.transit().tryDecrypt(400, "k", ciphertext);
+  }
+
+  private void writeTwentyMoreVersions() throws Exception {
+    from.vault("POST", "secret/metadata/db", "{'max_versions':30}");
+    for (int version = 2; version <= 21; version++) {
+      from.put("db", "value-" + version);
+    }
+  }
+
+  @Test
+  void raisedVersionLimitKeepsAllVersions() throws Exception {
+    from.put("db", "value-1");
+    move();
+    writeTwentyMoreVersions();
+    move();
+    for (int version = 1; version <= 21; version++) {
+      assertThat(to.get("db", version).body()).contains("value-" + version);
+    }
+  }
+
+  @Test
+  void heldClusterPrunesButLosesNoVersion(@TempDir Path data) throws Exception {
+    try (TestCluster cluster = TestCluster.atFeatureLevel(data, 1, 5)) {
+      cluster.upgrade(0, true);
+      MovingTenant held = new MovingTenant(cluster, from.name());
+      from.put("db", "value-1");
+      from.allow("app");
+      assertThat(held.importFile(from.exportFor(held))).isEmpty();
+      from.deletePolicy("app");
+      writeTwentyMoreVersions();
+      from.update("'limits':{'stored-bytes':100000000}");
+      List<byte[]> file = from.exportFor(held);
+      assertThat(held.dryRun(file)).containsExactly(secret("db, version 11 and later"), "policy app",
+          "setting max stored bytes");
+      assertThat(held.prune(file, false)).containsExactly(secret("db, version 11 and later"),
+          "setting max stored bytes");
+
+      held.admin().ok(Routes.UPGRADE_FINALIZE, "{}");
+      assertThat(held.importFile(file)).isEmpty();
+      assertThat(held.get("db", 1).status()).isEqualTo(200);
+      assertThat(held.get("db", 21).status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void itemsDeletedAtDestinationStayDeleted() throws Exception {
+    from.put("db", "old");
+    from.allow("app");
+    from.transit().encrypt("k", "a");
+    from.update("'labels':{'a':'1','b':'2'},'limits':{'secrets':9}");
+    from.limitFolder("team", 5);
+    move();
+    to.changeVersion("delete", "db", 1);
+    to.deletePolicy("app");
+    to.deleteKey("k");
+    to.update("'labels':{'a':'1'},'limits':{'secrets':0}");
+    to.limitFolder("team", 0);
+    from.put("db", "new");
+
+    assertThat(to.prune(export(), true)).containsExactlyInAnyOrder(secret("db, version 1"),
+        secret("db, version 2 and later"),
+        "policy app", "transit key k", "label b", "setting max secrets", "setting max secrets of scope team");
+    assertThat(to.get("db", 0).status()).isEqualTo(404);
+    assertThat(to.get(to.workload("app"), "db", 0).status()).isEqualTo(401);
+    to.transit().call(404, "GET keys/k", "");
+  }
+
+  @Test
+  void pruneSparesWhatChangedAfterPreview() throws Exception {
+    from.allow("app");
+    from.transit().encrypt("k", "a");
+    move();
+    from.deletePolicy("app");
+    from.deleteKey("k");
+    List<byte[]> file = export();
+    List<String> approved = to.approve(file, true);
+    assertThat(approved).hasSize(2);
+    to.pilot().allowRead("app", to.id("app"), to.path("own"));
+    to.transit().rotate("k");
+    to.put("own", "v");
+
+    assertThat(MovingTenant.differences(to.send(file, false, approved, false))).containsExactly(secret("own"),
+        "transit key k", "policy app");
+    assertThat(to.get(to.workload("app"), "own", 0).status()).isEqualTo(200);
+    to.transit().call(200, "GET keys/k", "");
+  }
+
+  @Test
+  void pruneSparesWhatAnotherSourceImported() throws Exception {
+    from.put("db", "v");
+    to.allow("app");
+    from.importFile(to.exportFor(from));
+    // The file is signed by the first cluster itself, and the policy came from the second.
+    List<byte[]> own = from.exportFor(from);
+    to.allow("later");
+    from.importFile(to.exportFor(from));
+    assertThat(from.prune(own, true)).containsExactly("policy later");
+    assertThat(from.get(from.workload("later"), "db", 0).status()).isEqualTo(200);
+  }
+
+  @Test
+  void olderExportChangesNothing() throws Exception {
+    from.put("db", "v");
+    from.allow("app");
+    move();
+    from.deletePolicy("app");
+    from.allow("revoked");
+    List<byte[]> older = export();
+    from.allow("app");
+    from.deletePolicy("revoked");
+    move();
+
+    assertThat(to.prune(older, true)).containsExactly("export file");
+    assertThat(to.get(to.workload("app"), "db", 0).status()).isEqualTo(200);
+    assertThat(to.get(to.workload("revoked"), "db", 0).status()).isEqualTo(401);
+  }
+
+  @Test
+  void bindingWithoutVersionIsMoved() throws Exception {
+    from.allow("other");
+    from.bind("db", "app");
+    move();
+    to.put("db", "v");
+    assertThat(to.get(to.workload("other"), "db", 0).status()).isEqualTo(401);
+  }
+
+  @Test
+  void bindingOutlastsValuesThatSourceDestroyed() throws Exception {
+    from.allow("other");
+    from.bind("db", "app");
+    from.put("db", "bound");
+    move();
+    from.vault("DELETE", "secret/metadata/db", "");
+    from.put("db", "open");
+    List<byte[]> file = export();
+    assertThat(to.prune(file, false)).isNotEmpty();
+    assertThat(to.get(to.workload("other"), "db", 1).status()).isEqualTo(401);
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(to.get(to.workload("other"), "db", 0).body()).contains("open");
+  }
+
+  @Test
+  void dryRunReportsMetadataConflict() throws Exception {
+    from.put("db", "v");
+    from.vault("POST", "secret/metadata/db", "{'max_versions':3}");
+    move();
+    from.vault("POST", "secret/metadata/db", "{'cas_required':true}");
+    assertThat(to.dryRun(export())).containsExactly("metadata of " + from.path("db"));
+    to.vault("POST", "secret/metadata/db", "{'cas_required':true}");
+    move();
+  }
+
+  @Test
+  void rotatedAndTrimmedKeyFollowsSource() throws Exception {
+    String trimmed = from.transit().encrypt("k", "a");
+    move();
+    from.transit().rotate("k");
+    from.trimKey("k", 2);
+    String current = from.transit().encrypt("k", "b");
+    List<byte[]> file = export();
+    assertThat(to.send(file, false, List.of(), false).toString()).contains("trimmed").doesNotContain("different key");
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(to.transit().decrypt("k", current)).isEqualTo("b");
+    to.transit().tryDecrypt(400, "k", trimmed);
+  }
+
+  @Test
+  void itemsMovedByHandAreCompared() throws Exception {
+    from.put("db", "v");
+    move();
+    for (MovingTenant side : List.of(from, to)) {
+      side.vault("POST", "sys/auth/approle", "{'type':'approle'}");
+      side.vault("POST", "auth/approle/role/web", "{'role_id':'web'}");
+    }
+    move();
+    from.vault("POST", "auth/approle/role/web/secret-id", "{}");
+    assertThat(to.importFile(export())).containsExactly("secret IDs of approle:web");
+    to.vault("POST", "auth/approle/role/web/secret-id", "{}");
+    move();
+
+    from.admin().ok(Routes.ISSUERS + "?action=block",
+        "{'tenant':'" + from.name() + "','issuer':'approle','subject':'web'}");
+    from.vault("POST", "auth/approle/role/web", "{'secret_id_num_uses':1}");
+    from.pilot().ok(Routes.MOUNTS, "{'path':'kv','folder':'kv'}");
+    assertThat(to.prune(export(), true)).contains("issuer approle", "block of approle:web", "mount alias kv/");
+  }
+
+  @Test
+  void removalsAroundChunkLimitsAreFound() throws Exception {
+    // A chunk has 100 items, so the second file's first chunk ends at p201.
+    for (int i = 100; i < 205; i++) {
+      from.allow("p" + i);
+    }
+    move();
+    for (String policy : List.of("p100", "p200", "p202", "p204")) {
+      from.deletePolicy(policy);
+    }
+    assertThat(to.importFile(export())).containsExactly("policy p100", "policy p200", "policy p202", "policy p204");
+  }
+
+  @Test
+  void secretAcrossChunksConverges() throws Exception {
+    from.vault("POST", "secret/metadata/db", "{'max_versions':5}");
+    for (int round = 0; round < 2; round++) {
+      for (int version = 1; version <= 3; version++) {
+        from.put("db", "x".repeat(200_000));
+      }
+      assertThat(to.dryRun(export())).isEmpty();
+      move();
+    }
+    from.changeVersion("destroy", "db", 4);
+    to.put("a", "v");
+    to.put("z", "v");
+    assertThat(to.prune(export(), true)).containsExactly(secret("a"), secret("z"));
+    assertThat(to.get("db", 4).status()).isEqualTo(404);
+    assertThat(to.get("db", 2).status()).isEqualTo(200);
+  }
+
+  @Test
+  void reachedLimitIsNamedAndRaisedFirst() throws Exception {
+    from.put("a", "v");
+    from.update("'limits':{'secrets':1}");
+    move();
+    from.update("'limits':{'secrets':2}");
+    from.put("b", "v");
+    List<byte[]> file = export();
+    assertThat(to.importFile(file)).containsExactly(secret("b, version 1 and later"), "setting max secrets");
+    assertThat(to.prune(file, false)).isEmpty();
+  }
+
+  @Test
+  void pruneNeverOpensClosedTenant() throws Exception {
+    from.allow("app");
+    from.pilot().tenant("close", from.name());
+    move();
+    from.pilot().tenant("open", from.name());
+    from.pilot().allowRead("app", from.id(".*"), from.path(".*"));
+    to.admin().ok("/v1/tenants/grants", "{'name':'" + to.name() + "','reason':'import','seconds':600}");
+    assertThat(to.prune(export(), true)).containsExactly("policy app", "setting closed to operator");
+  }
+}

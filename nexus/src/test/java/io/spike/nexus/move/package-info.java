@@ -1,0 +1,4 @@
+@NullMarked
+package io.spike.nexus.move;
+
+import org.jspecify.annotations.NullMarked;
