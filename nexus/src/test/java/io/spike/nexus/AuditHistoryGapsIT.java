@@ -61,6 +61,12 @@ class AuditHistoryGapsIT {
           .contains(RESTORED);
       restored.put("tenants/later/db", "{}");
       assertThat(restored.query("{'tenant':'later'}").gaps()).isEmpty();
+
+      String withoutSecrets = "gaps-empty-" + level;
+      new AuditCaller(source, TestCluster.SUPERUSER).ok(Routes.TENANTS, "{'name':'" + withoutSecrets + "'}");
+      move(source, admin, withoutSecrets);
+      assertThat(admin.query("{'tenant':'" + withoutSecrets + "'}").gaps()).extracting(AuditGap::reason)
+          .containsExactly(MOVED);
     }
   }
 
