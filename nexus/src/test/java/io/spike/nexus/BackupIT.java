@@ -261,7 +261,7 @@ class BackupIT {
   }
 
   /** Returns the response to the last shard. */
-  private static String restore(TestCluster empty, String route, List<byte[]> chunks, List<byte[]> shards)
+  static String restore(TestCluster empty, String route, List<byte[]> chunks, List<byte[]> shards)
       throws Exception {
     for (byte[] chunk : chunks) {
       assertThat(empty.client(0, RESTORER).octets(route, chunk).status()).isEqualTo(200);
@@ -360,7 +360,7 @@ class BackupIT {
         .post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}").status()).isEqualTo(200);
   }
 
-  private static List<byte[]> shards(TestCluster cluster) throws Exception {
+  static List<byte[]> shards(TestCluster cluster) throws Exception {
     return List.copyOf(Objects.requireNonNull(OperatorCodecs.RECOVER_ANSWER
         .decode(cluster.client(0, RECOVERER).post(Routes.OPERATOR_RECOVER, "{}").body().getBytes(UTF_8)).shards())
         .values());
