@@ -420,7 +420,8 @@ def records_of(one, form):
         operation, inner = operation_of(kind, facts, path), subject in (3, 5) or kind == 39 and path.startswith("spike/system/transit/")
         if operation in ("tenant terms", "secret terms"):
             path, inner = "spike/system/secret" if path == "secrets" else path[len("secret/"):], True
-        yield Record((sequence, 0), tenant, path if subject == 2 else "", actor, operation, path, inner, policy, "", "", None,
+        target = path if subject == 2 else target_of(form, tenant, operation, path, actor, login, policy) if kind == 39 else ""
+        yield Record((sequence, 0), tenant, target, actor, operation, path, inner, policy, "", "", None,
                      struct.unpack_from(">Q", data, 87)[0], presenter, login)
 
 def nanos(time):

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.spike.api.AuditFindings;
 import io.spike.api.AuditGap;
 import io.spike.api.AuditRecord;
 import io.spike.api.Difference;
@@ -13,6 +14,7 @@ import io.spike.api.TenantExportAnswer;
 import io.spike.api.TenantExportRequest;
 import io.spike.api.TenantImportRequest;
 import io.spike.api.endpoint.AuditEndpoints;
+import io.spike.api.wire.AuditCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.nexus.LifecycleCases.Case;
 import io.spike.store.Backups;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -89,6 +92,7 @@ class RecordLifecycleIT {
         after("creation", this::createAll, inEffect),
         forEachKind("quotas", this::assertCounted),
         forEachKind("tenant-filtered queries", this::assertAudited),
+        forEachKind("independent verifiers", this::assertProvable),
         forEachKind("audit diff", this::assertInDiff),
         after("suspension", () -> change("suspend"), each -> assertInEffect(tenant, each, each.expected().suspended() == LifecycleCases.Suspended.IN_EFFECT)),
         after("resumption", () -> change("resume"), inEffect),
@@ -168,6 +172,18 @@ class RecordLifecycleIT {
     assertThat(tenant.superuser().query(query + ",'tenant':'life'}").records()).isEqualTo(all);
     assertThat(tenant.pilot().query(query + "}").records()).isEqualTo(all);
     assertThat(new AuditCaller(tenant.cluster(), AuditCaller.SCOPED + "other").query(query + "}").records()).isEmpty();
+  }
+
+  /** The verifiers derive a record's operation and tenant without {@link RecordKind}. */
+  private void assertProvable(Case each) throws Exception {
+    long first = creation(each).before + 1;
+    long last = creation(each).after;
+    AuditCaller auditor = tenant.superuser();
+    List<AuditFindings.Found> found = auditor.query("{'tenant':'life','operation':'%s','from':%d,'to':%d}".formatted(each.auditName(), first, last)).records().stream()
+        .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).sorted(Comparator.comparingLong(AuditFindings.Found::sequence)).toList();
+    new BothVerifiers(auditor.client().get(Routes.AUDIT_KEY).body(), data).accept(new AuditFindings(AuditFindings.FORMAT_3,
+        "--tenant life --operation '%s' --from %d --to %d".formatted(each.auditName(), first, last), found,
+        auditor.call(Routes.AUDIT_SPAN, "{'first':%d,'last':%d,'support':true}".formatted(first, last), AuditCodecs.SPAN)));
   }
 
   private void assertInDiff(Case each) throws Exception {

@@ -59,7 +59,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     if (descriptor == null || stored.subject() == LOG_SUBJECT || stored.subject() == NODE_SUBJECT) {
       return List.of();
     }
-    return List.of(isDenial(stored) ? fromDenial(stored, descriptor, isFormat3) : fromChange(stored, descriptor));
+    return List.of(isDenial(stored) ? fromDenial(stored, descriptor, isFormat3) : fromChange(stored, descriptor, isFormat3));
   }
 
   private static List<SpanRecord> accessRecords(AccessSection section, long sequence, boolean isFormat3)
@@ -99,7 +99,7 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
         descriptor.presenter(), descriptor.login());
   }
 
-  private static SpanRecord fromChange(StoredEntry stored, Descriptor descriptor) {
+  private static SpanRecord fromChange(StoredEntry stored, Descriptor descriptor, boolean isFormat3) {
     String path = descriptor.path();
     boolean isTenantRelative = stored.subject() == SECRET_SUBJECT || stored.subject() == SCOPE_SUBJECT;
     if (stored.subject() == METADATA_SUBJECT && (path.equals("secrets") || path.startsWith("secret/"))) {
@@ -108,9 +108,12 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     }
     isTenantRelative |= stored.subject() == METADATA_SUBJECT
         && descriptor.path().startsWith(EntryOperations.TRANSIT_PREFIX);
-    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        stored.subject() == TENANT_SUBJECT ? path : "",
-        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, isTenantRelative, descriptor.policy(),
+    String operation = EntryOperations.of(stored, descriptor.path());
+    String target = stored.subject() == TENANT_SUBJECT ? path : "";
+    if (isFormat3 && stored.tenant() == 0 && stored.subject() == METADATA_SUBJECT) {
+      target = AuditTarget.ofAccess(descriptor.actor(), descriptor.login(), descriptor.policy(), operation, path);
+    }
+    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), target, descriptor.actor(), operation, path, isTenantRelative, descriptor.policy(),
         "", "",
         null, stored.time(),
         descriptor.presenter(), descriptor.login());

@@ -13,6 +13,7 @@ import io.spike.store.history.AuditLogReader;
 import io.spike.store.history.BlockId;
 import io.spike.store.history.LoggedEntry;
 import io.spike.store.history.Segment;
+import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.projection.DecryptedDescriptor;
 import io.spike.store.projection.UnsealedState;
@@ -141,6 +142,10 @@ public final class AuditRecordExtractor {
   private static String targetTenant(Header header, Event event, AccessRecord access) {
     if (event instanceof TenantEvent) {
       return TenantPath.NAME.matcher(access.path()).matches() ? access.path() : "";
+    }
+    if (event instanceof MetadataEvent) {
+      // The system tenant stores the tokens of all tenants.
+      return targetTenantOfAccess(header.tenant(), access);
     }
     return event instanceof AuditEvent.AccessDenied && header.tenant() == SYSTEM
         ? AuditTarget.ofDenial(access.path())
