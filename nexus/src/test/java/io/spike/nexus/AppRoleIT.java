@@ -4,6 +4,7 @@ import static io.spike.nexus.VaultCalls.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.spike.api.AuditRecord;
 import io.spike.api.Headers;
 import io.spike.api.RoleGrant;
 import io.spike.api.Routes;
@@ -94,6 +95,19 @@ class AppRoleIT {
         .contains("secret-id create", "secret-id revoke", "expired, used up or revoked",
             "secret-id-accessor/" + created.details().accessor())
         .doesNotContain(created.secretId()));
+  }
+
+  @Test
+  void onlyEntriesWithoutLongLivedSecretIdsAreTemporary() throws Exception {
+    createRole("approle-entries", "");
+    List<Boolean> temporary = new ArrayList<>();
+    for (String limits : List.of("{'num_uses':2}", "{'ttl':60}", "{}")) {
+      vault(pilot, 204, "POST", ROLE + "/secret-id/destroy", "{'secret_id':'" + secretId(limits) + "'}");
+    }
+    for (AuditRecord record : pilot.query("{'prefix':'secret-ids/'}").records().reversed()) {
+      temporary.add(cluster.leaderStore().log().requireEntry(record.position().sequence()).header().isTemporary());
+    }
+    assertThat(temporary).containsExactly(true, true, true, true, false, false);
   }
 
   @Test

@@ -38,35 +38,44 @@ final class LifecycleCases {
   record Expectation(Action create, Probe probe, Suspended suspended, String diffSubject, String omission) {}
 
   /** @param recordKind as audit records show it */
-  record Case(String name, String auditName, String recordKind, Quota quota, Export export, CreatorLeaves creatorLeaves, Expectation expected) {}
+  record Case(String name, String auditName, String recordKind, Quota quota, Export export, CreatorLeaves creatorLeaves,
+      Expectation expected) {}
 
   private LifecycleCases() {}
 
   /** In an order in which they can be created. */
   static List<Case> all() {
-    return Stream.concat(Stream.of(issuer(), secret(), policy()), RecordKind.ALL.stream().flatMap(kind -> Stream.ofNullable(of(kind))
-        .map(expected -> new Case(kind.label(), kind.auditName(), kind.label(), kind.quota(), kind.export(), kind.creatorLeaves(), expected)))).toList();
+    return Stream.concat(Stream.of(issuer(), secret(), policy()),
+        RecordKind.ALL.stream().flatMap(kind -> Stream.ofNullable(of(kind))
+            .map(expected -> new Case(kind.label(), kind.auditName(), kind.label(), kind.quota(), kind.export(),
+                kind.creatorLeaves(), expected))))
+        .toList();
   }
 
   private static Case issuer() {
-    return new Case("issuer", "issuer put", "", Quota.STORED_BYTES, Export.OMITTED, CreatorLeaves.STAYS_IN_FORCE, new Expectation(t -> {
-      String roles = "{'name':'pilot','spiffeId':'/spike/pilot/scope/tenants/life','boundClaims':{'sub':['ann','dan']}}";
-      for (String more : List.of("", ",{'name':'people','groupsClaim':'groups','spiffeId':'/tenant/life/people/{sub}'}")) {
-        t.superuser().ok(Routes.ISSUERS, t.provider().definition("life", "sso", roles + more).replace("\"roles\"", "'subjectClaim':'email','roles'"));
-      }
-      t.keep(CREATOR, t.logIn("pilot", "ann", "ann@x", 0), "token");
-    }, t -> t.logIn("pilot", "dan", "dan@x", 0).status() == 200, Suspended.IN_EFFECT, "issuer", "issuer"));
+    return new Case("issuer", "issuer put", "", Quota.STORED_BYTES, Export.OMITTED, CreatorLeaves.STAYS_IN_FORCE,
+        new Expectation(t -> {
+          String roles = "{'name':'pilot','spiffeId':'/spike/pilot/scope/tenants/life','boundClaims':{'sub':['ann','dan']}}";
+          for (String more : List.of("",
+              ",{'name':'people','groupsClaim':'groups','spiffeId':'/tenant/life/people/{sub}'}")) {
+            t.superuser().ok(Routes.ISSUERS, t.provider().definition("life", "sso", roles + more).replace("\"roles\"",
+                "'subjectClaim':'email','roles'"));
+          }
+          t.keep(CREATOR, t.logIn("pilot", "ann", "ann@x", 0), "token");
+        }, t -> t.logIn("pilot", "dan", "dan@x", 0).status() == 200, Suspended.IN_EFFECT, "issuer", "issuer"));
   }
 
   private static Case secret() {
     return new Case("secret", "secret put", "", Quota.SECRETS_AND_BYTES, Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
-        new Expectation(t -> t.write("secret/data/db", "{'data':{'v':'s3cret'}}"), t -> t.shows("GET secret/data/db", "s3cret"), Suspended.UNUSABLE, "secret", ""));
+        new Expectation(t -> t.write("secret/data/db", "{'data':{'v':'s3cret'}}"),
+            t -> t.shows("GET secret/data/db", "s3cret"), Suspended.UNUSABLE, "secret", ""));
   }
 
   private static Case policy() {
     return new Case("policy", "policy put", "", Quota.STORED_BYTES, Export.INCLUDED, CreatorLeaves.STAYS_IN_FORCE,
         new Expectation(t -> t.holderOf(CREATOR).allowRead("app", APP, "db"),
-            t -> t.vault(new AuditCaller(t.cluster(), APP), "GET secret/data/db", "").status() == 200, Suspended.UNUSABLE, "policy", ""));
+            t -> t.vault(new AuditCaller(t.cluster(), APP), "GET secret/data/db", "").status() == 200,
+            Suspended.UNUSABLE, "policy", ""));
   }
 
   /** Null for a kind that no tenant's request creates. */
@@ -78,12 +87,14 @@ final class LifecycleCases {
       }, t -> t.shows("GET secret/metadata/unwritten", "payments"), Suspended.UNUSABLE, "secret", "");
       case RecordKind.TenantDefaults _ -> new Expectation(t -> t.write("secret/config", "{'max_versions':7}"),
           t -> t.shows("GET secret/config", "\"max_versions\":7"), Suspended.IN_EFFECT, "defaults", "");
-      case RecordKind.Mounts _ -> new Expectation(t -> t.holderOf(CREATOR).ok(Routes.MOUNTS, "{'path':'kv','folder':''}"),
-          t -> t.shows("GET kv/data/db", "s3cret"), Suspended.UNUSABLE, "mount", "mount alias");
+      case RecordKind.Mounts _ ->
+        new Expectation(t -> t.holderOf(CREATOR).ok(Routes.MOUNTS, "{'path':'kv','folder':''}"),
+            t -> t.shows("GET kv/data/db", "s3cret"), Suspended.UNUSABLE, "mount", "mount alias");
       case RecordKind.TransitKeys _ -> new Expectation(t -> {
         t.keep("ciphertext", t.write("transit/encrypt/orders", "{'plaintext':'aGk='}"), "data", "ciphertext");
         t.write("transit/keys/orders/rotate", "");
-      }, t -> t.vault(t.pilot(), "POST transit/decrypt/orders", "{'ciphertext':'" + t.get("ciphertext") + "'}").body().contains("aGk="), Suspended.UNUSABLE, "transit-key", "");
+      }, t -> t.vault(t.pilot(), "POST transit/decrypt/orders", "{'ciphertext':'" + t.get("ciphertext") + "'}").body()
+          .contains("aGk="), Suspended.UNUSABLE, "transit-key", "");
       case RecordKind.TransitKeyNames _ -> new Expectation(t -> t.write("transit/keys/listed", ""),
           t -> t.shows("LIST transit/keys", "listed"), Suspended.UNUSABLE, "transit-key", "");
       case RecordKind.Token _ -> new Expectation(t -> {
@@ -97,25 +108,31 @@ final class LifecycleCases {
         t.write("sys/auth/approle", "{'type':'approle'}");
         t.write("auth/approle/role/web", "{'role_id':'web'}");
         t.keep("secret ID", t.write("auth/approle/role/web/secret-id", ""), "data", "secret_id");
-      }, t -> t.vault(t.pilot(), "POST auth/approle/login", "{'role_id':'web','secret_id':'" + t.get("secret ID") + "'}").status() == 200, Suspended.UNUSABLE, "secret-id", "secret ID");
+      }, t -> t
+          .vault(t.pilot(), "POST auth/approle/login", "{'role_id':'web','secret_id':'" + t.get("secret ID") + "'}")
+          .status() == 200, Suspended.UNUSABLE, "secret-id", "secret ID");
       case RecordKind.SecretIdCreator _ -> new Expectation(t -> {
         t.write("auth/approle/role/once", "{'secret_id_num_uses':1}");
         t.write("auth/approle/role/once/secret-id", "");
-      }, t -> t.superuser().post(Routes.AUDIT_QUERY, "{'tenant':'life','prefix':'secret-id-creators/approle/once/'}").body().contains("ann@x"), Suspended.IN_EFFECT, "secret-id", "");
+      }, t -> t.superuser().post(Routes.AUDIT_QUERY, "{'tenant':'life','prefix':'secret-id-creators/approle/once/'}")
+          .body().contains("ann@x"), Suspended.IN_EFFECT, "secret-id", "");
       case RecordKind.Groups _ -> new Expectation(t -> {
         t.pilot().ok(Routes.POLICIES, PeopleFixture.policy("dev", "group:tenants/life/sso:dev", "^db$", "read"));
         t.logIn("people", "ann", "ann@x", 0, "interns");
         t.keep("member", t.logIn("people", "ann", "ann@x", 1, "dev"), "token");
-      }, t -> t.vault(t.holderOf("member"), "GET secret/data/db", "").status() == 200, Suspended.UNUSABLE, "groups", "group");
+      }, t -> t.vault(t.holderOf("member"), "GET secret/data/db", "").status() == 200, Suspended.UNUSABLE, "groups",
+          "group");
       case RecordKind.NewestLogin _ -> new Expectation(t -> {
         t.logIn("people", "cy", "cy@x", 1, "dev");
         t.logIn("people", "cy", "cy@x", 3, "dev");
-      }, t -> says(t.logIn("people", "cy", "cy@x", 2, "dev", "admin"), "a newer JWT"), Suspended.UNUSABLE, "groups", "");
+      }, t -> says(t.logIn("people", "cy", "cy@x", 2, "dev", "admin"), "a newer JWT"), Suspended.UNUSABLE, "groups",
+          "");
       case RecordKind.AccountSubjects _ -> new Expectation(t -> {
         t.logIn("people", "bob", "bob@x", 0);
         t.logIn("people", "bob", "robert@x", 1);
         t.block("robert@x");
-      }, t -> says(t.logIn("people", "bob", "new@x", 2), "blocked under a name"), Suspended.IN_EFFECT, "issuer", "account");
+      }, t -> says(t.logIn("people", "bob", "new@x", 2), "blocked under a name"), Suspended.IN_EFFECT, "issuer",
+          "account");
       case RecordKind.SubjectAccounts _ -> new Expectation(t -> {
         t.logIn("people", "eve", "eve@x", 0);
         t.logIn("people", "eve", "evelyn@x", 1);

@@ -72,10 +72,12 @@ record LifecycleTenant(TestCluster cluster, TestIssuer provider, Instant start, 
   }
 
   Response block(String address) throws Exception {
-    return pilot().post(Routes.ISSUERS + "?action=block", "{'tenant':'life','issuer':'sso','subject':'" + address + "'}");
+    return pilot().post(Routes.ISSUERS + "?action=block",
+        "{'tenant':'life','issuer':'sso','subject':'" + address + "'}");
   }
 
   Map<String, Long> usage() throws Exception {
-    return superuser().call(Routes.TENANTS + "?action=get", "{'name':'life'}", TenantCodecs.ANSWER).tenants().getFirst().use();
+    return superuser().call(Routes.TENANTS + "?action=get", "{'name':'life'}", TenantCodecs.ANSWER).tenants().getFirst()
+        .use();
   }
 }

@@ -94,7 +94,8 @@ class RecordLifecycleIT {
         forEachKind("tenant-filtered queries", this::assertAudited),
         forEachKind("independent verifiers", this::assertProvable),
         forEachKind("audit diff", this::assertInDiff),
-        after("suspension", () -> change("suspend"), each -> assertInEffect(tenant, each, each.expected().suspended() == LifecycleCases.Suspended.IN_EFFECT)),
+        after("suspension", () -> change("suspend"),
+            each -> assertInEffect(tenant, each, each.expected().suspended() == LifecycleCases.Suspended.IN_EFFECT)),
         after("resumption", () -> change("resume"), inEffect),
         after("sealing", () -> change("seal"), unusable),
         after("unsealing", () -> change("unseal"), inEffect),
@@ -106,14 +107,17 @@ class RecordLifecycleIT {
         after("key rotation", this::rotateKey, inEffect),
         after("export and import", this::move, this::assertMovedOrNamed),
         after("backup and restore", () -> restore("restored", backUp()), each -> assertInEffect(copy(), each, true)),
-        after("restore to before the creator's block", this::blockCreatorAndRestore, each -> assertInEffect(copy(), each, true)),
-        forEachKind("the creator's block", each -> assertInEffect(tenant, each, each.creatorLeaves() != RecordKind.CreatorLeaves.ENDS_WITH_BLOCK)),
+        after("restore to before the creator's block", this::blockCreatorAndRestore,
+            each -> assertInEffect(copy(), each, true)),
+        forEachKind("the creator's block",
+            each -> assertInEffect(tenant, each, each.creatorLeaves() != RecordKind.CreatorLeaves.ENDS_WITH_BLOCK)),
         after("the history period", this::passHistoryPeriod, this::assertRetained),
         after("erasure", this::erase, unusable));
   }
 
   private static DynamicContainer forEachKind(String name, ThrowingConsumer<Case> check) {
-    return dynamicContainer(name, CASES.stream().map(each -> dynamicTest(name + ": " + each.name(), () -> check.accept(each))));
+    return dynamicContainer(name,
+        CASES.stream().map(each -> dynamicTest(name + ": " + each.name(), () -> check.accept(each))));
   }
 
   private static DynamicContainer after(String name, Executable operation, ThrowingConsumer<Case> check) {
@@ -144,8 +148,9 @@ class RecordLifecycleIT {
   }
 
   private static void awaitIndex(LifecycleTenant where) {
-    Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(where.superuser().query("{'tenant':'life'}").gaps())
-        .noneMatch(gap -> gap.reason().equals(AuditGap.TENANT_UNAVAILABLE)));
+    Awaitility.await().atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(where.superuser().query("{'tenant':'life'}").gaps())
+            .noneMatch(gap -> gap.reason().equals(AuditGap.TENANT_UNAVAILABLE)));
   }
 
   private void createAll() throws Exception {
@@ -166,7 +171,8 @@ class RecordLifecycleIT {
   }
 
   private void assertAudited(Case each) throws Exception {
-    String query = "{'operation':'%s','from':%d,'to':%d".formatted(each.auditName(), creation(each).before + 1, creation(each).after);
+    String query = "{'operation':'%s','from':%d,'to':%d".formatted(each.auditName(), creation(each).before + 1,
+        creation(each).after);
     List<AuditRecord> all = tenant.superuser().query(query + "}").records();
     assertThat(all).extracting(AuditRecord::recordKind).contains(each.recordKind());
     assertThat(tenant.superuser().query(query + ",'tenant':'life'}").records()).isEqualTo(all);
@@ -179,15 +185,22 @@ class RecordLifecycleIT {
     long first = creation(each).before + 1;
     long last = creation(each).after;
     AuditCaller auditor = tenant.superuser();
-    List<AuditFindings.Found> found = auditor.query("{'tenant':'life','operation':'%s','from':%d,'to':%d}".formatted(each.auditName(), first, last)).records().stream()
-        .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).sorted(Comparator.comparingLong(AuditFindings.Found::sequence)).toList();
-    new BothVerifiers(auditor.client().get(Routes.AUDIT_KEY).body(), data).accept(new AuditFindings(AuditFindings.FORMAT_3,
-        "--tenant life --operation '%s' --from %d --to %d".formatted(each.auditName(), first, last), found,
-        auditor.call(Routes.AUDIT_SPAN, "{'first':%d,'last':%d,'support':true}".formatted(first, last), AuditCodecs.SPAN)));
+    List<AuditFindings.Found> found = auditor
+        .query("{'tenant':'life','operation':'%s','from':%d,'to':%d}".formatted(each.auditName(), first, last))
+        .records().stream()
+        .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal()))
+        .sorted(Comparator.comparingLong(AuditFindings.Found::sequence)).toList();
+    new BothVerifiers(auditor.client().get(Routes.AUDIT_KEY).body(), data)
+        .accept(new AuditFindings(AuditFindings.FORMAT_3,
+            "--tenant 'life' --operation '%s' --from %d --to %d".formatted(each.auditName(), first, last), found,
+            auditor.call(Routes.AUDIT_SPAN, "{'first':%d,'last':%d,'support':true}".formatted(first, last),
+                AuditCodecs.SPAN)));
   }
 
   private void assertInDiff(Case each) throws Exception {
-    List<String> subjects = PeopleFixture.call(tenant.pilot(), AuditEndpoints.AUDIT_DIFF, "{'from':'1.%d','to':'1.%d'}".formatted(creation(each).before, creation(each).after))
+    List<String> subjects = PeopleFixture
+        .call(tenant.pilot(), AuditEndpoints.AUDIT_DIFF,
+            "{'from':'1.%d','to':'1.%d'}".formatted(creation(each).before, creation(each).after))
         .differences().stream().map(Difference::subject).toList();
     assertThat(subjects.isEmpty() ? List.of("") : subjects).contains(each.expected().diffSubject());
   }
@@ -203,7 +216,8 @@ class RecordLifecycleIT {
 
   private void rotateKey() throws Exception {
     tenant.superuser().ok("/v1/operator/rotate", "{'key':'tenant','tenant':'life'}");
-    TestCluster.await("the old key is retired", () -> entries().anyMatch(header -> header.kind() == EntryKind.TENANT_KEY_RETIRED));
+    TestCluster.await("the old key is retired",
+        () -> entries().anyMatch(header -> header.kind() == EntryKind.TENANT_KEY_RETIRED));
   }
 
   private Stream<Header> entries() {
@@ -219,8 +233,12 @@ class RecordLifecycleIT {
     String next = "";
     do {
       TenantExportAnswer chunk = tenant.superuser().call("/v1/tenants/export",
-          new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next)), UTF_8), TenantMoveCodecs.EXPORT_ANSWER);
-      importer.ok("/v1/tenants/import", new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false)), UTF_8));
+          new String(
+              TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(LifecycleTenant.NAME, recipient, next)),
+              UTF_8),
+          TenantMoveCodecs.EXPORT_ANSWER);
+      importer.ok("/v1/tenants/import", new String(TenantMoveCodecs.IMPORT_REQUEST
+          .encode(new TenantImportRequest(Objects.requireNonNull(chunk.part()), "", false)), UTF_8));
       moveReport += chunk.notCarried();
       next = chunk.next();
     } while (!next.isEmpty());
@@ -261,20 +279,24 @@ class RecordLifecycleIT {
     long end = store().state().sequence();
     tenant.cluster().advanceClock(Duration.ofDays(31));
     tenant.superuser().put("tenants/other/filler", "{}");
-    TestCluster.await("the log is pruned", () -> store().metadata().read(0, RecordKind.PRUNING, "").value().filter(progress -> progress.scannedUpTo() >= end).isPresent());
+    TestCluster.await("the log is pruned", () -> store().metadata().read(0, RecordKind.PRUNING, "").value()
+        .filter(progress -> progress.scannedUpTo() >= end).isPresent());
   }
 
   private void assertRetained(Case each) throws Exception {
     assertInEffect(tenant, each, each.creatorLeaves() != RecordKind.CreatorLeaves.ENDS_WITH_BLOCK);
     EventStore store = store();
-    entries().filter(header -> header.kind() == EntryKind.NOTE_WRITTEN).forEach(header -> store.history().descriptor(header.sequence())
-        .flatMap(descriptor -> RecordKind.of(descriptor.path())).filter(kind -> kind.label().equals(each.recordKind())).ifPresent(kind -> {
-          if (kind.retention() == RecordKind.Retention.TEMPORARY) {
-            assertThat(header.isTemporary()).isTrue();
-          } else if (header.previousSequence() != 0) {
-            assertThat(store.log().hasPayload(header.previousSequence(), PayloadType.VALUE)).isEqualTo(kind.retention() == RecordKind.Retention.PERMANENT);
-          }
-        }));
+    entries().filter(header -> header.kind() == EntryKind.NOTE_WRITTEN)
+        .forEach(header -> store.history().descriptor(header.sequence())
+            .flatMap(descriptor -> RecordKind.of(descriptor.path()))
+            .filter(kind -> kind.label().equals(each.recordKind())).ifPresent(kind -> {
+              if (kind.retention() == RecordKind.Retention.TEMPORARY) {
+                assertThat(header.isTemporary()).isTrue();
+              } else if (header.previousSequence() != 0) {
+                assertThat(store.log().hasPayload(header.previousSequence(), PayloadType.VALUE))
+                    .isEqualTo(kind.retention() == RecordKind.Retention.PERMANENT);
+              }
+            }));
   }
 
   private void erase() throws Exception {
@@ -282,6 +304,7 @@ class RecordLifecycleIT {
     tenant.superuser().ok(Routes.TENANTS + "?action=erase", "{'name':'life','confirm':'life'}");
     EventStore store = store();
     TestCluster.await("no content is left", () -> entries().filter(header -> header.tenant() == number)
-        .noneMatch(header -> store.log().hasPayload(header.sequence(), PayloadType.VALUE) || store.log().hasPayload(header.sequence(), PayloadType.DESCRIPTOR)));
+        .noneMatch(header -> store.log().hasPayload(header.sequence(), PayloadType.VALUE)
+            || store.log().hasPayload(header.sequence(), PayloadType.DESCRIPTOR)));
   }
 }

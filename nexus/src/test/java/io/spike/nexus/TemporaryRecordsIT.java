@@ -49,7 +49,8 @@ class TemporaryRecordsIT {
     Result<Long> result = new RecordUpdater(store, twice).update(Cause.sideEffect(call), () -> {
       StoredRecord<TokenExpiry> counter = store.metadata().read(0, RecordKind.TOKEN, "twice");
       long next = counter.value().map(TokenExpiry::expiresAt).orElse(0L) + 1;
-      return new Plan<>(next, List.of(counter.replace(new TokenExpiry(next), "", EntryLifetime.UNTIL_REPLACED)), RecordUpdater.authorizedBy(call, 0));
+      return new Plan<>(next, List.of(counter.replace(new TokenExpiry(next), "", EntryLifetime.UNTIL_REPLACED)),
+          RecordUpdater.authorizedBy(call, 0));
     });
 
     assertThat(result.value()).isOne();
@@ -61,12 +62,15 @@ class TemporaryRecordsIT {
     new AuditCaller(cluster, TestCluster.SUPERUSER).put("temporary/clock", "{}");
     NexusNode node = cluster.node(cluster.follower());
     InstantSource slow = InstantSource.offset(InstantSource.system(), Duration.ofMinutes(-10));
-    Tokens tokens = new Tokens(node.store(), new LogReader(node.store(), node.raft()::confirmRead, InstantSource.system()),
-        new LogWriter(node.store(), node.raft()::submit, slow), new IssuerRegistry(node.store(), cluster.roles, slow), slow, Duration.ofHours(1));
+    Tokens tokens = new Tokens(node.store(),
+        new LogReader(node.store(), node.raft()::confirmRead, InstantSource.system()),
+        new LogWriter(node.store(), node.raft()::submit, slow), new IssuerRegistry(node.store(), cluster.roles, slow),
+        slow, Duration.ofHours(1));
     Credential caller = Principal.of(cluster.roles, SpiffeId.parse(TestCluster.OUTSIDER)).credential();
 
     for (int minutes : List.of(5, 20)) {
-      String token = tokens.issue(caller, new Tokens.Lifetime(Token.Type.SERVICE, Duration.ofMinutes(minutes).toNanos(), 0), Token.UNLIMITED).text();
+      String token = tokens.issue(caller,
+          new Tokens.Lifetime(Token.Type.SERVICE, Duration.ofMinutes(minutes).toNanos(), 0), Token.UNLIMITED).text();
       assertThat(tokens.find(token).isPresent()).as("a TTL of %d minutes", minutes).isEqualTo(minutes > 10);
     }
   }

@@ -1,6 +1,7 @@
 package io.spike.store;
 
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
@@ -64,11 +65,16 @@ public final class StoredIssuers {
   /** Creates or replaces an issuer, unless its head has changed. */
   public Mutation replace(String name, IssuerHead head, byte[] definition) {
     long previous = head.lastSequence();
-    byte[] value = head.exists() && log.state().requireCluster().featureLevel() >= FeatureLevel.RECORD_REMOVAL
+    IssuerCommand command = new IssuerCommand.WriteIssuer(previous);
+    if (log.state().requireCluster().featureLevel() < FeatureLevel.RECORD_REMOVAL) {
+      return Mutation.of(name, command, definition);
+    }
+    byte[] value = head.exists()
         ? IssuerDifference.encodeSmallest(definition(previous),
             IssuerDifference.decode(metadata.readContent(previous)).map(IssuerDifference::cost).orElse(0), definition)
         : definition;
-    return Mutation.of(name, new IssuerCommand.WriteIssuer(previous), value);
+    // A retry may have another difference, so the definition, which includes the name, identifies the request.
+    return new Mutation.Planned(name, command, value, Crypto.sha256(definition), List.of());
   }
 
   /** The entry with the issuer's definition as of the entry at {@code upTo}; 0 if it did not exist then. */

@@ -72,7 +72,8 @@ public final class UndoneKeyChanges {
 
   /** A record's name is encrypted, but a new key is always followed by its tenant's key list, in one proposal. */
   private boolean mayCreateTransitKey(Header header) {
-    return header.kind() == EntryKind.NOTE_WRITTEN && header.ordinal() < header.commandCount() - 1
+    return header.kind() == EntryKind.NOTE_WRITTEN && !header.isTemporary()
+        && header.ordinal() < header.commandCount() - 1
         && store.log().entry(header.sequence() + 1).filter(next -> next.header().kind() == EntryKind.NOTE_WRITTEN)
             .isPresent();
   }

@@ -59,7 +59,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     if (descriptor == null || stored.subject() == LOG_SUBJECT || stored.subject() == NODE_SUBJECT) {
       return List.of();
     }
-    return List.of(isDenial(stored) ? fromDenial(stored, descriptor, isFormat3) : fromChange(stored, descriptor, isFormat3));
+    return List
+        .of(isDenial(stored) ? fromDenial(stored, descriptor, isFormat3) : fromChange(stored, descriptor, isFormat3));
   }
 
   private static List<SpanRecord> accessRecords(AccessSection section, long sequence, boolean isFormat3)
@@ -113,7 +114,8 @@ record SpanRecord(Found position, long tenant, String targetTenant, String actor
     if (isFormat3 && stored.tenant() == 0 && stored.subject() == METADATA_SUBJECT) {
       target = AuditTarget.ofAccess(descriptor.actor(), descriptor.login(), descriptor.policy(), operation, path);
     }
-    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), target, descriptor.actor(), operation, path, isTenantRelative, descriptor.policy(),
+    return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), target, descriptor.actor(), operation, path,
+        isTenantRelative, descriptor.policy(),
         "", "",
         null, stored.time(),
         descriptor.presenter(), descriptor.login());

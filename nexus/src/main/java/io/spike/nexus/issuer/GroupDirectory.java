@@ -4,6 +4,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.IssuerScopedName;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.LogWriter;
 import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.log.RecordUpdater.Cause;
@@ -93,7 +94,7 @@ public final class GroupDirectory {
       if (old != null) {
         boolean isUnchanged = old.groups().equals(claimed.names());
         boolean isOlder = confirmedAt.isBefore(old.confirmedAt());
-        if (isOlder && !isUnchanged) {
+        if (!isUnchanged && (isOlder || (newest.value().isEmpty() && predatesRestore(confirmedAt)))) {
           return Plan.unchanged(false);
         }
         // A newer JWT is written even with the same groups; otherwise one from between the two would pass for the newest.
@@ -109,6 +110,13 @@ public final class GroupDirectory {
       call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
       return new Plan<>(true, mutations(newest, history, memberships), RecordUpdater.authorizedBy(call, tenant));
     }).value();
+  }
+
+  /** A restore to a position may lack the newest login of that time. */
+  private boolean predatesRestore(Instant issuedAt) {
+    return store.log().entry(store.log().origin().restoreSequence())
+        .filter(restore -> issuedAt.getEpochSecond() < Clocks.instant(restore.header().leaderTime()).getEpochSecond())
+        .isPresent();
   }
 
   /** Only a change, or the first login of a day, adds a permanent entry. */

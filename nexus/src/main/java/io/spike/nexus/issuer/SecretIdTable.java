@@ -101,13 +101,18 @@ final class SecretIdTable {
         StoredRecord<List<StoredSecretId>> stored = read(current, bucket);
         List<StoredSecretId> secretIds = new ArrayList<>(valid(current, stored));
         return edit.applyTo(current, secretIds)
-            ? new Plan<>(true, List.of(stored.replace(secretIds, reason, lifetimeOf(secretIds))),
+            ? new Plan<>(true, List.of(stored.replace(secretIds, reason, lifetimeAfter(stored, secretIds))),
                 whileUnchanged(current, authorizer))
             : Plan.unchanged(false);
       }).value();
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Removing a temporary entry erases the content before it, so none may directly follow a long-lived secret ID. */
+  private EntryLifetime lifetimeAfter(StoredRecord<List<StoredSecretId>> old, List<StoredSecretId> next) {
+    return lifetimeOf(old.value().orElse(List.of())).isTemporary() ? lifetimeOf(next) : EntryLifetime.PERMANENT;
   }
 
   /** A restore to an earlier position must find the long-lived secret IDs of that time, so their buckets are permanent. */

@@ -360,7 +360,7 @@ public final class Tokens {
       return old.value().filter(stored -> stored.expiresAt() == 0).isPresent()
           ? Plan.unchanged(expiresAt == 0)
           : new Plan<>(true, List.of(old.replace(new TokenExpiry(expiresAt), "", recordLifetime(text, expiresAt))),
-              RecordUpdater.authorizedBy(call, SYSTEM));
+              view -> new LogWriter.Authorized(SYSTEM, call.permissions().authorize(view), expiresAt == 0));
     }).value();
   }
 }

@@ -117,13 +117,19 @@ final class Expirer {
     for (SegmentInfo segment : context.catalog().segments(each -> !each.getExpired())) {
       oldest.putIfAbsent(new Category(SYSTEM, RetentionState.AuditKind.ANSWERS), segment.getLast());
       context.catalog().blocks(segment.getFirst()).forEach(
-          block -> category(block).ifPresent(category -> oldest.putIfAbsent(category, segment.getLast())));
+          block -> retainingCategory(block).ifPresent(category -> oldest.putIfAbsent(category, segment.getLast())));
     }
     return oldest;
   }
 
   private static Optional<Category> category(BlockInfo block) {
     return BlockId.of(block).recordKind().map(kind -> new Category(block.getTenant(), kind));
+  }
+
+  /** The descriptors of a tenant's temporary entries keep their segment as long as its access records would. */
+  private static Optional<Category> retainingCategory(BlockInfo block) {
+    return category(block).or(() -> Optional.of(new Category(block.getTenant(), RetentionState.AuditKind.ANSWERS))
+        .filter(_ -> block.getHasRecords()));
   }
 
   private boolean isSummaryExpiring(Category category) {
@@ -159,7 +165,8 @@ final class Expirer {
     List<BlockInfo> kept = segment.blocks().stream().filter(Predicate.not(Set.copyOf(expired)::contains)).toList();
     subtractFromSummary(step, segment, expired);
     if (log.retention(SYSTEM).accessRemovedUpTo() >= info.getLast()
-        && kept.stream().allMatch(block -> category(block).isEmpty() && !block.getKey().isEmpty())) {
+        && kept.stream().allMatch(block -> category(block).isEmpty() && !block.getKey().isEmpty()
+            && (!block.getHasRecords() || log.retention(block.getTenant()).accessRemovedUpTo() >= info.getLast()))) {
       step.deleteLocalCopy(first);
       step.delete(SegmentKeys.blockTable(first));
       if (info.hasArchived()) {

@@ -8,6 +8,7 @@ import io.spike.store.Backups;
 import io.spike.store.EventStore;
 import io.spike.store.LogKeys;
 import io.spike.store.PrunableValues;
+import io.spike.store.audit.AuditEvent;
 import io.spike.store.backup.BackupFile;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.PayloadType;
@@ -142,6 +143,32 @@ class RecordRemovalTest {
     pack();
     assertThat(List.of(replaced, current)).filteredOn(this::isStored).containsExactly(current);
     assertThat(c.query(CompactedStore.filter(c.acme, "", BUCKET, ""), 9)).hasSize(2);
+  }
+
+  @Test
+  void auditRecordOfRemovedEntryFollowsItsOwnTenantsRetention() throws Exception {
+    c.write(0, "", new AuditEvent.RetentionChanged(1, 1));
+    c.writeRecord(c.acme, BUCKET, c.lasting(Duration.ZERO), EMPTY);
+    pack();
+    pass(Duration.ofDays(3));
+    pack();
+    assertThat(c.query(CompactedStore.filter(c.acme, "", BUCKET, ""), 9)).hasSize(1);
+
+    c.write(c.acme, "acme", new AuditEvent.RetentionChanged(1, 1));
+    pack();
+    assertThat(c.query(CompactedStore.filter(c.acme, "", BUCKET, ""), 9)).isEmpty();
+  }
+
+  @Test
+  void issuerRetryIsRecognizedAfterAnotherChange() {
+    List<Boolean> duplicates = new ArrayList<>();
+    for (String request : List.of("aa", "ba", "bb", "ba")) {
+      Mutation change = c.store.issuers().replace("a", c.store.issuers().head(c.acme, "a"),
+          ("{".repeat(200) + request).getBytes(UTF_8));
+      duplicates.add(c.fixture.accept(c.store.requestProposals().encrypt(c.acme, CompactedStore.NODE, request,
+          c.fixture.clock + Duration.ofMinutes(1).toNanos(), c.store.state(), List.of(change))).duplicate());
+    }
+    assertThat(duplicates).containsExactly(false, false, false, true);
   }
 
   @Test
