@@ -27,6 +27,7 @@ import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RecordUpdater;
 import io.spike.nexus.seal.ClusterSealer;
 import io.spike.nexus.seal.KeyRotations;
 import io.spike.nexus.seal.RecoveryShards;
@@ -104,7 +105,7 @@ class ArchitectureTest {
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
-      .doNotBelongToAnyOf(LogWriter.class, ClusterSealer.class, RecoveryShards.class, KeyRotations.class,
+      .doNotBelongToAnyOf(LogWriter.class, RecordUpdater.class, ClusterSealer.class, RecoveryShards.class, KeyRotations.class,
           TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
