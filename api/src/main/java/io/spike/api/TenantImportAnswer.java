@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     copied
  * @param warnings what needs attention although it does not differ, such as a policy for an unknown trust domain
  * @param changes the changes to existing data that would make it match the file
- * @param compared whether the node compared both sides; release 0.2.0 and earlier do not
+ * @param compared whether the node compared both sides; false if it or the file is from release 0.2.0 or earlier
  * @param err null on success
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared

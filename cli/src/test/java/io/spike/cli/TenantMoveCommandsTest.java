@@ -151,8 +151,9 @@ class TenantMoveCommandsTest {
     shell.run("tenant export acme --for key-of-b -o acme.tenant --no-history");
     assertThat(nexus.requests.getLast()).contains("'withoutHistory':true");
     Result result = shell.run("tenant import acme.tenant");
-    assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(result.out()).contains("they are unknown");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(result.err()).contains("the differences are unknown");
+    assertThat(shell.run("tenant import acme.tenant --prune --dry-run").exitCode()).isEqualTo(ExitCode.CONFLICT);
   }
 
   @Test

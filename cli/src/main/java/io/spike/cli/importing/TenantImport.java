@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The {@code spike tenant import} command: uploads a file that {@code spike tenant export} wrote on another cluster,
@@ -35,8 +34,7 @@ public final class TenantImport extends ClusterVerb {
   private static final String HISTORY = "--history";
   private static final String DRY_RUN = "--dry-run";
   private static final String PRUNE = "--prune";
-  private static final TenantImportAnswer.Loss NOT_COMPARED = new TenantImportAnswer.Loss("differences",
-      "they are unknown, because this cluster runs release 0.2.0 or earlier; upgrade it and import again, or compare by hand");
+  private static final String NOT_COMPARED = "the differences are unknown, because the file or this cluster is from release 0.2.0 or earlier; upgrade and repeat the move, or compare by hand";
 
   public TenantImport() {
     super(/* write= */ true);
@@ -78,6 +76,12 @@ public final class TenantImport extends ClusterVerb {
       HistoryFile historyFile = HistoryFile.open(historyFileName, console);
       Consumer<TenantImportAnswer> onChunk = chunkResult -> {
         addToReport(chunkResult, report, reported, console);
+        if (!chunkResult.compared() && reported.add(NOT_COMPARED)) {
+          if (parsed.has(PRUNE))
+            report.skip("differences", NOT_COMPARED);
+          else
+            console.notice("warning: " + NOT_COMPARED);
+        }
         historyFile.addPage(chunkResult.history());
       };
       try (historyFile) {
@@ -139,7 +143,7 @@ public final class TenantImport extends ClusterVerb {
     report.countVersions(chunkResult.versions(), chunkResult.versionsThere());
     report.countPolicies(chunkResult.policies(), chunkResult.policiesThere());
     addChanges(chunkResult, report);
-    Stream.concat(chunkResult.notCarried().stream(), chunkResult.compared() ? Stream.empty() : Stream.of(NOT_COMPARED))
+    chunkResult.notCarried().stream()
         .filter(reported::add).forEach(omission -> report.skip(omission.what(), omission.why()));
   }
 }

@@ -273,6 +273,6 @@ final class ChunkImport {
         new Position(source.position().clusterEpoch(), source.position().sequence()), Clocks.instant(source.time()),
         HexFormat.of().formatHex(source.fileId()), chunk.number(), chunk.last(), versions.imported, versions.existing,
         policies.imported, policies.existing, all, chunk.history().length == 0 ? null : chunk.history(),
-        List.copyOf(warnings), changes, true, null);
+        List.copyOf(warnings), changes, chunk.inventory().isPresent(), null);
   }
 }

@@ -114,11 +114,7 @@ public final class TenantImport {
       return true;
     }
     TenantClosedException.requireKeys(tenant.state());
-    // All marks, because concurrent imports can write theirs out of order.
-    List<ImportMark> earlier = run.entriesBackFrom(tenant.lastSequence())
-        .filter(
-            entry -> entry.event() instanceof TenantEvent.TenantChanged changed && changed.changes().values().isEmpty())
-        .flatMap(entry -> run.markAt(entry.header().sequence()).stream()).toList();
+    List<ImportMark> earlier = marks(run);
     Optional<ImportMark> newer = earlier.stream().filter(mark -> mark.isNewerThan(run.mark)).findFirst();
     if (newer.isPresent() && run.chunk.last()) {
       run.report(FILE, "it is neither applied nor compared, because this cluster has imported a newer export, as of "
@@ -131,6 +127,13 @@ public final class TenantImport {
     return newer.isEmpty();
   }
 
+  /** All marks, because concurrent imports can write theirs out of order. */
+  private static List<ImportMark> marks(ChunkImport run) {
+    return run.tenantRecord().stream().flatMap(tenant -> run.entriesBackFrom(tenant.lastSequence()))
+        .filter(entry -> entry.event() instanceof TenantEvent.TenantChanged changed && changed.changes().values().isEmpty())
+        .flatMap(entry -> run.markAt(entry.header().sequence()).stream()).toList();
+  }
+
   private void importItems(ChunkImport run) throws Exception {
     new SecretsImport(run, isValidValuesJson).importAll();
     new TransitKeyImport(run).importAll();
@@ -141,9 +144,14 @@ public final class TenantImport {
     trustDomains.addTo(run);
     Inventory inventory = run.chunk.inventory().orElse(null);
     if (inventory == null) {
-      run.report(FILE,
-          "release 0.2.0 or earlier wrote it, so these are unknown: what the source has deleted, metadata of paths "
-              + "without a version, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand");
+      String unknown = "release 0.2.0 or earlier wrote the file, so these are unknown: what the source has deleted, metadata of paths "
+              + "without a version, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand";
+      // Scripts rely on the success of a first import, which can have missed no deletion.
+      if (marks(run).stream().allMatch(run.mark::equals)) {
+        run.warn(unknown);
+      } else {
+        run.report(FILE, unknown);
+      }
     } else if (run.chunk.last()) {
       if (!inventory.isSuspended()) {
         run.warn(
