@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Routes;
 import io.spike.nexus.RawHttps.Response;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -74,6 +76,7 @@ class StoredBytesLimitIT {
     tenant.pilot.ok(Routes.POLICIES, policy("^db$"));
     tenant.pilot.ok(Routes.ISSUERS + "?action=block", "{'tenant':'stored-revoke','issuer':'approle','subject':'web'}");
     tenant.vault(tenant.pilot.client(), 204, "DELETE", ROLE, "");
+    tenant.admin.ok("/v1/audit/retention", "{'tenant':'stored-revoke','answers':30}");
     tenant.admin.ok(Routes.TENANTS + "?action=suspend", "{'name':'stored-revoke'}");
     tenant.admin.tenant("resume", tenant.name);
   }
@@ -119,6 +122,21 @@ class StoredBytesLimitIT {
     tenant.post(204, "secret/destroy/db", "{'versions':[1]}");
     assertThat(repeat(() -> workload.text("POST", "/v1/auth/token/renew-self", ""))).isEqualTo(429);
     tenant.vault(workload, 204, "POST", "auth/token/revoke-self", "");
+  }
+
+  @Test
+  @Tag("nightly")
+  void loginThatDropsGroupIsRecordedWhenOthersAreRefused(TestCluster cluster) throws Exception {
+    PeopleFixture people = new PeopleFixture(cluster, "stored-groups");
+    people.grant("pay");
+    AuditCaller ann = people.logIn("ann", Duration.ofMinutes(1), "pay", "web");
+    new StorageTenant(cluster, people.name).limit(1);
+    String[] groups = IntStream.range(0, 50).mapToObj(i -> i + "g".repeat(100)).toArray(String[]::new);
+    assertThat(repeat(() -> people.tryLogIn(people.jwt(UUID.randomUUID().toString(), Duration.ZERO, groups))))
+        .isEqualTo(429);
+
+    people.logIn("ann", "web");
+    assertThat(people.get(ann, "pay/db").status()).isEqualTo(401);
   }
 
   /** The first status other than 200, within more requests than a margin holds. */

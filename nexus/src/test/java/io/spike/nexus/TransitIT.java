@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.spike.api.AuditFindings;
 import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
+import io.spike.api.Reason;
 import io.spike.api.Routes;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.identity.SpiffeId;
@@ -19,9 +20,12 @@ import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.ReadMode;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.log.LogWriter;
+import io.spike.nexus.log.RequestScope;
+import io.spike.nexus.log.WriteGate;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.nexus.transit.OpenKey;
 import io.spike.nexus.transit.TransitCipher;
@@ -43,6 +47,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -307,10 +312,15 @@ class TransitIT {
 
   /** The service as a node creates it, except for its clock and its limit. */
   private TransitCipher cipher(Duration clockOffset, long meanEncryptions) {
+    return cipher(clockOffset, meanEncryptions, WriteGate.OPEN);
+  }
+
+  private TransitCipher cipher(Duration clockOffset, long meanEncryptions, WriteGate gate) {
     NexusNode node = cluster.node(cluster.follower());
     InstantSource clock = InstantSource.system();
     LogReader reader = new LogReader(node.store(), node.raft()::confirmRead, clock);
     LogWriter writer = new LogWriter(node.store(), node.raft()::submit, clock);
+    writer.setGate(gate);
     return new TransitCipher(node.store(), new Tenants(node.store(), reader, writer, false), reader, writer,
         InstantSource.offset(clock, clockOffset), meanEncryptions, "spiffe://spike.ist/spike/nexus/1");
   }
@@ -319,9 +329,26 @@ class TransitIT {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.TRANSIT_ENCRYPT,
         TransitAction.ENCRYPT.fullPath(tenant, "k"));
-    return cipher.openForEncryption(
+    FutureTask<OpenKey> request = new FutureTask<>(() -> cipher.openForEncryption(
         new Call(new Permissions(authorizer, access, ""), "test", ReadMode.DEFAULT, Call.deadlineFromNow()), tenant,
-        "k").value();
+        "k").value());
+    return RequestScope.run(() -> {
+      RequestScope.setAccess(access);
+      request.run();
+      return request;
+    }).get();
+  }
+
+  @Test
+  void keyStillEncryptsIfThereIsNoRoomForItsScheduledRotation() throws Exception {
+    pilot(cluster, 0, "transit-no-room").call(200, "POST keys/k", "{'auto_rotate_period':'1h'}");
+    TransitCipher cipher = cipher(Duration.ofHours(2), 1L << 30, (_, _) -> {
+      throw Failure.notReady(Reason.DISK_FULL, "the disks are full");
+    });
+    try (OpenKey key = open(cipher, "transit-no-room")) {
+      assertThat(key.encrypt(0, NOTHING, NOTHING, NOTHING).text()).startsWith("vault:v1:");
+      assertThat(key.warning().orElseThrow()).contains("due for rotation", "the disks are full");
+    }
   }
 
   @Test

@@ -51,7 +51,7 @@ final class DiskShares {
   private static long hourlyBytes(DiskSpace space, Account account) {
     long share = space.bytesUntil(Level.EXHAUSTED) / HOURLY_DIVISOR;
     // An administrator may have to log in before revoking.
-    return account.purpose() == Purpose.REVOCATION || account.isAdministrator()
+    return account.purpose().revokes() || account.isAdministrator()
         ? Math.max(share, MIN_HOURLY_REVOCATION_BYTES)
         : share;
   }

@@ -3,10 +3,11 @@ package io.spike.nexus.admission;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.log.WriteGate;
 import io.spike.store.EventStore;
-import io.spike.store.crypto.DecryptionException;
-import io.spike.store.metadata.TokenExpiry;
+import io.spike.store.metadata.RecordKind;
 import io.spike.store.proposal.Command;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
+import java.util.List;
 
 /** What a write is for, which decides how long it is accepted when space runs out. */
 enum Purpose {
@@ -16,6 +17,8 @@ enum Purpose {
   CONFIGURATION("configuration changes and new secret IDs"),
   /** Keeps readers working, or changes nothing. */
   SESSION("logins, token renewals and repeated deletions"),
+  /** Takes access away from tokens. Workloads do that routinely, so it must not use up the next allowance. */
+  SESSION_END("revocations of tokens and groups"),
   /** Takes access away, but can be repeated without end. */
   REVOCATION("revocations"),
   /** Succeeds only once for each thing that exists, so it needs no bound of its own. */
@@ -29,7 +32,7 @@ enum Purpose {
   }
 
   /** @param store must have caught up, or a removal may seem to remove nothing */
-  static Purpose of(WriteGate.Write write, EventStore store) throws DecryptionException {
+  static Purpose of(WriteGate.Write write, EventStore store) {
     Operation operation = write.access().operation();
     return switch (operation) {
       case POLICY_DELETE, ISSUER_DELETE, SECRET_ID_REVOKE, TENANT_CLOSE -> REMOVAL;
@@ -38,9 +41,12 @@ enum Purpose {
               ? REMOVAL
               : SESSION;
       case TENANT_SEAL -> REVOCATION;
-      case LOGIN, ROTATION_REPORT, TENANT_SHARD -> SESSION;
+      case LOGIN -> write.mutations().stream().anyMatch(each -> dropsGroup(store, write.authorized().tenant(), each))
+          ? SESSION_END
+          : SESSION;
+      case ROTATION_REPORT, TENANT_SHARD -> SESSION;
       case TOKEN_CHANGE ->
-        TokenExpiry.decode(write.mutations().getFirst().content()).expiresAt() == 0 ? REVOCATION : SESSION;
+        write.authorized().onlyRevokes() ? SESSION_END : SESSION;
       case SECRET_ID_CREATE -> CONFIGURATION;
       default -> {
         if (!write.authorized().caller().spiffeId().equals(write.access().principal().toString())) {
@@ -50,6 +56,17 @@ enum Purpose {
         yield write.authorized().onlyRevokes() ? REVOCATION : operation.needsDiskSpace() ? DATA : CONFIGURATION;
       }
     };
+  }
+
+  boolean revokes() {
+    return this == SESSION_END || this == REVOCATION;
+  }
+
+  private static boolean dropsGroup(EventStore store, int tenant, Mutation mutation) {
+    return RecordKind.GROUPS.keyOf(mutation.path())
+        .flatMap(key -> store.metadata().read(tenant, RecordKind.GROUPS, key).value()).orElse(List.of()).stream()
+        .anyMatch(old -> RecordKind.GROUPS.decode(mutation.content()).stream()
+            .anyMatch(next -> next.issuer().equals(old.issuer()) && !next.groups().containsAll(old.groups())));
   }
 
   /** Metadata is removed only if it exists, but the log accepts any deletion of versions. */

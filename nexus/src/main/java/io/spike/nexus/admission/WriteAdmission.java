@@ -1,5 +1,6 @@
 package io.spike.nexus.admission;
 
+import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.cluster.DiskSpace;
@@ -8,7 +9,6 @@ import io.spike.nexus.log.WriteGate;
 import io.spike.nexus.task.PeriodicTask;
 import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
-import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.segment.SegmentEvent;
@@ -100,12 +100,13 @@ public final class WriteAdmission implements WriteGate {
   }
 
   private List<Runnable> reserve(Write write, int payer, long bytes, AtomicLong pending)
-      throws Failure, DecryptionException {
+      throws Failure {
     Principal caller = write.access().principal();
     Purpose purpose = Purpose.of(write, store);
     Account account = new Account(payer, payer == SYSTEM ? caller.toString() : "", caller.isAdministrator(), purpose);
     boolean isOperator = caller.isAdministrator() && caller.scope().isEmpty();
-    boolean isExempt = purpose == Purpose.REMOVAL || (isOperator && purpose == Purpose.REVOCATION);
+    boolean isExempt = purpose == Purpose.REMOVAL
+        || (isOperator && (purpose.revokes() || write.access().operation() == Operation.TENANT_UPDATE));
     int target = write.authorized().tenant();
     DiskSpace space = disk.get();
     List<Runnable> charges = new ArrayList<>();

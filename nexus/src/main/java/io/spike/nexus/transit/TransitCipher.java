@@ -1,5 +1,7 @@
 package io.spike.nexus.transit;
 
+import io.spike.api.ErrorCode;
+import io.spike.api.Reason;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -73,10 +75,19 @@ public final class TransitCipher {
       return opened;
     }
     opened.value().close();
-    changeAsNode(call, tenant, name, current -> current != null && isDue(current)
-        ? new Change.Put(current.rotated(Clocks.nanos(clock)),
-            "rotate to version " + (current.latestVersion() + 1) + " after auto_rotate_period")
-        : Change.NONE);
+    try {
+      changeAsNode(call, tenant, name, current -> current != null && isDue(current)
+          ? new Change.Put(current.rotated(Clocks.nanos(clock)),
+              "rotate to version " + (current.latestVersion() + 1) + " after auto_rotate_period")
+          : Change.NONE);
+    } catch (Failure e) {
+      if (e.code() != ErrorCode.TENANT_LIMIT_REACHED && e.reason() != Reason.DISK_FULL) {
+        throw e;
+      }
+      Result<OpenKey> overdue = open(call, tenant, name);
+      overdue.value().setWarning("the key is due for rotation, but " + e.message());
+      return overdue;
+    }
     return open(call, tenant, name);
   }
 
