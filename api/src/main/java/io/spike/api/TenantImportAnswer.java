@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     copied
  * @param warnings what needs attention although it does not differ, such as a policy for an unknown trust domain
  * @param changes the changes to existing data that would make it match the file
+ * @param unrevoked the items of {@code notCarried} that are policies in force here and may grant more than the source does
  * @param compared whether the node compared both sides; false if it or the file is from release 0.2.0 or earlier
  * @param err null on success
  */
@@ -31,14 +32,15 @@ import org.jspecify.annotations.Nullable;
 public record TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file,
     long number, boolean last, long versions, long versionsThere, long policies, long policiesThere,
     List<Loss> notCarried, @OmitEmpty byte @Nullable [] history, @OmitEmpty List<String> warnings,
-    @OmitEmpty List<Change> changes, @OmitEmpty boolean compared, @Nullable ErrorCode err) {
+    @OmitEmpty List<Change> changes, @OmitEmpty List<String> unrevoked, @OmitEmpty boolean compared,
+    @Nullable ErrorCode err) {
 
   /** A result without a comparison. */
   public TenantImportAnswer(String tenant, String logKey, Position position, Instant time, String file, long number,
       boolean last, long versions, long versionsThere, long policies, long policiesThere, List<Loss> notCarried,
       byte @Nullable [] history, List<String> warnings, @Nullable ErrorCode err) {
     this(tenant, logKey, position, time, file, number, last, versions, versionsThere, policies, policiesThere,
-        notCarried, history, warnings, List.of(), false, err);
+        notCarried, history, warnings, List.of(), List.of(), false, err);
   }
 
   /** A result without warnings. */

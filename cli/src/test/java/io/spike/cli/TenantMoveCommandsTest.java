@@ -157,6 +157,18 @@ class TenantMoveCommandsTest {
   }
 
   @Test
+  void pruneSendsNothingThatReleasedServerWouldApply() {
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
+        .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
+        .respond("/v1/tenants/import", 200, IMPORTED.replace("'compared':true",
+            "'changes':[{'id':'1','what':'policy app','action':'delete it'}]"));
+    shell.run("tenant export acme --for key-of-b -o acme.tenant");
+    assertThat(shell.run("tenant import acme.tenant --prune --yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(nexus.requests).filteredOn(request -> request.contains("'part'"))
+        .allMatch(request -> request.contains("'dryRun':true")).hasSize(2);
+  }
+
+  @Test
   void exportListsSkippedItemsAndShowsProgress() {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n").respond("/v1/tenants/import", 200, IMPORTED).respond(
         "/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5,'notCarried':[{'what':'a','why':'b'}]}");

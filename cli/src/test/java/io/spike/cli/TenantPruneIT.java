@@ -3,8 +3,12 @@ package io.spike.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.PutPolicyRequest;
 import io.spike.cli.line.ExitCode;
+import io.spike.client.SpikeClient;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +59,33 @@ class TenantPruneIT {
           "tenant resume pruned");
       assertThat(destination.run(prune + " --yes --confirm-destroy pruned").err()).doesNotContain("was not suspended");
       assertThat(isReadable(destination, 2)).isFalse();
+    }
+  }
+
+  @Test
+  void unrevokedPolicyStopsNewValues(RealNexus source, @TempDir Path directory) throws Exception {
+    try (RealNexus destination = new RealNexus(directory)) {
+      Path file = directory.resolve("export");
+      String export = "tenant export kept --for " + destination.admin.tenants().importKey() + " --out " + file;
+      String prune = "tenant import " + file + " --prune";
+      String get = "secret get tenants/kept/db v";
+      source.run("secret put tenants/kept/db v=old", export);
+      destination.run(prune);
+      try (SpikeClient pilot = destination.client("spike/pilot/scope/tenants/kept")) {
+        pilot.putPolicy(new PutPolicyRequest("app", "^spiffe://spike\\.ist/tenants/kept/app$", "^tenants/kept/db$",
+            List.of("read"), OptionalLong.empty()));
+      }
+      source.run("secret put tenants/kept/db v=new", export);
+
+      Shell shell = destination.shell();
+      Shell.Result stopped = shell.run(prune + " --yes");
+      assertThat(stopped.exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(stopped.out()).contains("policy app");
+      assertThat(destination.run(get).out()).contains("old");
+      shell.terminal = true;
+      shell.input = "yes\n".getBytes(UTF_8);
+      assertThat(shell.run(prune).err()).contains("policy app");
+      assertThat(destination.run(get).out()).contains("new");
     }
   }
 

@@ -240,7 +240,7 @@ public final class Tenants {
    */
   public void importWithChanges(InputStream file, String logKey, Map<Long, List<String>> approved, boolean preparing,
       Consumer<TenantImportAnswer> each) throws IOException {
-    TenantFile.read(this, file, logKey, false, approved, preparing, each);
+    TenantFile.read(this, file, logKey, /* dryRun= */ preparing, approved, preparing, each);
   }
 
   /** Imports one chunk of an export file. */

@@ -141,7 +141,8 @@ record MovingTenant(TestCluster cluster, String name) {
     for (byte[] chunk : file) {
       responses.add(admin().call(Routes.TENANT_IMPORT,
           new String(
-              TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(chunk, "", dryRun, approved, preparing)),
+              TenantMoveCodecs.IMPORT_REQUEST
+                  .encode(new TenantImportRequest(chunk, "", dryRun || preparing, approved, preparing)),
               UTF_8),
           TenantMoveCodecs.IMPORT_ANSWER));
     }

@@ -1,10 +1,21 @@
 package io.spike.nexus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.TenantImportAnswer;
+import io.spike.store.EventStore;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.move.ExportSource;
+import io.spike.store.move.MovedSecret;
+import io.spike.store.move.TenantChunk;
+import io.spike.store.tenant.TenantDescription;
+import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -316,5 +327,139 @@ class RepeatedImportIT {
     from.pilot().allowRead("app", from.id(".*"), from.path(".*"));
     to.admin().ok("/v1/tenants/grants", "{'name':'" + to.name() + "','reason':'import','seconds':600}");
     assertThat(to.prune(export(), true)).containsExactly("policy app", "setting closed to operator");
+  }
+
+  /** A chunk in the first release's format, with one version of the secret {@code db}. */
+  private byte[] releasedChunk(MovingTenant signer, long position, int number, long version, MetadataFields metadata) {
+    EventStore store = signer.cluster().leaderStore();
+    ExportSource source = store.tenantChunks().buildExportSource(to.name(), position,
+        new byte[ExportSource.FILE_ID_BYTES]);
+    MovedSecret secret = new MovedSecret("db", source.time(), 10, metadata.encode(),
+        List.of(new MovedSecret.Version(version, source.time(), MovedSecret.State.LIVE,
+            Optional.of("{\"v\":\"released\"}".getBytes(UTF_8)), 1, "")),
+        MovedSecret.Extent.NONE);
+    try (
+        TenantChunk chunk = new TenantChunk(source, number, false, TenantDescription.NONE, new byte[0], List.of(secret),
+            List.of(), TenantSettings.NONE, new TreeMap<>(), new byte[0])) {
+      return store.tenantChunks().encrypt(chunk, to.cluster().leaderStore().tenantChunks().importKey());
+    }
+  }
+
+  private void importFromAnotherSource() throws Exception {
+    assertThat(to.importFile(List.of(releasedChunk(to, 1, 0, 1, MetadataFields.NONE)))).isEmpty();
+  }
+
+  @Test
+  void unrelatedSecretIsNotReplaced() throws Exception {
+    importFromAnotherSource();
+    for (int version = 1; version <= 11; version++) {
+      from.put("db", "unrelated");
+    }
+    from.vault("POST", "secret/metadata/db", "{'cas_required':true}");
+    assertThat(to.importFile(export())).containsExactly(secret("db, version 2 and later"));
+    assertThat(to.get("db", 0).body()).contains("released");
+    assertThat(to.vault("GET", "secret/metadata/db", "").body()).contains("\"cas_required\":false");
+  }
+
+  @Test
+  void equalValueFromAnotherSourceIsContinued() throws Exception {
+    importFromAnotherSource();
+    from.put("db", "released");
+    from.put("db", "new");
+    move();
+    assertThat(to.get("db", 0).body()).contains("new");
+  }
+
+  @Test
+  void creationTimeIsComparedUnderLifetime() throws Exception {
+    importFromAnotherSource();
+    from.vault("POST", "secret/metadata/db", "{'delete_version_after':'24h'}");
+    from.put("db", "released");
+    assertThat(to.importFile(export())).containsExactly(secret("db, version 1"));
+  }
+
+  @Test
+  void bindingOutlastsValuesThatSourcePushedOut() throws Exception {
+    from.allow("other");
+    from.bind("db", "app");
+    from.put("db", "bound");
+    move();
+    from.vault("DELETE", "secret/metadata/db", "");
+    for (int version = 2; version <= 11; version++) {
+      from.put("db", "open");
+    }
+    List<byte[]> file = export();
+    List<String> onlyMetadata = to.send(file, true, List.of(), false).getFirst().changes().stream()
+        .filter(change -> change.what().startsWith("metadata")).map(TenantImportAnswer.Change::id).toList();
+    for (boolean preparing : List.of(true, false)) {
+      to.send(file, false, onlyMetadata, preparing);
+      assertThat(to.get(to.workload("other"), "db", 1).status()).isEqualTo(401);
+    }
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(to.get(to.workload("other"), "db", 1).status()).isEqualTo(404);
+    assertThat(to.get(to.workload("other"), "db", 0).body()).contains("open");
+  }
+
+  @Test
+  void preparingWidensNoAccess() throws Exception {
+    from.put("deleted", "v");
+    from.changeVersion("delete", "deleted", 1);
+    from.bind("bound", "app");
+    move();
+    from.changeVersion("undelete", "deleted", 1);
+    from.vault("DELETE", "secret/metadata/bound", "");
+    List<byte[]> file = export();
+    List<String> approved = to.approve(file, true);
+    assertThat(approved).hasSize(2);
+    assertThat(to.send(file, false, approved, true).getFirst().changes()).noneMatch(TenantImportAnswer.Change::applied);
+    assertThat(to.get("deleted", 1).status()).isEqualTo(404);
+    assertThat(MovingTenant.differences(to.send(file, false, approved, false))).isEmpty();
+    assertThat(to.get("deleted", 1).status()).isEqualTo(200);
+  }
+
+  @Test
+  void deletionBelowNewestVersionIsRespected() throws Exception {
+    from.put("db", "1");
+    from.put("db", "2");
+    from.changeVersion("delete", "db", 2);
+    move();
+    to.changeVersion("delete", "db", 1);
+    from.put("db", "3");
+    assertThat(to.importFile(export())).contains(secret("db, version 3 and later"));
+    assertThat(to.get("db", 0).status()).isEqualTo(404);
+  }
+
+  @Test
+  void firstReleaseSendsMetadataOnce() throws Exception {
+    List<byte[]> file = List.of(releasedChunk(from, 1, 0, 1, MetadataFields.NONE.withCasRequired(true)),
+        releasedChunk(from, 1, 1, 2, MetadataFields.NONE));
+    assertThat(to.importFile(file)).isEmpty();
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(to.vault("GET", "secret/metadata/db", "").body()).contains("\"cas_required\":true");
+  }
+
+  @Test
+  void releasedFileDiffersOnlyAfterAnotherExport() throws Exception {
+    from.put("db", "v");
+    List<byte[]> first = List.of(releasedChunk(from, 1, 0, 1, MetadataFields.NONE));
+    assertThat(to.importFile(first)).isEmpty();
+    assertThat(to.importFile(first)).isEmpty();
+    List<byte[]> second = List.of(releasedChunk(from, 2, 0, 2, MetadataFields.NONE));
+    assertThat(to.dryRun(second)).containsExactly("export file");
+    assertThat(to.importFile(second)).containsExactly("export file");
+    assertThat(to.importFile(second)).containsExactly("export file");
+    assertThat(to.get("db", 2).status()).isEqualTo(200);
+  }
+
+  @Test
+  void lastLabelIsRemoved() throws Exception {
+    from.put("db", "v");
+    from.update("'labels':{'a':'1'}");
+    move();
+    assertThat(from.update("'labels':{}").body()).contains(from.name()).doesNotContain("\"a\"");
+    List<byte[]> file = export();
+    assertThat(to.dryRun(file)).containsExactly("label a");
+    assertThat(to.prune(file, false)).isEmpty();
+    assertThat(to.dryRun(file)).isEmpty();
   }
 }

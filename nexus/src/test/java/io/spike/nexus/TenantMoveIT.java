@@ -355,10 +355,9 @@ class TenantMoveIT {
       List<byte[]> file = List.of(from.encrypt(chunk, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
       String why = "it is not a valid secret path prefix";
       for (boolean dryRun : List.of(true, false)) {
-        assertThat(importChunks(to, file, "", dryRun).getFirst().notCarried()).hasSize(4)
-            .anyMatch(loss -> loss.what().equals("export file") && loss.why().contains("unknown")).startsWith(
-                new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
-                new Loss("limits of scope " + "x".repeat(500), why));
+        assertThat(importChunks(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
+            new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
+            new Loss("limits of scope " + "x".repeat(500), why));
       }
     }
     assertThat(post(to, "/v1/tenants/parts?action=list", "{\"name\":\"misparted\"}").body())

@@ -62,6 +62,13 @@ public final class StoredMetadata {
     return paths;
   }
 
+  /** The first of a tenant's {@link #paths} that sorts after this one. Does not scan the others. */
+  public Optional<String> pathAfter(int tenant, String path) {
+    Optional<String> next = sealManager.requireUnsealed().metadata().pathAfter(tenant, path);
+    SealManager.requireKeys(sealManager.requireUnsealed(), tenant);
+    return next;
+  }
+
   /** The text of the metadata record in the entry at {@code sequence}. */
   public byte[] readContent(long sequence) {
     return findContent(sequence).orElseThrow(() -> new IllegalStateException(

@@ -2,6 +2,7 @@ package io.spike.cli.importing;
 
 import io.spike.api.TenantImportAnswer;
 import io.spike.api.TenantImportAnswer.Change;
+import io.spike.api.TenantImportAnswer.Loss;
 import io.spike.cli.command.Confirmation;
 import io.spike.cli.command.Console;
 import io.spike.cli.line.CommandException;
@@ -18,11 +19,39 @@ final class PrunePlan {
   static final String CONFIRM_DESTROY = "--confirm-destroy";
 
   private final Map<Long, List<Change>> changesByChunk = new TreeMap<>();
+  private final Map<Long, List<Loss>> unrevokedByChunk = new TreeMap<>();
   private String tenant = "";
 
   void add(TenantImportAnswer chunk) {
     tenant = chunk.tenant();
     changesByChunk.put(chunk.number(), chunk.changes());
+    updateUnrevoked(chunk);
+  }
+
+  /** Keeps what the latest pass says about access that the source does not grant. */
+  void updateUnrevoked(TenantImportAnswer chunk) {
+    unrevokedByChunk.put(chunk.number(), chunk.compared()
+        ? chunk.unrevoked().stream().map(what -> chunk.notCarried().stream().filter(loss -> loss.what().equals(what))
+            .findFirst().orElseGet(() -> new Loss(what, "it differs from the source"))).toList()
+        : List.of(new Loss("differences", TenantImport.NOT_COMPARED)));
+  }
+
+  /** Whether new values may be added. While such access remains, only a person can allow that; a refusal is reported. */
+  boolean confirmUnrevoked(ParsedArguments parsed, Console console, ImportReport report) throws CommandException {
+    List<Loss> unrevoked = unrevokedByChunk.values().stream().flatMap(List::stream).distinct().toList();
+    if (unrevoked.isEmpty())
+      return true;
+    Table table = new Table("NOT REVOKED", "REASON");
+    unrevoked.forEach(loss -> table.row(loss.what(), loss.why()));
+    table.print(console.out());
+    if (Confirmation.confirmByTyping(parsed, console,
+        "This cluster may grant access that the source does not. Type 'yes' to add the new values anyway", "yes"))
+      return true;
+    unrevoked.forEach(loss -> report.skip(loss.what(), loss.why()));
+    report.skip("new values and remaining changes",
+        "this cluster may grant access that the source does not; resolve that, "
+            + "confirm on a terminal without --yes, or add the values by importing without --prune");
+    return false;
   }
 
   /** Shows the changes, and returns the IDs of the confirmed ones by chunk; empty if the user cancels the import. */

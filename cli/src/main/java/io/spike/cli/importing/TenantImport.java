@@ -34,7 +34,7 @@ public final class TenantImport extends ClusterVerb {
   private static final String HISTORY = "--history";
   private static final String DRY_RUN = "--dry-run";
   private static final String PRUNE = "--prune";
-  private static final String NOT_COMPARED = "the differences are unknown, because the file or this cluster is from release 0.2.0 or earlier; upgrade and repeat the move, or compare by hand";
+  static final String NOT_COMPARED = "the differences are unknown, because the file or this cluster is from release 0.2.0 or earlier; upgrade and repeat the move, or compare by hand";
 
   public TenantImport() {
     super(/* write= */ true);
@@ -96,7 +96,12 @@ public final class TenantImport extends ClusterVerb {
             return ExitCode.CONFLICT;
           if (!approved.isEmpty())
             read(file, console, "pruning", in -> client.tenants().importWithChanges(in, sourceLogKey, approved, true,
-                chunk -> addChanges(chunk, report)));
+                chunk -> {
+                  addChanges(chunk, report);
+                  plan.updateUnrevoked(chunk);
+                }));
+          if (!plan.confirmUnrevoked(parsed, console.withOutputOnStderr(), report))
+            return ExitCode.CONFLICT;
           read(file, console, "importing",
               in -> client.tenants().importWithChanges(in, sourceLogKey, approved, false, onChunk));
         } else {

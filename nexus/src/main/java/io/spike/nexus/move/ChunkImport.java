@@ -73,6 +73,7 @@ final class ChunkImport {
   private final List<Loss> differences = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final List<String> unrevoked = new ArrayList<>();
   private long unlistedDifferences;
 
   ChunkImport(EventStore store, LogWriter writer, Call call, TenantChunk chunk, TenantImport.Options options) {
@@ -157,6 +158,13 @@ final class ChunkImport {
       differences.add(new Loss(what, why));
     } else {
       unlistedDifferences++;
+    }
+  }
+
+  /** Names a policy that stays in force although it may grant more than the source does. */
+  void addUnrevoked(String what) {
+    if (unrevoked.size() < MAX_DIFFERENCES) {
+      unrevoked.add(what);
     }
   }
 
@@ -273,6 +281,6 @@ final class ChunkImport {
         new Position(source.position().clusterEpoch(), source.position().sequence()), Clocks.instant(source.time()),
         HexFormat.of().formatHex(source.fileId()), chunk.number(), chunk.last(), versions.imported, versions.existing,
         policies.imported, policies.existing, all, chunk.history().length == 0 ? null : chunk.history(),
-        List.copyOf(warnings), changes, chunk.inventory().isPresent(), null);
+        List.copyOf(warnings), changes, unrevoked, chunk.inventory().isPresent(), null);
   }
 }

@@ -28,7 +28,6 @@ record DescriptionImport(ChunkImport run) {
     }
     Map<String, String> exported = itemsOf(run.chunk.description());
     Map<String, String> local = current();
-    // Removals come last, because the log cannot store an empty description.
     for (String what : Stream.concat(exported.keySet().stream(), local.keySet().stream()).distinct().toList()) {
       String value = exported.get(what);
       if (Objects.equals(value, local.get(what))) {
@@ -86,6 +85,6 @@ record DescriptionImport(ChunkImport run) {
     }
     run.write(
         Mutation.of(run.chunk.source().tenant(), new TenantEvent.TenantChanged(tenant.number(), TenantSettings.NONE),
-            new TenantDescription(tenantClass, labels).encode()));
+            new TenantDescription(tenantClass, labels).toPayload()));
   }
 }

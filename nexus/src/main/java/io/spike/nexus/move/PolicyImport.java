@@ -12,6 +12,7 @@ import io.spike.store.policy.PolicyText;
 import io.spike.store.proposal.Mutation;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** Imports the policies of one chunk. */
 record PolicyImport(ChunkImport run) {
@@ -27,10 +28,26 @@ record PolicyImport(ChunkImport run) {
       } else {
         run.report("policy " + name, ChunkImport.ONLY_HERE);
       }
+      active(name).ifPresent(_ -> run.addUnrevoked("policy " + name));
     }
     for (MovedPolicy policy : run.chunk.policies()) {
-      importPolicy(policy);
+      Predicate<ActivePolicy> mayGrantMore = local -> !isCovered(local.text(), policy.text());
+      if (!run.isPreparing() || active(policy.name()).filter(mayGrantMore).isPresent()) {
+        importPolicy(policy);
+      }
+      active(policy.name()).filter(mayGrantMore).ifPresent(_ -> run.addUnrevoked("policy " + policy.name()));
     }
+  }
+
+  /** Whether the source has at most added permissions. */
+  private static boolean isCovered(PolicyText local, PolicyText exported) {
+    return local.form() == exported.form() && local.spiffeIdPattern().equals(exported.spiffeIdPattern())
+        && local.pathPattern().equals(exported.pathPattern())
+        && exported.permissions().containsAll(local.permissions());
+  }
+
+  private Optional<ActivePolicy> active(String name) {
+    return run.tenant.flatMap(tenant -> run.store.policies().activePolicies(tenant).policy(name));
   }
 
   private Optional<PolicyHistory.Change> lastChange(String name) {
@@ -42,8 +59,7 @@ record PolicyImport(ChunkImport run) {
     String what = "policy " + policy.name();
     Optional<PolicyHistory.Change> last = lastChange(policy.name());
     long version = last.filter(change -> !change.deleted()).map(PolicyHistory.Change::version).orElse(0L);
-    if (run.tenant.flatMap(tenant -> run.store.policies().activePolicies(tenant).policy(policy.name()))
-        .filter(local -> local.text().equals(policy.text())).isPresent()) {
+    if (active(policy.name()).filter(local -> local.text().equals(policy.text())).isPresent()) {
       run.policies.existing++;
       return;
     }

@@ -14,6 +14,7 @@ import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,7 +24,8 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
   private static final String REPLACE = "replace it with the source's";
 
   void importAll() throws Exception {
-    if (run.chunk.number() == 0) {
+    // The defaults can extend lifetimes, so they wait for the revocations.
+    if (run.chunk.number() == 0 && !run.isPreparing()) {
       importDefaults();
     }
     reportLocalSecrets();
@@ -94,10 +96,40 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
         Math.max(localMaxVersions(RecordKind.SECRET_METADATA.name(secret.path())),
             localMaxVersions(RecordKind.TENANT_DEFAULTS.name())),
         isValidValuesJson);
-    boolean isSameSecret = versions.compareExisting();
-    if (importMetadata(secret, exported, versions) && isSameSecret) {
+    MetadataFields local = MetadataFields.decode(find(RecordKind.SECRET_METADATA.name(secret.path())).content());
+    boolean isSameSecret = versions.compareExisting(gainsReaders(local, exported), hasLifetime(local, exported));
+    if (isSameSecret && versions.continuesUnrelatedSecret()) {
+      versions.reportUnrelatedSecret();
+      return;
+    }
+    boolean hasSameConsumer = importMetadata(secret, exported, versions);
+    versions.undelete(hasSameConsumer);
+    if (hasSameConsumer && isSameSecret) {
       versions.addNew();
     }
+  }
+
+  /** Any change of the consumer does, except for a first binding. */
+  private static boolean gainsReaders(MetadataFields local, MetadataFields exported) {
+    return !local.attributes().hasConsumerOf(exported.attributes())
+        && (!local.attributes().spiffeId().isEmpty() || exported.attributes().spiffeId().isEmpty());
+  }
+
+  private static boolean mayWidenAccess(MetadataFields local, MetadataFields exported) {
+    return gainsReaders(local, exported) || local.canExpire() || local.attributes().notBefore() != null
+        || local.attributes().expirationDate() != null;
+  }
+
+  private LongPredicate hasLifetime(MetadataFields local, MetadataFields exported) throws DecryptionException {
+    List<MetadataFields> all = List.of(local, exported, MetadataFields.decode(run.chunk.metadata()),
+        MetadataFields.decode(find(RecordKind.TENANT_DEFAULTS.name()).content()));
+    return created -> all.stream().anyMatch(metadata -> metadata.lifetime(created) > 0);
+  }
+
+  /** Release 4454067 sends the metadata only in a secret's first chunk. */
+  private boolean mayOmitMetadata(MovedSecret secret) {
+    return run.chunk.inventory().isEmpty() && run.chunk.number() > 0 && secret.metadata().length == 0
+        && run.chunk.secrets().getFirst().path().equals(secret.path());
   }
 
   private int localMaxVersions(String name) throws DecryptionException {
@@ -112,11 +144,19 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
     String what = "metadata of " + run.fullPath(secret.path());
     String name = RecordKind.SECRET_METADATA.name(secret.path());
     VersionedRecord local = find(name);
-    if (isSame(local, secret.metadata())) {
+    MetadataFields current = MetadataFields.decode(local.content());
+    boolean hasSameConsumer = current.attributes().hasConsumerOf(exported.attributes());
+    if (isSame(local, secret.metadata()) || (hasSameConsumer && mayOmitMetadata(secret))) {
       return true;
     }
+    if (run.isPreparing() && mayWidenAccess(current, exported)) {
+      return hasSameConsumer;
+    }
     Provenance provenance = run.provenanceAt(local.sequence());
-    boolean hasSameConsumer = MetadataFields.decode(local.content()).attributes().hasConsumerOf(exported.attributes());
+    boolean gainsReaders = gainsReaders(current, exported);
+    // A later chunk of the secret cannot know why the first one left the metadata unchanged.
+    boolean exposesValue = gainsReaders
+        && (versions.keepsRemovedValue(exported.removed()) || secret.extent().after() != 0);
     // Deleting a secret with its metadata hides the old values from Vault clients, and lifts their binding.
     boolean removesValues = versions.hasValueUpTo(exported.removed());
     ChunkImport.Write write = () -> versions
@@ -126,7 +166,10 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
     }
     if (provenance == Provenance.LOCAL || versions.hasLocalChanges()) {
       run.report(what, ChunkImport.CHANGED_HERE);
-    } else if (removesValues || (!hasSameConsumer && versions.hasPendingDestruction())
+    } else if (exposesValue && run.isAdding()) {
+      run.report(what,
+          "it may expose values that the source has removed; destroy them with --prune and --confirm-destroy, or by hand");
+    } else if (removesValues || exposesValue || (gainsReaders && versions.hasUnlistedValue())
         ? run.destroy(what, REPLACE, write)
         : run.change(what, REPLACE, write)) {
       return true;

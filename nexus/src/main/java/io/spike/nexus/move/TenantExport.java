@@ -299,7 +299,7 @@ public final class TenantExport {
     }
 
     private Optional<Cursor> addPolicies(String after) throws Exception {
-      for (ActivePolicy policy : past.policies(tenant)) {
+      for (ActivePolicy policy : exportedPolicies()) {
         if (policy.name().compareTo(after) > 0) {
           policies.add(new MovedPolicy(policy.name(), policy.text()));
           count(policy.name().length() + policy.text().encode().length);
@@ -311,6 +311,15 @@ public final class TenantExport {
       }
       cover(Section.POLICIES, after, null);
       return addManualItems("");
+    }
+
+    /** Prefers the sorted list in memory, because the past view decrypts every policy for each chunk. */
+    private List<ActivePolicy> exportedPolicies() {
+      LogState view = store.state();
+      List<ActivePolicy> current = store.policies().activePolicies(tenant).all();
+      return view.authorizationSequence(tenant) <= cursor.sequence && store.log().hasSamePermissionsAs(view, tenant)
+          ? current
+          : past.policies(tenant);
     }
 
     private Optional<Cursor> addManualItems(String after) throws Exception {

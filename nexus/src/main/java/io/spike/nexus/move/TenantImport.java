@@ -130,7 +130,8 @@ public final class TenantImport {
   /** All marks, because concurrent imports can write theirs out of order. */
   private static List<ImportMark> marks(ChunkImport run) {
     return run.tenantRecord().stream().flatMap(tenant -> run.entriesBackFrom(tenant.lastSequence()))
-        .filter(entry -> entry.event() instanceof TenantEvent.TenantChanged changed && changed.changes().values().isEmpty())
+        .filter(
+            entry -> entry.event() instanceof TenantEvent.TenantChanged changed && changed.changes().values().isEmpty())
         .flatMap(entry -> run.markAt(entry.header().sequence()).stream()).toList();
   }
 
@@ -145,7 +146,7 @@ public final class TenantImport {
     Inventory inventory = run.chunk.inventory().orElse(null);
     if (inventory == null) {
       String unknown = "release 0.2.0 or earlier wrote the file, so these are unknown: what the source has deleted, metadata of paths "
-              + "without a version, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand";
+          + "without a version, issuers, blocks, secret IDs and mount aliases; upgrade the source and export again, or compare them by hand";
       // Scripts rely on the success of a first import, which can have missed no deletion.
       if (marks(run).stream().allMatch(run.mark::equals)) {
         run.warn(unknown);

@@ -24,6 +24,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ final class VersionImport {
   /** The newest entries that this import has seen or written of the versions and of the metadata. */
   private final Map<Subject, Long> revisions = new EnumMap<>(Subject.class);
   private final int maxVersions;
+  private final List<Long> toUndelete = new ArrayList<>();
   private boolean hasConflict;
   private boolean hasPendingDestruction;
 
@@ -70,9 +72,51 @@ final class VersionImport {
     return localVersions.stream().anyMatch(version -> version.number() <= number && version.hasValue());
   }
 
-  /** Whether a value remains that the source no longer has. */
-  boolean hasPendingDestruction() {
-    return hasPendingDestruction;
+  /** Whether a value remains that the source no longer has, or has removed with the versions up to this one. */
+  boolean keepsRemovedValue(long removed) {
+    return hasPendingDestruction
+        || run.tenant.flatMap(tenant -> run.store.secrets().find(tenant, exported.path())).stream()
+            .flatMap(secret -> secret.versions().stream())
+            .anyMatch(version -> version.hasValue() && version.number() <= removed);
+  }
+
+  /** Whether this cluster has a value about which this chunk says nothing. */
+  boolean hasUnlistedValue() {
+    return localVersions.stream().anyMatch(version -> version.hasValue() && inFile(version).isEmpty());
+  }
+
+  private Optional<MovedSecret.Version> inFile(Secret.Version version) {
+    return exported.versions().stream().filter(each -> each.number() == version.number()).findFirst();
+  }
+
+  /** Whether an import from this source wrote the entry. Release 0.2.0 and earlier left no mark, but named the log. */
+  private boolean isFromSource(long sequence) {
+    return run.markAt(sequence).isPresent() || run.store.history().descriptor(sequence)
+        .filter(
+            entry -> ImportMark.parse(entry.reason()).isEmpty() && (entry.reason() + ",").contains(ofSourceLog() + ","))
+        .isPresent();
+  }
+
+  private String ofSourceLog() {
+    String logKey = run.chunk.source().logKey();
+    return " of the log " + logKey.substring(0, logKey.indexOf('+'));
+  }
+
+  /** Whether the file would continue a secret that came from elsewhere. Valid once the common values have proved equal. */
+  boolean continuesUnrelatedSecret() {
+    if (local.isEmpty() || localHighest < exported.extent().after()
+        || exported.versions().stream().noneMatch(version -> version.number() > localHighest)) {
+      return false;
+    }
+    Secret.Version newest = localVersions.getLast();
+    return run.store.secrets().isImported(newest) && !isFromSource(newest.sequence())
+        && !(newest.hasValue() && inFile(newest).flatMap(MovedSecret.Version::value).isPresent());
+  }
+
+  void reportUnrelatedSecret() {
+    run.report(describe(localHighest + 1) + " and later", "version " + localHighest
+        + " was imported from elsewhere, and the file has no equal value for it, so this may be"
+        + " another secret; copy the source's value by hand if it should replace it");
   }
 
   boolean hasLocalChanges() {
@@ -87,8 +131,13 @@ final class VersionImport {
     return "secret " + run.fullPath(exported.path()) + ", version " + number;
   }
 
-  /** Compares the versions that this cluster has. Returns false if one has other values. */
-  boolean compareExisting() throws Exception {
+  /**
+   * Compares the versions that this cluster has. Returns false if one has other values.
+   *
+   * @param gainsReaders whether the source's metadata would give the values to another consumer
+   * @param hasLifetime whether a version that was created at a time expires
+   */
+  boolean compareExisting(boolean gainsReaders, LongPredicate hasLifetime) throws Exception {
     for (MovedSecret.Version version : exported.versions()) {
       Secret.Version existing = local.flatMap(secret -> secret.version(version.number())).orElse(null);
       if (existing == null) {
@@ -103,16 +152,26 @@ final class VersionImport {
         return false;
       } else {
         run.versions.existing++;
+        if (existing.live() && existing.created() != version.created()
+            && (hasLifetime.test(existing.created()) || hasLifetime.test(version.created()))) {
+          run.report(describe(version.number()),
+              "its lifetime starts at " + Clocks.instant(existing.created()) + " here and at "
+                  + Clocks.instant(version.created())
+                  + " in the source; replace it with a new version, and delete it on both sides");
+        }
         alignState(existing, version.state());
       }
     }
     if (run.chunk.inventory().isPresent()) {
-      compareVersionsMissingInSource();
+      compareVersionsMissingInSource(gainsReaders);
+    } else {
+      // Such a file does not say whether the source still has them.
+      hasPendingDestruction |= hasUnlistedValue();
     }
     return true;
   }
 
-  private void compareVersionsMissingInSource() throws Exception {
+  private void compareVersionsMissingInSource(boolean gainsReaders) throws Exception {
     MovedSecret.Extent extent = exported.extent();
     List<Long> numbers = exported.versions().stream().map(MovedSecret.Version::number).toList();
     long last = numbers.isEmpty() ? 0 : numbers.getLast();
@@ -123,8 +182,9 @@ final class VersionImport {
         .filter(version -> version.number() > extent.after() && version.number() < last
             && !numbers.contains(version.number()))
         .toList();
-    // New versions push the oldest ones out, as they did in the source.
-    long dropped = extent.highest() > localHighest
+    // New versions push the oldest ones out, as they did in the source. That is too late if the metadata, which is
+    // written first, exposes them.
+    long dropped = !gainsReaders && extent.highest() > localHighest
         ? Math.max(0, (long) missing.size() + extent.count() - nextMaxVersions())
         : 0;
     for (Secret.Version version : missing) {
@@ -165,22 +225,36 @@ final class VersionImport {
     }
     List<Long> numbers = List.of(version.number());
     switch (target) {
-      case LIVE -> run.change(what, "undelete it", () -> write(new SecretCommand.UndeleteVersions(numbers)));
+      case LIVE -> toUndelete.add(version.number());
       case HIDDEN -> run.change(what, "delete it", () -> write(new SecretCommand.DeleteVersions(numbers)));
       case GONE -> hasPendingDestruction |= !run.destroy(what, "destroy it",
           () -> write(new SecretCommand.DestroyVersions(numbers)));
     }
   }
 
-  /** Pruning follows from a deletion, and so is no change of its own. */
+  /** Widens access, so it follows the revocations of the whole file and the secret's own metadata. */
+  void undelete(boolean hasSameConsumer) throws Exception {
+    for (long number : toUndelete) {
+      if (run.isAdding() && !hasSameConsumer) {
+        run.report(describe(number), "it stays deleted while the secret's metadata differs");
+      } else if (!run.isPreparing()) {
+        run.change(describe(number), "undelete it", () -> write(new SecretCommand.UndeleteVersions(List.of(number))));
+      }
+    }
+  }
+
   private boolean isChangedHere(Secret.Version version) {
-    long lastChange = run.entriesBackFrom(local.orElseThrow().lastSequence()).filter(entry -> switch (entry.event()) {
+    return run.provenanceAt(lastChange(version)) == Provenance.LOCAL;
+  }
+
+  /** Pruning follows from a deletion, and so is no change of its own. */
+  private long lastChange(Secret.Version version) {
+    return run.entriesBackFrom(local.orElseThrow().lastSequence()).filter(entry -> switch (entry.event()) {
       case SecretEvent.SecretDeleted e -> e.versions().contains(version.number());
       case SecretEvent.SecretUndeleted e -> e.versions().contains(version.number());
       case SecretEvent.SecretDestroyed e -> e.versions().contains(version.number());
       default -> entry.header().sequence() == version.sequence();
     }).findFirst().orElseThrow().header().sequence();
-    return run.provenanceAt(lastChange) == Provenance.LOCAL;
   }
 
   void addNew() throws Exception {
@@ -224,18 +298,22 @@ final class VersionImport {
     if (!run.store.secrets().isImported(newest)) {
       return "version " + localHighest + " was written in this cluster, so later versions cannot be imported";
     }
-    boolean isDeletedInSource = exported.versions().stream()
-        .anyMatch(version -> version.number() == localHighest && version.state() != State.LIVE);
-    return !newest.live() && !isDeletedInSource && isChangedHere(newest)
-        ? "version " + localHighest
-            + " was deleted in this cluster, so the secret is not created again; undelete that version, or delete it in the source too"
-        : null;
+    if (localHighest < exported.extent().after()) {
+      // An earlier chunk of this dry run has decided.
+      return null;
+    }
+    // Each of these would be the current version, had it not been deleted.
+    return localVersions.reversed().stream().takeWhile(version -> !version.live())
+        .filter(version -> inFile(version).filter(each -> each.state() != State.LIVE).isEmpty()
+            && !isFromSource(lastChange(version)))
+        .findFirst().map(version -> "version " + version.number()
+            + " was deleted in this cluster, so the secret is not created again; undelete that version, or delete it in the source too")
+        .orElse(null);
   }
 
   private List<Mutation> mutations(MovedSecret.Version version, byte[] json) {
     ExportSource source = run.chunk.source();
-    String reason = "entry " + new LogPosition(source.position().clusterEpoch(), version.sequence()) + " of the log "
-        + source.logKey().substring(0, source.logKey().indexOf('+'))
+    String reason = "entry " + new LogPosition(source.position().clusterEpoch(), version.sequence()) + ofSourceLog()
         + (version.author().isEmpty() ? "" : ", by " + version.author());
     return new ImportedVersion(TenantPath.parse(run.fullPath(exported.path())), version.number(), json,
         Clocks.instant(version.created()),

@@ -172,7 +172,7 @@ public final class TenantLifecycle {
     return change.changesDescription()
         ? Mutation.of(name, changed,
             new TenantDescription(Objects.requireNonNullElse(change.tenantClass(), old.tenantClass()),
-                Objects.requireNonNullElse(change.labels(), old.labels())).encode())
+                Objects.requireNonNullElse(change.labels(), old.labels())).toPayload())
         : Mutation.of(name, changed);
   }
 

@@ -93,6 +93,11 @@ public final class MetadataUsage extends SynchronousProjection {
     return countsOf(tenant).map(counts -> counts.paths(prefix)).orElse(List.of());
   }
 
+  /** The first of a tenant's {@link #paths} that sorts after this one. */
+  public Optional<String> pathAfter(int tenant, String path) {
+    return countsOf(tenant).flatMap(counts -> counts.pathAfter(path));
+  }
+
   private Optional<TenantCounts> countsOf(int tenant) {
     // Registered before the keys are checked, so that a seal in between still finds it.
     TenantCounts counts = countsByTenant.computeIfAbsent(tenant, TenantCounts::new);
@@ -171,6 +176,11 @@ public final class MetadataUsage extends SynchronousProjection {
     synchronized List<String> paths(String prefix) {
       refresh();
       return byPath.tailMap(prefix).keySet().stream().takeWhile(path -> path.startsWith(prefix)).toList();
+    }
+
+    synchronized Optional<String> pathAfter(String path) {
+      refresh();
+      return Optional.ofNullable(byPath.higherKey(path));
     }
 
     private void refresh() {

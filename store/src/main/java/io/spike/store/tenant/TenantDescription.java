@@ -20,7 +20,13 @@ public record TenantDescription(String tenantClass, Map<String, String> labels) 
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** The content of the value payload: deterministic protobuf. */
+  /** The content of the value payload. Never empty, because an entry without a payload keeps the old description. */
+  public byte[] toPayload() {
+    // An explicit empty class, which every release can read.
+    return equals(NONE) ? new byte[]{0x0a, 0} : encode();
+  }
+
+  /** Deterministic protobuf. */
   public byte[] encode() {
     var out = io.spike.store.proto.TenantDescription.newBuilder().setTenantClass(tenantClass);
     labels.forEach((name, value) -> out.addLabelsBuilder().setName(name).setValue(value));

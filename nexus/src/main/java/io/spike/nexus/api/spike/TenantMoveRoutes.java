@@ -55,7 +55,9 @@ public final class TenantMoveRoutes {
             .authorizedOn(request -> TenantRestore.representativePath(tenantPathPrefix(request)))
             .auditedAs(TenantMoveRoutes::tenantPathPrefix).validatedBy(TenantMoveRoutes::validationError),
         route(TenantEndpoints.TENANT_IMPORT, routes::importChunk).authorizedOn(Routes.TENANTS)
-            .validatedBy(request -> request.part() == null ? "part is required" : null));
+            .validatedBy(request -> request.part() == null
+                ? "part is required"
+                : request.preparing() && !request.dryRun() ? "preparing requires dryRun" : null));
   }
 
   private static String tenantPathPrefix(TenantExportRequest request) {
@@ -84,7 +86,8 @@ public final class TenantMoveRoutes {
 
   private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
     return imports.importChunk(call, Objects.requireNonNull(request.part()), request.logKey(),
-        new TenantImport.Options(request.dryRun(), Set.copyOf(request.approved()), request.preparing()));
+        new TenantImport.Options(request.dryRun() && !request.preparing(), Set.copyOf(request.approved()),
+            request.preparing()));
   }
 
   private static @Nullable String validationError(TenantRestoreRequest request) {
