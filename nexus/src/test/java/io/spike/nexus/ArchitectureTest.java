@@ -105,7 +105,8 @@ class ArchitectureTest {
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
   static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
-      .doNotBelongToAnyOf(LogWriter.class, RecordUpdater.class, ClusterSealer.class, RecoveryShards.class, KeyRotations.class,
+      .doNotBelongToAnyOf(LogWriter.class, RecordUpdater.class, ClusterSealer.class, RecoveryShards.class,
+          KeyRotations.class,
           TenantHeldKeyService.class, TenantLifecycle.class, OperatorGrants.class, Membership.class, Upgrades.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
