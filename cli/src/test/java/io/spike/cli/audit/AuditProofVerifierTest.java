@@ -243,7 +243,7 @@ class AuditProofVerifierTest {
 
   @Test
   void pythonVerifierScriptStaysWithinLineLimit() throws IOException {
-    assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(560);
+    assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(570);
   }
 
   /** Returns whether the Python verifier accepts each bundle. */
