@@ -10,6 +10,7 @@ import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ExportSource;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.TenantChunk;
+import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantSettings;
 import java.nio.file.Path;
@@ -304,6 +305,37 @@ class RepeatedImportIT {
     assertThat(to.prune(export(), true)).containsExactly(secret("a"), secret("z"));
     assertThat(to.get("db", 4).status()).isEqualTo(404);
     assertThat(to.get("db", 2).status()).isEqualTo(200);
+  }
+
+  @Test
+  void removedValueStaysADifferenceAfterNewVersionsDropIt() throws Exception {
+    from.put("db", "leaked");
+    move();
+    EventStore store = to.cluster().leaderStore();
+    Secret.Version leaked = store.secrets().find(store.tenants().number(to.name()).orElseThrow(), "db").orElseThrow().versions().getFirst();
+    from.vault("DELETE", "secret/metadata/db", "");
+    for (int i = 0; i < 11; i++) {
+      from.put("db", "new");
+    }
+    List<byte[]> file = export();
+
+    to.importFile(file);
+    assertThat(to.importFile(file)).contains(secret("db, dropped versions up to 1"));
+    assertThat(to.prune(file, true)).isEmpty();
+    assertThat(store.secrets().value(leaked)).isEmpty();
+  }
+
+  @Test
+  void secretIdsOnlyAtDestinationGetWarning() throws Exception {
+    from.put("db", "v");
+    move();
+    for (MovingTenant side : List.of(from, to)) {
+      side.vault("POST", "sys/auth/approle", "{'type':'approle'}");
+      side.vault("POST", "auth/approle/role/web", "{'role_id':'web'}");
+    }
+    to.vault("POST", "auth/approle/role/web/secret-id", "{}");
+    assertThat(to.send(export(), true, List.of(), false)).flatExtracting(TenantImportAnswer::warnings)
+        .anyMatch(warning -> warning.contains("only this cluster has secret IDs of approle:web"));
   }
 
   @Test

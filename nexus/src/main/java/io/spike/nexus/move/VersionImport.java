@@ -7,6 +7,9 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.ImportedVersion;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.entry.Entry;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.RecordKind;
@@ -135,9 +138,10 @@ final class VersionImport {
    * Compares the versions that this cluster has. Returns false if one has other values.
    *
    * @param gainsReaders whether the source's metadata would give the values to another consumer
+   * @param removed the highest version that the source has deleted together with the metadata
    * @param hasLifetime whether a version that was created at a time expires
    */
-  boolean compareExisting(boolean gainsReaders, LongPredicate hasLifetime) throws Exception {
+  boolean compareExisting(boolean gainsReaders, long removed, LongPredicate hasLifetime) throws Exception {
     for (MovedSecret.Version version : exported.versions()) {
       Secret.Version existing = local.flatMap(secret -> secret.version(version.number())).orElse(null);
       if (existing == null) {
@@ -163,7 +167,8 @@ final class VersionImport {
       }
     }
     if (run.chunk.inventory().isPresent()) {
-      compareVersionsMissingInSource(gainsReaders);
+      compareVersionsMissingInSource(gainsReaders, removed);
+      compareDroppedVersions(removed);
     } else {
       // Such a file does not say whether the source still has them.
       hasPendingDestruction |= hasUnlistedValue();
@@ -171,7 +176,7 @@ final class VersionImport {
     return true;
   }
 
-  private void compareVersionsMissingInSource(boolean gainsReaders) throws Exception {
+  private void compareVersionsMissingInSource(boolean gainsReaders, long removed) throws Exception {
     MovedSecret.Extent extent = exported.extent();
     List<Long> numbers = exported.versions().stream().map(MovedSecret.Version::number).toList();
     long last = numbers.isEmpty() ? 0 : numbers.getLast();
@@ -188,9 +193,28 @@ final class VersionImport {
         ? Math.max(0, (long) missing.size() + extent.count() - nextMaxVersions())
         : 0;
     for (Secret.Version version : missing) {
-      if (dropped-- <= 0 || version.number() > numbers.getFirst() || extent.after() != 0) {
+      if (dropped-- <= 0 || version.number() <= removed || version.number() > numbers.getFirst() || extent.after() != 0) {
         alignState(version, State.GONE);
+      } else if (version.hasValue()) {
+        run.warn("versions that the version limit drops stay readable as of an earlier time until they are pruned; "
+            + "if the source destroyed one before it was dropped there, destroy it here too");
       }
+    }
+  }
+
+  /** The version limit hides a value only from reads of the present. */
+  private void compareDroppedVersions(long removed) throws Exception {
+    if (removed == 0 || local.isEmpty() || exported.extent().after() != 0) {
+      return;
+    }
+    List<Header> readable = run.entriesBackFrom(localVersions.getFirst().sequence()).skip(1)
+        .filter(entry -> entry.event() instanceof SecretEvent.VersionAdded).map(Entry::header)
+        .filter(header -> header.version() <= removed && run.store.log().hasPayload(header.sequence(), PayloadType.VALUE)
+            && isFromSource(header.sequence()))
+        .toList();
+    if (!readable.isEmpty()) {
+      hasPendingDestruction |= !run.destroy("secret " + run.fullPath(exported.path()) + ", dropped versions up to " + removed,
+          "destroy them", () -> write(new SecretCommand.DestroyVersions(readable.reversed().stream().map(Header::version).toList())));
     }
   }
 

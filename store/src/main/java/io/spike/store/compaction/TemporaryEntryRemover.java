@@ -77,7 +77,7 @@ final class TemporaryEntryRemover {
     long pollInterval = observedAge / 4;
     for (Header header : listed.getSequencesList().stream().flatMap(sequence -> header(sequence).stream()).toList()) {
       long age = Math.min(observedAge, now - header.logTime());
-      long remaining = EntryLifetime.removableFrom(header, isReplaced(header)) - header.logTime() - age;
+      long remaining = EntryLifetime.removableFrom(header, isReplaced(header) && !limitsToken(header)) - header.logTime() - age;
       if (remaining > 0) {
         waits.add(EntryLifetime.expires(header) ? remaining : Math.min(remaining, pollInterval));
       } else if (removed.contains(header.previousSequence())
@@ -105,6 +105,11 @@ final class TemporaryEntryRemover {
 
   private Optional<Header> header(long sequence) {
     return log.entry(sequence).map(Entry::header);
+  }
+
+  /** A renewal can shorten a token's life, which must hold after a restore to its position. */
+  private boolean limitsToken(Header header) {
+    return EntryLifetime.expires(header) && log.entry(header.sequence()).filter(context::isTokenRecord).isPresent();
   }
 
   private boolean isReplaced(Header header) {

@@ -132,6 +132,19 @@ class RecordRemovalTest {
     assertThat(c.fixture.apply(proposal).getFirst()).isInstanceOf(Outcome.Refused.class);
   }
 
+  /** Without a renewal that shortened it, a restore to that position would give the token its first expiry. */
+  @Test
+  void replacedRenewalStaysUntilTokenExpires() throws Exception {
+    long renewal = c.writeRecord(0, TOKEN, c.lasting(Duration.ofHours(1)), EMPTY);
+    c.writeRecord(0, TOKEN, c.lasting(Duration.ofHours(1)), EMPTY);
+    pack();
+    pass(Duration.ofHours(1));
+    assertThat(isStored(renewal)).isTrue();
+
+    pass(Duration.ofMinutes(1));
+    assertThat(isStored(renewal)).isFalse();
+  }
+
   @Test
   void sealedTenantLosesReplacedEntryButNotItsAuditRecord() throws Exception {
     long replaced = c.writeRecord(c.acme, BUCKET, EntryLifetime.UNTIL_REPLACED, EMPTY);

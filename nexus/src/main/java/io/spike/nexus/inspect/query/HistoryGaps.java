@@ -31,7 +31,7 @@ final class HistoryGaps {
           String name = store.tenants().name(tenant.number()).orElse("");
           return new AuditGap(AuditGap.TENANT_MOVED, name,
               "tenant " + name + " was imported at " + Clocks.instant(move.time())
-                  + "; query the source cluster for earlier records; a later --since leaves out all earlier reads, so first replace the values from before");
+                  + "; query the source cluster for earlier records; a later start (--since or --from) leaves out all earlier reads, so first replace the values from before");
         });
   }
 
@@ -46,7 +46,7 @@ final class HistoryGaps {
           && (tenants.isEmpty() || tenants.stream().anyMatch(tenant -> tenant.firstSequence() <= lastKept))) {
         gaps.add(new AuditGap(AuditGap.BACKUP_RESTORED, filteredTenant, "a restore discarded the records from "
             + Clocks.instant(start) + " to " + Clocks.instant(end)
-            + "; search an audit export of the old cluster; a later --since leaves out all earlier reads, so first replace the values from before"));
+            + "; search an audit export of the old cluster; a later start (--since or --from) leaves out all earlier reads, so first replace the values from before"));
       }
     }
     return gaps;
