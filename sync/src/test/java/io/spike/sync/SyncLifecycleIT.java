@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -188,7 +190,10 @@ class SyncLifecycleIT {
         .withAnnotations(Map.of("spike.ist/source", path("acme", "web", "foreign"), "spike.ist/cluster-id", "0123"))
         .endMetadata().build();
     awaitValue("web", "foreign", "1");
-    Secret foreign = fixture.kubernetes.resource(copy).unlock().update();
+    // The controller can write its copy once more between this call's read and its write.
+    Secret foreign = Awaitility.await().pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(e -> e instanceof KubernetesClientException failure && failure.getCode() == 409)
+        .until(() -> fixture.kubernetes.resource(copy).unlock().update(), Objects::nonNull);
     awaitEvent("web", "foreign", "NameConflict", "or copied from its store");
     fixture.spike.delete(path("acme", "web", "foreign"), List.of(1L));
     reconcile(reconciler(fixture.store, "old"), "foreign");
