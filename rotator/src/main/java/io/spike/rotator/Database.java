@@ -29,6 +29,14 @@ interface Database {
 
   void setPassword(Connection session, String user, String password) throws SQLException;
 
+  boolean isWrongPassword(SQLException failure);
+
+  /** One line without the password, since a server's error can quote the statement. */
+  static String describe(SQLException failure, String password) {
+    String message = String.valueOf(failure.getMessage());
+    return (password.isEmpty() ? message : message.replace(password, "***")).lines().findFirst().orElse("");
+  }
+
   static Properties credentials(String loginName, String password) {
     Properties properties = new Properties();
     properties.setProperty("user", loginName);

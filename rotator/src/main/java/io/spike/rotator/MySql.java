@@ -45,6 +45,11 @@ final class MySql implements Database {
   }
 
   @Override
+  public boolean isWrongPassword(SQLException failure) {
+    return failure.getErrorCode() == 1045;
+  }
+
+  @Override
   public boolean tryLock(Connection session, long key) throws SQLException {
     Database.execute(session, "set session wait_timeout = " + IDLE_TIMEOUT_SECONDS);
     return Database.isTrue(session, "select get_lock(?, 0)", "spike-rotator-" + Long.toHexString(key));

@@ -41,6 +41,11 @@ final class PostgreSql implements Database {
   }
 
   @Override
+  public boolean isWrongPassword(SQLException failure) {
+    return "28P01".equals(failure.getSQLState());
+  }
+
+  @Override
   public boolean tryLock(Connection session, long key) throws SQLException {
     if (session.getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_WITH_IDLE_TIMEOUT) {
       Database.execute(session, "set idle_session_timeout = '" + IDLE_TIMEOUT_SECONDS + "s'");
