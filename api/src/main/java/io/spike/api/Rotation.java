@@ -21,44 +21,48 @@ import org.jspecify.annotations.Nullable;
  * @param revoke whether an open request is for a leak, so that no earlier credential may stay valid
  * @param id identifies the rotation that is in progress; empty if there is none
  * @param failures the number of consecutive failed attempts
- * @param error why the last of them failed, or why the rule may not run
+ * @param error why the last of them or the last test failed, or why the rule may not run
  * @param waiting whether the rule has been stopped since a restore, until it is resumed or a rotation is requested; its
  *     state is then {@code overdue}, or {@code paused} without a current version
+ * @param verification null for a rule without a target or derived keys, below feature level 6, and for an earlier moment
  */
 @Json
 public record Rotation(String path, RotationRule rule, @JsonField(absent = "OK") State state,
     @OmitEmpty @Nullable Instant rotatedAt, long version, long oldestValidVersion, @OmitEmpty @Nullable Instant dueAt,
     @OmitEmpty @Nullable Instant nextAttempt, long requested, long completed, @OmitEmpty boolean revoke,
-    @OmitEmpty String id, long failures, @OmitEmpty String error, @OmitEmpty boolean waiting) {
+    @OmitEmpty String id, long failures, @OmitEmpty String error, @OmitEmpty boolean waiting, @OmitEmpty @Nullable RotationVerification verification) {
 
   /** The {@link #displayState} of a rule that is overdue because it is waiting. */
   public static final String WAITING = "waiting";
+  /** The {@link #displayState} of a rule that is due because it has not been tested since a change. */
+  public static final String UNTESTED = "untested";
 
-  /** A rule that is not waiting. */
+  /** A rule that is neither waiting nor verified. */
   public Rotation(String path, RotationRule rule, State state, @Nullable Instant rotatedAt, long version,
       long oldestValidVersion, @Nullable Instant dueAt, @Nullable Instant nextAttempt, long requested, long completed,
       boolean revoke, String id, long failures, String error) {
     this(path, rule, state, rotatedAt, version, oldestValidVersion, dueAt, nextAttempt, requested, completed, revoke,
-        id,
-        failures, error, false);
+        id, failures, error, false, null);
   }
 
-  /** The state for tables and metrics. Waiting is no {@link State}, because released clients reject unknown ones. */
+  /** The state for tables and metrics. Released clients would reject a new {@link State}. */
   public String displayState() {
+    if (state == State.DUE && verification != null && verification.login() == null)
+      return UNTESTED;
     return waiting && state == State.OVERDUE ? WAITING : state.wire();
   }
 
   /** The summary of a rule's status. */
   public enum State {
-    /** Nothing is due. */
+    /** Nothing is due and, with a {@code verification}, the published credential logged in recently. */
     OK,
-    /** The schedule calls for a rotation, which may be waiting for holders of the previous version. */
+    /** A test is due, or a scheduled rotation, which may be waiting for holders or its window. */
     DUE,
     /** No controller has started on a request yet. */
     REQUESTED,
     /** A rotation has started. */
     RUNNING,
-    /** The last attempt failed, and will be retried. */
+    /** The last attempt or test failed, or the secret was deleted while its credential works. */
     FAILED,
     /** No controller has done or reported anything in time, or the rule is waiting after a restore. */
     OVERDUE,

@@ -20,7 +20,13 @@ public record RotationHoldersResponse(List<Holder> holders, @OmitEmpty boolean i
    * @param actor its SPIFFE ID
    * @param version the version that it read last
    * @param readAt when it did
+   * @param path the secret with a derived key that it read; empty for the rule's own
    */
   @Json
-  public record Holder(String actor, long version, Instant readAt) {}
+  public record Holder(String actor, long version, Instant readAt, @OmitEmpty String path) {
+    /** A reader of the rule's own secret. */
+    public Holder(String actor, long version, Instant readAt) {
+      this(actor, version, readAt, "");
+    }
+  }
 }

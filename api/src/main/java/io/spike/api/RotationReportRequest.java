@@ -2,6 +2,7 @@ package io.spike.api;
 
 import java.time.Duration;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A controller's report on a rotation.
@@ -13,10 +14,22 @@ import java.util.Locale;
  * @param leaseSeconds for {@code start}, how long no other controller may start; at most an hour
  * @param keepsPrevious for {@code finish}, whether the replaced credential still works
  * @param error for {@code fail}, the cause, which everyone who may read the secret's metadata sees
+ * @param observes for {@code start}, whether the controller writes derived keys and will report an observation
+ * @param observation for {@code finish}, what it found; null if the status has no {@code verification}
  */
 @Json(required = {"path", "event"})
 public record RotationReportRequest(String path, @JsonField(absent = "FAIL") Event event, @OmitEmpty String id,
-    @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error) {
+    @OmitEmpty long version, @OmitEmpty long leaseSeconds, @OmitEmpty boolean keepsPrevious, @OmitEmpty String error, @OmitEmpty boolean observes, @OmitEmpty @Nullable RotationObservation observation) {
+  /** From a controller that reports no observations. */
+  public RotationReportRequest(String path, Event event, String id, long version, long leaseSeconds, boolean keepsPrevious, String error) {
+    this(path, event, id, version, leaseSeconds, keepsPrevious, error, false, null);
+  }
+
+  /** The same report from a controller that reports observations. */
+  public RotationReportRequest observing(@Nullable RotationObservation found) {
+    return new RotationReportRequest(path, event, id, version, leaseSeconds, keepsPrevious, error, true, found);
+  }
+
 
   public static RotationReportRequest start(Rotation seen, long currentVersion, Duration lease) {
     return new RotationReportRequest(seen.path(), Event.START, seen.id(), currentVersion, lease.toSeconds(), false, "");

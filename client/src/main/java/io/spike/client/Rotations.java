@@ -5,6 +5,7 @@ import io.spike.api.ListRotationsResponse;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RotateSecretRequest;
 import io.spike.api.Rotation;
+import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.SetRotationRequest;
@@ -39,8 +40,22 @@ public final class Rotations {
    * @param revoke whether every earlier credential must stop working, as after a leak
    */
   public Rotation rotate(String path, boolean revoke) {
-    return Objects
-        .requireNonNull(client.call(RotationEndpoints.ROTATE_SECRET, new RotateSecretRequest(path, revoke)).rotation());
+    return rotate(new RotateSecretRequest(path, revoke));
+  }
+
+  /** The same with all options. */
+  public Rotation rotate(RotateSecretRequest request) {
+    return Objects.requireNonNull(client.call(RotationEndpoints.ROTATE_SECRET, request).rotation());
+  }
+
+  /** Requests a login test, also of a credential that was rejected, and does not wait for it. */
+  public Rotation test(String path) {
+    return Objects.requireNonNull(client.call(RotationEndpoints.TEST_ROTATION, new ReadMetadataRequest(path)).rotation());
+  }
+
+  /** Returns the copies of a secret's credential that its rule does not update. */
+  public RotationCopiesResponse copies(String path) {
+    return client.call(RotationEndpoints.ROTATION_COPIES, new ReadMetadataRequest(path));
   }
 
   /** Lets a rule continue that has been {@linkplain Rotation#waiting waiting} since a restore. */

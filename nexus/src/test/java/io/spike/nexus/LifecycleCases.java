@@ -4,6 +4,8 @@ import static io.spike.nexus.LifecycleTenant.CREATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
+import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.store.metadata.RecordKind;
 import io.spike.store.metadata.RecordKind.CreatorLeaves;
 import io.spike.store.metadata.RecordKind.Export;
@@ -84,7 +86,15 @@ final class LifecycleCases {
       case RecordKind.SecretMetadata _ -> new Expectation(t -> {
         t.write("secret/metadata/unwritten", "{'cas_required':true}");
         t.write("secret/metadata/unwritten", "{'custom_metadata':{'owner':'payments'}}");
+        t.pilot().ok(RotationEndpoints.SET_ROTATION.target(),
+            "{'path':'tenants/life/db','rule':{'target':'db','keys':['password'],'userKey':'user','length':32}}");
       }, t -> t.shows("GET secret/metadata/unwritten", "payments"), Suspended.UNUSABLE, "secret", "");
+      case RecordKind.RotationTest _ -> new Expectation(t -> {
+        String report = "{'path':'tenants/life/db','id':'1'";
+        t.pilot().ok(RotationEndpoints.REPORT_ROTATION_TEST.target(), report + "}");
+        t.pilot().ok(RotationEndpoints.REPORT_ROTATION_TEST.target(),
+            report + ",'observation':{'login':{'outcome':'rejected','version':1},'intervalSeconds':60}}");
+      }, LifecycleCases::hasRotationTest, Suspended.UNUSABLE, "", "");
       case RecordKind.TenantDefaults _ -> new Expectation(t -> t.write("secret/config", "{'max_versions':7}"),
           t -> t.shows("GET secret/config", "\"max_versions\":7"), Suspended.IN_EFFECT, "defaults", "");
       case RecordKind.Mounts _ ->
@@ -141,6 +151,12 @@ final class LifecycleCases {
       // PruningIT has a new leader resume from it.
       case RecordKind.Pruning _ -> null;
     };
+  }
+
+  /** A restore keeps the record, but asks for a new test. */
+  private static boolean hasRotationTest(LifecycleTenant t) throws Exception {
+    String status = t.pilot().post(SecretEndpoints.READ_METADATA.target(), "{'path':'tenants/life/db'}").body();
+    return status.contains("testedAt") != status.contains("\"restored\":true");
   }
 
   private static boolean says(RawHttps.Response response, String text) {

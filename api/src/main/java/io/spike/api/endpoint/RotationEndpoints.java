@@ -1,12 +1,15 @@
 package io.spike.api.endpoint;
 
+import io.spike.api.DerivedKeyGrantsResponse;
 import io.spike.api.ListRotationsRequest;
 import io.spike.api.ListRotationsResponse;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RotateSecretRequest;
+import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationResponse;
+import io.spike.api.RotationTestReport;
 import io.spike.api.Routes;
 import io.spike.api.SetRotationRequest;
 
@@ -41,6 +44,22 @@ public final class RotationEndpoints {
   public static final Endpoint<ReadMetadataRequest, RotationHoldersResponse> ROTATION_HOLDERS = Endpoint
       .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationHoldersResponse.class, "rotation holders")
       .withAction("holders");
+
+  /** Request a test of the published credential, even if it was rejected. It is done once the status has a {@code login}. */
+  public static final Endpoint<ReadMetadataRequest, RotationResponse> TEST_ROTATION = Endpoint
+      .write(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationResponse.class, "secret terms").withAction("test");
+
+  /** Report a controller's test. Also needs the put permission. Fails with a conflict if the report is outdated. */
+  public static final Endpoint<RotationTestReport, RotationResponse> REPORT_ROTATION_TEST = Endpoint
+      .write(Routes.SECRETS_ROTATION, RotationTestReport.class, RotationResponse.class, "rotation report").withAction("report-test");
+
+  /** List the derived keys in other secrets that a controller may write now. Also needs the metadata permission. */
+  public static final Endpoint<ReadMetadataRequest, DerivedKeyGrantsResponse> DERIVED_KEY_GRANTS = Endpoint
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, DerivedKeyGrantsResponse.class, "rotation holders").withAction("grants");
+
+  /** List the copies of a secret's credential that its rule does not update. */
+  public static final Endpoint<ReadMetadataRequest, RotationCopiesResponse> ROTATION_COPIES = Endpoint
+      .read(Routes.SECRETS_ROTATION, ReadMetadataRequest.class, RotationCopiesResponse.class, "secret metadata").withAction("copies");
 
   private RotationEndpoints() {}
 }

@@ -9,16 +9,19 @@ import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.inspect.Reports;
 import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.DenialExplainer;
+import io.spike.nexus.inspect.access.DerivedKeyGrants;
 import io.spike.nexus.inspect.access.PolicySimulation;
 import io.spike.nexus.inspect.access.UnusedItemReport;
 import io.spike.nexus.inspect.access.WhoCanReport;
 import io.spike.nexus.inspect.exposure.ExposureReports;
 import io.spike.nexus.inspect.exposure.RotationHolderReport;
+import io.spike.nexus.inspect.exposure.UnmanagedCopyReport;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.inspect.query.ChangeReport;
 import io.spike.nexus.inspect.query.LogEntryLister;
 import io.spike.nexus.log.LogReader;
 import io.spike.nexus.proof.LogProofs;
+import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.tenant.RecordRetention;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditIndex;
@@ -52,7 +55,9 @@ public final class AuditFeature {
             .of(new Reports(new ChangeReport(store, reader, trail),
                 new DenialExplainer(trail, rules),
                 new PolicySimulation(trail, rules))));
-    routes.add(RotationRoutes.of(new RotationHolderReport(trail, rules, node.newMetadataReader())));
+    MetadataReader metadata = node.newMetadataReader();
+    routes.addAll(RotationRoutes.of(new RotationHolderReport(trail, rules, metadata), new DerivedKeyGrants(reader, rules, metadata),
+        new UnmanagedCopyReport(store, reader, metadata, ValuesJson::forEachScalar)));
     return routes;
   }
 }

@@ -16,6 +16,8 @@ import io.spike.nexus.log.LogReader;
 import io.spike.nexus.mount.MountAliases;
 import io.spike.nexus.secret.CallerCapabilities;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.RotationRecords;
+import io.spike.nexus.secret.RotationReports;
 import io.spike.nexus.secret.RotationService;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretService;
@@ -29,7 +31,7 @@ public final class SecretFeature {
   final MetadataReader metadata;
   private final SecretImport imports;
   private final SecretService secrets;
-  private final RotationService rotations;
+  private final RotationRecords rotations;
   private final Watches watches;
   private final MountAliases aliases;
   private final LogReader reader;
@@ -41,7 +43,7 @@ public final class SecretFeature {
     imports = new SecretImport(node.store(), node.tenants(), node.reader(), node.writer(), metadata, maxVersions);
     secrets = new SecretService(node.store(), node.tenants(), node.reader(), node.writer(), metadata, node.clock(),
         ValuesJson::names, maxVersions, audit.trail::lastReadTime);
-    rotations = new RotationService(node.store(), secrets, node.writer());
+    rotations = new RotationRecords(node.store(), secrets, node.writer());
     watches = new Watches(node.store(), node.reader(), node.newMetadataReader(),
         Watches.MAX_EXPIRING_SECRETS);
     aliases = new MountAliases(node.store(), node.tenants(), node.reader(), node.writer());
@@ -60,7 +62,7 @@ public final class SecretFeature {
       routes.addAll(SecretMetadataRoutes.of(secrets));
       routes.addAll(TypedSecretRoutes.of(secrets));
       routes.addAll(CallerCapabilityRoutes.of(new CallerCapabilities(reader, metadata)));
-      routes.addAll(RotationRoutes.of(rotations, secrets.names()));
+      routes.addAll(RotationRoutes.of(new RotationService(rotations), new RotationReports(rotations), secrets.names()));
       routes.addAll(MountAliasRoutes.of(aliases));
     }
     return routes;

@@ -6,15 +6,18 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.PointInTimeView;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.Header;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.RecordKind;
+import io.spike.store.metadata.StoredLoginTest;
 import io.spike.store.secret.Secret;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads secrets together with their metadata from this node's store, now or as of an earlier moment. Thread-safe. */
@@ -128,7 +131,19 @@ public final class MetadataReader {
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {
       return new SecretState(stored, sequence, metadataAt(sequence), defaultsSequence(tenant), defaults(tenant),
-          past == null ? now() : pastTime, store.log().origin());
+          past == null ? now() : pastTime, store.log().origin(), new RelatedRecords() {
+            @Override
+            public SecretState secret(String path) {
+              return Snapshot.this.secret(tenant, path);
+            }
+
+            @Override
+            public Optional<StoredLoginTest> loginTest(String path) {
+              return past != null || store.state().requireCluster().featureLevel() < FeatureLevel.ROTATION_TESTS
+                  ? Optional.empty()
+                  : Optional.of(store.metadata().read(tenant, RecordKind.ROTATION_TEST, path).value().orElse(StoredLoginTest.NONE));
+            }
+          });
     }
 
     private long metadataSequence(int tenant, String name) {

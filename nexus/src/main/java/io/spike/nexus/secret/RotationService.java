@@ -1,68 +1,68 @@
 package io.spike.nexus.secret;
 
-import io.spike.api.ErrorCode;
-import io.spike.api.ReadMetadataRequest;
-import io.spike.api.RotateSecretRequest;
-import io.spike.api.RotationReportRequest;
-import io.spike.api.RotationResponse;
-import io.spike.api.RotationRule;
-import io.spike.api.SecretType;
-import io.spike.api.SetRotationRequest;
-import io.spike.nexus.access.Operation;
-import io.spike.nexus.call.Call;
-import io.spike.nexus.call.Failure;
-import io.spike.nexus.call.Result;
-import io.spike.nexus.log.LogWriter;
-import io.spike.store.EventStore;
-import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.log.LogPosition;
-import io.spike.store.metadata.StoredRotation;
-import io.spike.store.tenant.TenantPath;
-import java.time.Duration;
+import io.spike.nexus.log.Clocks;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.StoredDerivedKey;
+import java.util.List;
+import java.util.Objects;
 
-/** Changes the rotation rule and status in a secret's metadata. It rotates nothing itself. Thread-safe. */
+/** Changes a secret's rotation rule, and stores requests for the controller. It rotates nothing itself. Thread-safe. */
 public final class RotationService {
+  private final RotationRecords records;
 
-  private static final int MAX_ERROR_LENGTH = 400;
-
-  private final EventStore store;
-  private final SecretService secrets;
-  private final LogWriter writer;
-
-  private interface Transition {
-    StoredRotation apply(StoredRotation old) throws Failure;
-  }
-
-  public RotationService(EventStore store, SecretService secrets, LogWriter writer) {
-    this.writer = writer;
-    this.store = store;
-    this.secrets = secrets;
+  public RotationService(RotationRecords records) {
+    this.records = records;
   }
 
   public Result<RotationResponse> set(Call call, SetRotationRequest request) throws Exception {
-    writer.awaitFeatureLevel(FeatureLevel.ROTATION_RULES, call.deadline());
-    SecretState secret = find(call, request.path());
+    records.requireLevel(call, FeatureLevel.ROTATION_RULES);
+    SecretState secret = records.find(call, request.path());
     RotationRule rule = request.rule();
     if (request.force() && !call.principal().isAdministrator()) {
       throw call.permissions().explainedDenial("only a superuser or the tenant's pilot may force this change");
     }
-    if (rule != null) {
-      requireLive(secret);
-      if (secret.attributes().type() == SecretType.WORKLOAD) {
-        throw Failure.badRequest("the rotation controller cannot read a secret that is bound to one workload; "
-            + "restrict it with a policy instead");
-      }
+    if (rule == null) {
+      return records.update(call, request.path(), request, fields -> {
+        requireSettled(fields, request);
+        return fields.withoutRotation();
+      });
     }
-    return update(call, request.path(), request, fields -> {
-      StoredRotation old = fields.rotation().orElse(null);
-      if (old != null && (rule == null || !isSameCredential(old.rule(), rule))) {
-        requireSettled(old, request.force());
-        old = old.abandoned();
-      }
-      return rule == null
-          ? fields.withoutRotation()
-          : fields.withRotation(old == null ? StoredRotation.of(rule, secret.time()) : old.withRule(rule));
-    });
+    requireLive(secret);
+    if (secret.attributes().type() == SecretType.WORKLOAD) {
+      throw Failure.badRequest("the rotation controller cannot read a secret that is bound to one workload; "
+          + "restrict it with a policy instead");
+    }
+    if (!Objects.toString(rule.window(), "").isEmpty() || !rule.derivedKeys().isEmpty()) {
+      records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
+    }
+    DerivedKeyChange derived = new DerivedKeyChange(records, call, request, rule, secret);
+    derived.authorize(rule.derivedKeys());
+    // Another target or other keys change what the stored templates produce.
+    derived.authorize(secret.metadata().rotation().map(StoredRotation::rule).filter(old -> !isSameCredential(old, rule))
+        .map(RotationRule::derivedKeys).orElse(List.of()));
+    derived.requireFreeDestinations();
+    derived.markDestinations();
+    return records.update(call, request.path(), request, fields -> fields.withRotation(replaceRule(fields, derived)));
+  }
+
+  private StoredRotation replaceRule(MetadataFields fields, DerivedKeyChange change) throws Failure {
+    RotationRule rule = change.rule();
+    SecretState secret = change.secret();
+    StoredRotation old = fields.rotation().orElseGet(() -> StoredRotation.of(rule, secret.time()));
+    boolean isNewCredential = fields.rotation().isEmpty() || !isSameCredential(old.rule(), rule);
+    if (isNewCredential) {
+      requireSettled(fields, change.request());
+    }
+    StoredRotation next = (isNewCredential ? old.abandoned() : old).withRule(rule);
+    List<StoredDerivedKey> derivedKeys = change.applyTo(old);
+    if (records.recordsTests()) {
+      next = next.changed(secret.time(), isNewCredential ? secret.currentVersionNumber() : old.firstVersion(), derivedKeys);
+    }
+    String invalid = next.rule().validationError();
+    if (invalid != null) {
+      throw Failure.badRequest(invalid);
+    }
+    return next;
   }
 
   private static boolean isSameCredential(RotationRule a, RotationRule b) {
@@ -70,62 +70,57 @@ public final class RotationService {
   }
 
   /** Without its rule, a pending credential would never be published, and a previous one would work unnoticed. */
-  private static void requireSettled(StoredRotation old, boolean force) throws Failure {
-    if (old.hasOtherValidCredentials() && !force) {
+  private void requireSettled(MetadataFields fields, SetRotationRequest request) throws Failure {
+    StoredRotation old = fields.rotation().orElse(null);
+    if (old != null && !request.force() && new LiveCredentials(old, records.latest(request.path())).oldestValidVersion() != 0) {
       throw Failure.badRequest((old.isRunning() ? "a rotation is in progress" : "the previous credential still works")
           + "; run 'spike secret rotate --revoke' first, or have an administrator use --force");
     }
   }
 
   public Result<RotationResponse> request(Call call, RotateSecretRequest request) throws Exception {
-    SecretState secret = find(call, request.path());
+    SecretState secret = records.find(call, request.path());
     requireLive(secret);
-    return change(call, request.path(), request,
-        old -> unblock(old, secret).requested(secret.time(), request.revoke()));
-  }
-
-  public Result<RotationResponse> resume(Call call, ReadMetadataRequest request) throws Exception {
-    SecretState secret = find(call, request.path());
-    return change(call, request.path(), request, old -> unblock(old, secret));
-  }
-
-  private StoredRotation unblock(StoredRotation stored, SecretState secret) throws Failure {
-    return switch (RotationBlock.of(stored, secret)) {
-      case NONE -> stored;
-      case RESTORE -> stored.resumed(secret.time());
-      case REHEARSAL -> throw Failure.badRequest(RotationBlock.REHEARSAL.message + "; use the original cluster");
-    };
-  }
-
-  public Result<RotationResponse> report(Call call, RotationReportRequest report) throws Exception {
-    SecretState secret = find(call, report.path());
-    // Policies from before rotation may grant execute on every path, for the cipher.
-    if (!call.permissions().allows(Operation.SECRET_PUT, report.path(), store.state())) {
-      throw call.permissions().explainedDenial("a rotation controller also needs the write permission");
-    }
-    long now = secret.time();
-    return change(call, report.path(), report, old -> {
-      requireCurrent(old.id().equals(report.id()) && RotationBlock.of(old, secret) == RotationBlock.NONE);
-      return switch (report.event()) {
-        case START -> {
-          requireCurrent(old.canStart(now) && report.version() == secret.currentVersionNumber());
-          yield old.started(now, Duration.ofSeconds(report.leaseSeconds()));
-        }
-        case FINISH -> {
-          requireCurrent(old.isRunning());
-          yield old.finished(now, report.version(), report.keepsPrevious());
-        }
-        case FAIL -> {
-          requireCurrent(old.isRunning() || old.canStart(now));
-          yield old.failed(now, report.error().substring(0, Math.min(report.error().length(), MAX_ERROR_LENGTH)));
-        }
-      };
+    return records.changeRule(call, request.path(), request, old -> {
+      long open = old.nextOpen(secret.time());
+      if (open > secret.time() && !request.revoke() && !request.ignoreWindow()) {
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "the rule's maintenance window next opens at " + Clocks.instant(open)
+            + "; to rotate now, use 'spike secret rotate' with --force, or with --revoke after a leak");
+      }
+      return unblock(old, secret).requested(secret.time(), request.revoke());
     });
   }
 
-  private static void requireCurrent(boolean isCurrent) throws Failure {
-    if (!isCurrent) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the rotation is not due, or has changed; read its status again");
+  public Result<RotationResponse> requestTest(Call call, ReadMetadataRequest request) throws Exception {
+    records.requireLevel(call, FeatureLevel.ROTATION_TESTS);
+    SecretState secret = records.find(call, request.path());
+    StoredRotation stored = RotationRecords.requireRule(secret.metadata());
+    requireLive(secret);
+    requireNoRehearsal(stored, secret);
+    if (stored.rule().target().isEmpty() && stored.rule().derivedKeys().isEmpty()) {
+      throw Failure.badRequest("the rule has no target and no derived key, so there is nothing to test");
+    }
+    if (stored.isRunning()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "a rotation is in progress, and ends with a test; see 'spike secret rotation get'");
+    }
+    records.changeTest(call, request.path(), old -> old.requested(secret.time()));
+    // Controllers watch the metadata.
+    return records.changeRule(call, request.path(), request, old -> old);
+  }
+
+  public Result<RotationResponse> resume(Call call, ReadMetadataRequest request) throws Exception {
+    SecretState secret = records.find(call, request.path());
+    return records.changeRule(call, request.path(), request, old -> unblock(old, secret));
+  }
+
+  private static StoredRotation unblock(StoredRotation stored, SecretState secret) throws Failure {
+    requireNoRehearsal(stored, secret);
+    return RotationBlock.of(stored, secret) == RotationBlock.RESTORE ? stored.resumed(secret.time()) : stored;
+  }
+
+  private static void requireNoRehearsal(StoredRotation stored, SecretState secret) throws Failure {
+    if (RotationBlock.of(stored, secret) == RotationBlock.REHEARSAL) {
+      throw Failure.badRequest(RotationBlock.REHEARSAL.message + "; use the original cluster");
     }
   }
 
@@ -133,27 +128,5 @@ public final class RotationService {
     if (secret.currentVersionNumber() == 0) {
       throw Failure.badRequest("the secret has no current version; write or undelete it first");
     }
-  }
-
-  private SecretState find(Call call, String path) throws Exception {
-    try (
-        SecretDescription found = secrets.describe(call, TenantPath.parse(path), VersionSelection.CURRENT, 0).value()) {
-      return found.secret();
-    }
-  }
-
-  private Result<RotationResponse> change(Call call, String path, Record request, Transition transition)
-      throws Exception {
-    return update(call, path, request, fields -> fields.withRotation(transition.apply(fields.rotation().orElseThrow(
-        () -> Failure.notFound(
-            "the secret has no rotation rule; add one with 'spike secret rotation set', with --target for a key from a provider or database")))));
-  }
-
-  private Result<RotationResponse> update(Call call, String path, Record request, MetadataUpdate update)
-      throws Exception {
-    TenantPath at = TenantPath.parse(path);
-    LogPosition position = secrets.updateMetadata(call, at, VersionSelection.CURRENT, update,
-        new RequestDigest().addText(request));
-    return new Result<>(new RotationResponse(secrets.latest(at).rotation(path), null), position);
   }
 }

@@ -8,12 +8,16 @@ import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
+import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the restores that the cluster has been through
  */
 public record SecretState(@Nullable Secret stored, long metadataSequence, MetadataFields metadata,
-    long defaultsSequence, MetadataFields defaults, long time, Origin origin) {
+    long defaultsSequence, MetadataFields defaults, long time, Origin origin, RelatedRecords related) {
 
   /**
    * One version.
@@ -69,7 +73,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** The same state with expiry evaluated at another time. */
   SecretState withTime(long moment) {
-    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment, origin);
+    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment, origin, related);
   }
 
   /** {@link #time} as an instant. */
@@ -112,8 +116,32 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   /** The rotation rule and status of this secret, whose full path is {@code path}; null if it has no rule. */
   public @Nullable Rotation rotation(String path) {
     return metadata.rotation().map(
-        stored -> RotationStatus.of(path, stored, currentVersionNumber() != 0, RotationBlock.of(stored, this), time))
-        .orElse(null);
+        rule -> new RotationStatus(path, rule, this).describe()).orElse(null);
+  }
+
+  /** Empty without a rotation rule. Needs the versions. */
+  public Optional<LiveCredentials> credentials() {
+    return metadata.rotation().map(rule -> new LiveCredentials(rule, this));
+  }
+
+  /** Whether its target may accept a credential other than the current one. Needs the versions. */
+  public boolean hasUnsettledRotation() {
+    return credentials().filter(each -> each.oldestValidVersion() != 0).isPresent();
+  }
+
+  /** The keys that rotation rules write in this secret, each with the full path of the secret that has the rule. */
+  public SortedMap<String, String> managedKeys(String fullPath) {
+    SortedMap<String, String> keys = new TreeMap<>();
+    for (String source : metadata.derivedFrom()) {
+      TenantPath at = TenantPath.parse(fullPath);
+      related.secret(source).metadata().rotation().ifPresent(rule -> rule.rule().derivedKeysIn(at.path())
+          .forEach(derived -> keys.put(derived.key(), new TenantPath(at.tenant(), source).fullPath())));
+    }
+    metadata.rotation().map(StoredRotation::rule).ifPresent(rule -> {
+      rule.credentialKeys().forEach(key -> keys.put(key, fullPath));
+      rule.derivedKeysIn("").forEach(derived -> keys.put(derived.key(), fullPath));
+    });
+    return keys;
   }
 
   public boolean casRequired() {

@@ -2,13 +2,18 @@ package io.spike.nexus.secret;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.spike.api.LoginResult;
 import io.spike.api.Rotation;
+import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.StoredLoginTest;
 import io.spike.store.metadata.StoredRotation;
+import io.spike.store.secret.Secret;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +24,11 @@ class RotationStatusTest {
   private static final StoredRotation RULE = StoredRotation
       .of(new RotationRule("db", List.of("password"), "user", 32, 36_000, 7200), HOUR);
 
+  private static final Secret ONE_VERSION = new Secret(1, 1, 1, 1, 10, 1, 1, 1, 60, List.of(new Secret.Version(1, 1, 1, 0, 0)));
+
   private static List<String> statesAt(StoredRotation stored, long... hours) {
     return LongStream.of(hours)
-        .mapToObj(hour -> RotationStatus.of("a", stored, true, RotationBlock.NONE, hour * HOUR).state().wire())
+        .mapToObj(hour -> describe(stored, hour * HOUR, FixedRecords.NONE).state().wire())
         .toList();
   }
 
@@ -49,9 +56,37 @@ class RotationStatusTest {
   }
 
   private static Rotation describe(StoredRotation stored, long sequence, Origin origin) {
-    SecretState secret = new SecretState(null, sequence, MetadataFields.NONE, 0, MetadataFields.NONE, 30 * HOUR,
-        origin);
-    return RotationStatus.of("a", stored, true, RotationBlock.of(stored, secret), secret.time());
+    return new RotationStatus("a", stored, new SecretState(ONE_VERSION, sequence, MetadataFields.NONE.withRotation(stored), 0,
+        MetadataFields.NONE, 30 * HOUR, origin, FixedRecords.NONE)).describe();
+  }
+
+  private static Rotation describe(StoredRotation stored, long now, FixedRecords related) {
+    return new RotationStatus("a", stored, new SecretState(ONE_VERSION, 1, MetadataFields.NONE.withRotation(stored), 0,
+        MetadataFields.NONE, now, Origin.BOOTSTRAP, related)).describe();
+  }
+
+  private static FixedRecords tested(LoginResult.Outcome outcome, long version) {
+    return new FixedRecords(Optional.of(StoredLoginTest.NONE.finished("controller",
+        RotationObservation.of(new LoginResult(outcome, version, "cause"), Duration.ofHours(1)), HOUR)));
+  }
+
+  @Test
+  void okNeedsRecentLoginOfCurrentVersionUnderCurrentRule() {
+    FixedRecords accepted = tested(LoginResult.Outcome.ACCEPTED, 1);
+    assertThat(describe(RULE, 2 * HOUR, accepted).displayState()).isEqualTo("ok");
+    assertThat(describe(RULE, 3 * HOUR, accepted).displayState()).isEqualTo("overdue");
+    assertThat(describe(RULE.changed(HOUR, 1, List.of()), HOUR, accepted).displayState()).isEqualTo("untested");
+    assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.ACCEPTED, 2)).displayState()).isEqualTo("untested");
+    assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.UNREACHABLE, 1)).error()).contains("unreachable");
+    assertThat(describe(RULE, HOUR, tested(LoginResult.Outcome.REJECTED, 1)).error()).contains("rejected");
+  }
+
+  @Test
+  void scheduledRotationStartsOnlyInWindowAndLeakAtOnce() {
+    StoredRotation nightly = RULE.withRule(new RotationRule("db", List.of("password"), "user", 32, 36_000, 0, "02:00-04:00", List.of()));
+    assertThat(LongStream.range(0, 52).filter(hour -> nightly.canStart(hour * HOUR))).containsExactly(26L, 27L, 50L, 51L);
+    assertThat(statesAt(nightly, 10, 25, 27)).containsExactly("ok", "due", "overdue");
+    assertThat(nightly.requested(5 * HOUR, true).canStart(5 * HOUR)).isTrue();
   }
 
   @Test
@@ -61,9 +96,9 @@ class RotationStatusTest {
       failing = failing.failed(2 * HOUR, "down");
     }
 
-    assertThat(RotationStatus.of("a", failing, true, RotationBlock.NONE, 2 * HOUR).state())
+    assertThat(describe(failing, 2 * HOUR, FixedRecords.NONE).state())
         .isEqualTo(Rotation.State.FAILED);
-    assertThat(failing.nextAttempt()).isBetween(2 * HOUR + HOUR / 4, 4 * HOUR);
+    assertThat(failing.nextAttempt(2 * HOUR)).isBetween(2 * HOUR + HOUR / 4, 4 * HOUR);
     assertThat(failing.requested(2 * HOUR, false).canStart(2 * HOUR)).isTrue();
   }
 }

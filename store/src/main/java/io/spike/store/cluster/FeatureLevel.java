@@ -47,6 +47,8 @@ public final class FeatureLevel {
 
   /** From this level on, all nodes know the rotation rule in a secret's metadata. */
   public static final int ROTATION_RULES = 5;
+  /** From this level on, a rule has login tests, tracked credentials, a maintenance window and derived keys. */
+  public static final int ROTATION_TESTS = 6;
   /** From this level on, an issuer can be of the type AppRole. */
   public static final int APP_ROLE = 5;
   /** From this level on, a transit key can derive a key for each context. */

@@ -149,6 +149,15 @@ public final class MetadataFields {
     return new MetadataFields(message.toBuilder().clearRotation());
   }
 
+  /** The secrets of the same tenant whose rules may name derived keys in this one. Their rules decide. */
+  public List<String> derivedFrom() {
+    return List.copyOf(message.getDerivedFromList());
+  }
+
+  public MetadataFields withDerivedFrom(Collection<String> paths) {
+    return new MetadataFields(message.toBuilder().clearDerivedFrom().addAllDerivedFrom(new TreeSet<>(paths)));
+  }
+
   /** Expiry times by version number, which override the lifetime; 0 means never. */
   public SortedMap<Long, Long> expiries() {
     return Collections.unmodifiableSortedMap(expiries);

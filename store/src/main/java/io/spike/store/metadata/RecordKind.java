@@ -37,11 +37,12 @@ public abstract sealed class RecordKind<T> {
   public static final NewestLogin NEWEST_LOGIN = new NewestLogin();
   public static final AccountSubjects ACCOUNT_SUBJECTS = new AccountSubjects();
   public static final SubjectAccounts SUBJECT_ACCOUNTS = new SubjectAccounts();
+  public static final RotationTest ROTATION_TEST = new RotationTest();
   public static final Pruning PRUNING = new Pruning();
 
   public static final List<RecordKind<?>> ALL = List.of(SECRET_METADATA, TENANT_DEFAULTS, MOUNTS, TRANSIT_KEY,
       TRANSIT_KEY_NAMES, TOKEN, SECRET_IDS, SECRET_ID_CREATOR, GROUPS, NEWEST_LOGIN, ACCOUNT_SUBJECTS, SUBJECT_ACCOUNTS,
-      PRUNING);
+      ROTATION_TEST, PRUNING);
 
   /** The limits that a record counts toward. */
   public enum Quota {
@@ -205,6 +206,15 @@ public abstract sealed class RecordKind<T> {
     }
   }
 
+  /** The last test of a secret's rotation rule, by its path. */
+  public static final class RotationTest extends RecordKind<StoredLoginTest> {
+    private RotationTest() {
+      super("rotation test", "rotation-tests/", FeatureLevel.ROTATION_TESTS, TOKEN_CHANGE, Quota.STORED_BYTES,
+          Retention.TEMPORARY, Export.INTERNAL, CreatorLeaves.GRANTS_NOTHING,
+          StoredLoginTest::decode, StoredLoginTest::encode);
+    }
+  }
+
   /** How far leaders have scanned the log for values to prune. */
   public static final class Pruning extends RecordKind<PruningProgress> {
     private Pruning() {
@@ -275,7 +285,7 @@ public abstract sealed class RecordKind<T> {
       // Defaults are authorized, and denied, by the reserved path that represents all secrets.
       case TenantDefaults _ -> Optional.of(ReservedPaths.SECRETS);
       case TransitKeys _,TransitKeyNames _ -> Optional.of(name);
-      case Mounts _,Token _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,Pruning _ ->
+      case Mounts _,Token _,SecretIds _,SecretIdCreator _,Groups _,NewestLogin _,AccountSubjects _,SubjectAccounts _,RotationTest _,Pruning _ ->
         Optional.empty();
     };
   }

@@ -1,15 +1,22 @@
 package io.spike.store.metadata;
 
 import io.spike.api.Backoff;
+import io.spike.api.PublishedCredential;
+import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
 import io.spike.store.proto.SecretTerms;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** A secret's rotation rule and status, with their transitions. Immutable. Times are in nanoseconds since 1970. */
 public final class StoredRotation {
 
   private static final Backoff BACKOFF = Backoff.of(Duration.ofSeconds(10), Duration.ofHours(1));
+  private static final int MAX_ERROR_LENGTH = 400;
+  private static final int MAX_WARNINGS = 6;
 
   final SecretTerms.Rotation message;
 
@@ -27,20 +34,93 @@ public final class StoredRotation {
 
   public RotationRule rule() {
     return new RotationRule(message.getTarget(), message.getKeysList(), message.getUserKey(), message.getLength(),
-        message.getEverySeconds(), message.getMaxWaitSeconds());
+        message.getEverySeconds(), message.getMaxWaitSeconds(), message.getWindow().isEmpty() ? null : message.getWindow(),
+        derivedKeys().stream().filter(StoredDerivedKey::isActive).map(StoredDerivedKey::key).toList());
+  }
+
+  public List<StoredDerivedKey> derivedKeys() {
+    return message.getDerivedKeysList().stream().map(StoredDerivedKey::decode).toList();
+  }
+
+  /** Completes {@link #withRule} from feature level 6. */
+  public StoredRotation changed(long now, long firstVersion, List<StoredDerivedKey> derivedKeys) {
+    return new StoredRotation(message.toBuilder().setChanged(now).setFirstVersion(firstVersion).clearDerivedKeys()
+        .addAllDerivedKeys(derivedKeys.stream().map(StoredDerivedKey::encode).toList()));
+  }
+
+  /** When the rule was last set; 0 if that was below feature level 6. */
+  public long changedAt() {
+    return message.getChanged();
+  }
+
+  public long createdAt() {
+    return message.getCreated();
+  }
+
+  /** The version that was current when the rule got its target and keys; 0 if that was below feature level 6. */
+  public long firstVersion() {
+    return message.getFirstVersion();
+  }
+
+  /** The newest version that {@link #credentials} accounts for; 0 if no controller has reported them. */
+  public long examinedVersion() {
+    return message.getExaminedVersion();
+  }
+
+  public List<PublishedCredential> credentials() {
+    return message.getCredentialsList().stream()
+        .map(each -> new PublishedCredential(each.getUser(), each.getFirstVersion(), each.getLastVersion(),
+            PublishedCredential.State.valueOf(each.getState().name()), each.getMerged(),
+            each.getGenerated() == 0 ? null : instant(each.getGenerated())))
+        .toList();
+  }
+
+  public StoredRotation observed(RotationObservation found) {
+    if (found.examinedVersion() == 0) {
+      return this;
+    }
+    SecretTerms.Rotation.Builder next = message.toBuilder().setExaminedVersion(found.examinedVersion()).clearCredentials();
+    for (PublishedCredential each : found.credentials()) {
+      next.addCredentials(SecretTerms.Credential.newBuilder().setUser(each.user()).setFirstVersion(each.firstVersion())
+          .setLastVersion(each.lastVersion()).setState(SecretTerms.Credential.State.valueOf(each.state().name()))
+          .setMerged(each.merged()).setGenerated(nanos(Objects.requireNonNullElse(each.generatedAt(), Instant.EPOCH))));
+    }
+    return new StoredRotation(next);
+  }
+
+  /** What the last rotation could not do. */
+  public List<String> warnings() {
+    return List.copyOf(message.getWarningsList());
+  }
+
+  /** When the last rotation for a leak finished; 0 if none has with an observation. */
+  public long revokedAt() {
+    return message.getRevoked();
+  }
+
+  private static Instant instant(long nanos) {
+    return Instant.EPOCH.plusNanos(nanos);
+  }
+
+  private static long nanos(Instant time) {
+    return TimeUnit.NANOSECONDS.convert(Duration.between(Instant.EPOCH, time));
+  }
+
+  static String shorten(String text) {
+    return text.length() <= MAX_ERROR_LENGTH ? text : text.substring(0, MAX_ERROR_LENGTH - 3) + "...";
   }
 
   /** Clears failures, because the change may be their remedy. */
   public StoredRotation withRule(RotationRule rule) {
     return new StoredRotation(withoutFailure().setTarget(rule.target()).clearKeys().addAllKeys(rule.keys())
         .setUserKey(rule.userKey()).setLength((int) rule.length()).setEverySeconds(rule.everySeconds())
-        .setMaxWaitSeconds(rule.maxWaitSeconds()));
+        .setMaxWaitSeconds(rule.maxWaitSeconds()).setWindow(Objects.requireNonNullElse(rule.window(), message.getWindow())));
   }
 
   /** Forgets the rotation in progress and the earlier credentials, for a rule with another target or other keys. */
   public StoredRotation abandoned() {
     return new StoredRotation(
-        message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion());
+        message.toBuilder().clearStarted().clearLeasedUntil().clearOldestValidVersion().clearVersion().clearExaminedVersion().clearCredentials().clearWarnings());
   }
 
   /** Ends a backoff, so that the requester gets a new result. */
@@ -79,9 +159,16 @@ public final class StoredRotation {
         .setOldestValidVersion(keepsPrevious ? firstVersionOfCurrentCredential() : 0));
   }
 
+  public StoredRotation finished(long now, long version, boolean keepsPrevious, RotationObservation found) {
+    StoredRotation next = observed(found).finished(now, version, keepsPrevious);
+    return new StoredRotation(next.message.toBuilder().clearWarnings()
+        .addAllWarnings(found.warnings().stream().limit(MAX_WARNINGS).map(StoredRotation::shorten).toList())
+        .setRevoked(isRevocationRequested() && !next.isRevocationRequested() ? now : revokedAt()));
+  }
+
   /** A rotation in progress stays so, because its pending value may already be the one that works. */
   public StoredRotation failed(long now, String error) {
-    return new StoredRotation(message.toBuilder().setFailures(message.getFailures() + 1).setError(error)
+    return new StoredRotation(message.toBuilder().setFailures(message.getFailures() + 1).setError(shorten(error))
         .clearLeasedUntil().setRetryAt(now + BACKOFF.delay(message.getFailures()).toNanos()));
   }
 
@@ -106,17 +193,6 @@ public final class StoredRotation {
     return isRunning() ? Long.toString(message.getStarted()) : "";
   }
 
-  /** Whether a target may accept credentials other than the current one. */
-  public boolean hasOtherValidCredentials() {
-    return message.getOldestValidVersion() != 0;
-  }
-
-  /** Whether the credential of a version that is not current may still work. */
-  public boolean mayStillWork(long version) {
-    return hasOtherValidCredentials() && version >= message.getOldestValidVersion()
-        && (isRunning() || version < message.getVersion());
-  }
-
   /** The version that the last rotation published under the rule's present keys; 0 if there is none. */
   public long publishedVersion() {
     return message.getVersion();
@@ -127,7 +203,7 @@ public final class StoredRotation {
   }
 
   public boolean canStart(long now) {
-    return nextAttempt() != 0 && nextAttempt() <= now;
+    return nextAttempt(now) != 0 && nextAttempt(now) <= now;
   }
 
   /** 0 without a schedule. */
@@ -138,9 +214,19 @@ public final class StoredRotation {
   }
 
   /** When a controller has work to do; 0 if it has none. */
-  public long nextAttempt() {
+  public long nextAttempt(long now) {
     long work = isRunning() ? message.getStarted() : isRequested() ? message.getRequested() : dueAt();
-    return work == 0 ? 0 : Math.max(work, Math.max(message.getLeasedUntil(), message.getRetryAt()));
+    long earliest = work == 0 ? 0 : Math.max(work, Math.max(message.getLeasedUntil(), message.getRetryAt()));
+    if (work == 0 || isRunning() || isRequested()) {
+      return earliest;
+    }
+    long open = nextOpen(Math.max(earliest, now));
+    return open == now ? earliest : open;
+  }
+
+  /** The first time from this one on at which the window allows a routine rotation. */
+  public long nextOpen(long time) {
+    return nanos(rule().nextOpen(instant(time)));
   }
 
   public long oldestValidVersion() {

@@ -3,11 +3,16 @@ package io.spike.nexus.api.spike;
 import io.spike.api.ListRotationsRequest;
 import io.spike.api.ReadMetadataRequest;
 import io.spike.api.RotateSecretRequest;
+import io.spike.api.RotationObservation;
 import io.spike.api.RotationReportRequest;
 import io.spike.api.RotationRule;
+import io.spike.api.RotationTestReport;
 import io.spike.api.SetRotationRequest;
 import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.nexus.inspect.access.DerivedKeyGrants;
 import io.spike.nexus.inspect.exposure.RotationHolderReport;
+import io.spike.nexus.inspect.exposure.UnmanagedCopyReport;
+import io.spike.nexus.secret.RotationReports;
 import io.spike.nexus.secret.RotationService;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretPaths;
@@ -19,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class RotationRoutes {
 
   private static final long MAX_LEASE_SECONDS = 3600;
+  private static final int MAX_ID_LENGTH = 64;
 
   private RotationRoutes() {}
 
-  public static List<SpikeRoute<?>> of(RotationService rotations, SecretNames names) {
+  public static List<SpikeRoute<?>> of(RotationService rotations, RotationReports reports, SecretNames names) {
     return List.of(
         SpikeRoute.route(RotationEndpoints.SET_ROTATION, rotations::set).authorizedOn(SetRotationRequest::path)
             .validatedBy(RotationRoutes::validationError),
@@ -30,23 +36,43 @@ public final class RotationRoutes {
             .validatedBy(request -> SecretPaths.validationError(request.path())),
         SpikeRoute.route(RotationEndpoints.RESUME_ROTATION, rotations::resume).authorizedOn(ReadMetadataRequest::path)
             .validatedBy(request -> SecretPaths.validationError(request.path())),
-        SpikeRoute.route(RotationEndpoints.REPORT_ROTATION, rotations::report).authorizedOn(RotationReportRequest::path)
-            .validatedBy(report -> report.leaseSeconds() < 0 || report.leaseSeconds() > MAX_LEASE_SECONDS
-                ? "leaseSeconds must be 0 to " + MAX_LEASE_SECONDS
-                : SecretPaths.validationError(report.path())),
+        SpikeRoute.route(RotationEndpoints.TEST_ROTATION, rotations::requestTest).authorizedOn(ReadMetadataRequest::path)
+            .validatedBy(request -> SecretPaths.validationError(request.path())),
+        SpikeRoute.route(RotationEndpoints.REPORT_ROTATION, reports::rotation).authorizedOn(RotationReportRequest::path)
+            .validatedBy(report -> reportError(report.path(), report.leaseSeconds(), report.observation())),
+        SpikeRoute.route(RotationEndpoints.REPORT_ROTATION_TEST, reports::test).authorizedOn(RotationTestReport::path)
+            .validatedBy(report -> report.id().isEmpty() || report.id().length() > MAX_ID_LENGTH
+                ? "id must have 1 to " + MAX_ID_LENGTH + " characters"
+                : reportError(report.path(), report.leaseSeconds(), report.observation())),
         SpikeRoute
             .route(RotationEndpoints.LIST_ROTATIONS,
                 (call, request) -> names.rotations(call, request.prefix(), request.after()))
             .authorizedOn(ReservedPaths.SECRETS).auditedAs(ListRotationsRequest::prefix));
   }
 
-  public static SpikeRoute<?> of(RotationHolderReport holders) {
-    return SpikeRoute.route(RotationEndpoints.ROTATION_HOLDERS, (call, request) -> holders.find(call, request.path()))
-        .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path()));
+  public static List<SpikeRoute<?>> of(RotationHolderReport holders, DerivedKeyGrants grants, UnmanagedCopyReport copies) {
+    return List.of(
+        SpikeRoute.route(RotationEndpoints.ROTATION_HOLDERS, (call, request) -> holders.find(call, request.path()))
+            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())),
+        SpikeRoute.route(RotationEndpoints.DERIVED_KEY_GRANTS, (call, request) -> grants.find(call, request.path()))
+            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())),
+        SpikeRoute.route(RotationEndpoints.ROTATION_COPIES, (call, request) -> copies.find(call, request.path()))
+            .authorizedOn(ReadMetadataRequest::path).validatedBy(request -> SecretPaths.validationError(request.path())));
+  }
+
+  private static @Nullable String reportError(String path, long leaseSeconds, @Nullable RotationObservation observation) {
+    if (leaseSeconds < 0 || leaseSeconds > MAX_LEASE_SECONDS) {
+      return "leaseSeconds must be 0 to " + MAX_LEASE_SECONDS;
+    }
+    String invalid = SecretPaths.validationError(path);
+    return invalid != null || observation == null ? invalid : observation.validationError();
   }
 
   private static @Nullable String validationError(SetRotationRequest request) {
     RotationRule rule = request.rule();
+    if (rule == null && !request.removedDerivedKeys().isEmpty()) {
+      return "removedDerivedKeys needs the rule; without it, the request would remove the whole rule";
+    }
     String path = SecretPaths.validationError(request.path());
     return path != null || rule == null ? path : rule.validationError();
   }

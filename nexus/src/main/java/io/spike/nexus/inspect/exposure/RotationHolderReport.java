@@ -10,18 +10,27 @@ import io.spike.nexus.inspect.access.AccessRules;
 import io.spike.nexus.inspect.access.KnownIdentities;
 import io.spike.nexus.inspect.query.AuditTrail;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.LiveCredentials;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.index.AuditFilter;
+import io.spike.store.index.IndexReader;
 import io.spike.store.index.SecretUseSummary;
-import io.spike.store.metadata.StoredRotation;
+import io.spike.store.metadata.StoredLoginTest;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.VersionEntries;
 import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.LongPredicate;
 
 /** Finds the identities that the next rotation would cut off: their last use was a read of the previous credential. */
 public final class RotationHolderReport {
@@ -46,24 +55,56 @@ public final class RotationHolderReport {
       TenantPath at = TenantPath.parse(path);
       int tenant = view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound);
       SecretState secret = metadata.latest().secret(tenant, at.path());
-      StoredRotation rotation = secret.metadata().rotation().orElse(null);
-      if (rotation == null || !rotation.hasOtherValidCredentials()) {
+      if (!secret.hasUnsettledRotation()) {
         return new RotationHoldersResponse(List.of(), false, null);
       }
-      Map<String, SecretUseSummary> lastUses = new TreeMap<>();
-      indexReader.usesOf(path).forEach(use -> lastUses.merge(use.identity(), use,
-          BinaryOperator.maxBy(Comparator.comparingLong(RotationHolderReport::time))));
+      LiveCredentials credentials = secret.credentials().orElseThrow();
       AccessEvaluator access = rules.evaluator(call, view);
-      List<RotationHoldersResponse.Holder> holders = lastUses.values().stream()
-          .filter(use -> use.newestRecord().isRead() && version(use) != secret.currentVersionNumber()
-              && rotation.mayStillWork(version(use)) && mayRead(access, use, path))
-          .limit(MAX_HOLDERS)
-          .map(use -> new RotationHoldersResponse.Holder(use.identity(), version(use), Clocks.instant(time(use))))
-          .toList();
-      AuditFilter reads = AuditFilter.SUCCESSFUL.inTenant(tenant).onPath(path).withOperation("secret")
-          .since(rotation.rotatedAt());
-      return new RotationHoldersResponse(holders, !trail.gapsInUses(reads, indexReader).isEmpty(), null);
+      // The controller reads previous versions to test them.
+      String controller = secret.related().loginTest(at.path()).map(StoredLoginTest::tester).orElse("");
+      List<RotationHoldersResponse.Holder> holders = new ArrayList<>();
+      boolean isIncomplete = false;
+      for (Map.Entry<String, LongPredicate> each : previousVersions(at, credentials).entrySet()) {
+        String read = each.getKey();
+        if (!call.permissions().allows(Operation.ROTATION_HOLDERS, read, view.state())) {
+          isIncomplete = true;
+          continue;
+        }
+        lastUses(indexReader, read).stream()
+            .filter(use -> use.newestRecord().isRead() && !use.identity().equals(controller)
+                && each.getValue().test(version(use)) && mayRead(access, use, read))
+            .limit(MAX_HOLDERS - holders.size())
+            .forEach(use -> holders.add(new RotationHoldersResponse.Holder(use.identity(), version(use),
+                Clocks.instant(time(use)), read.equals(path) ? "" : read)));
+        isIncomplete |= !trail.gapsInUses(AuditFilter.SUCCESSFUL.inTenant(tenant).onPath(read).withOperation("secret")
+            .since(credentials.stored().rotatedAt()), indexReader).isEmpty();
+      }
+      return new RotationHoldersResponse(holders, isIncomplete, null);
     });
+  }
+
+  /** By full path, for the rule's secret and those with derived keys. */
+  private Map<String, LongPredicate> previousVersions(TenantPath source, LiveCredentials credentials) {
+    Map<String, LongPredicate> byPath = new LinkedHashMap<>();
+    byPath.put(source.fullPath(), credentials::isPrevious);
+    for (String path : credentials.stored().rule().derivedPaths()) {
+      SecretState derived = credentials.secret().related().secret(path);
+      Secret stored = derived.stored();
+      if (stored != null) {
+        byPath.put(new TenantPath(source.tenant(), path).fullPath(), version -> version != derived.currentVersionNumber()
+            && VersionEntries.of(stored, Set.of(version), rules.store().log()::requireEntry).values().stream()
+                .anyMatch(entry -> credentials.wasPreviousCurrentAt(stored.version(version).map(Secret.Version::created)
+                    .orElseGet(() -> rules.store().log().latestTimeOf(entry)))));
+      }
+    }
+    return byPath;
+  }
+
+  private static Collection<SecretUseSummary> lastUses(IndexReader indexReader, String path) {
+    Map<String, SecretUseSummary> byIdentity = new TreeMap<>();
+    indexReader.usesOf(path).forEach(use -> byIdentity.merge(use.identity(), use,
+        BinaryOperator.maxBy(Comparator.comparingLong(RotationHolderReport::time))));
+    return byIdentity.values();
   }
 
   /** No rotation should wait for an identity that cannot fetch the new version. */

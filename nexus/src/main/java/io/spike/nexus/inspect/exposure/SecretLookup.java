@@ -1,14 +1,18 @@
 package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.SecretUsesRequest;
+import io.spike.nexus.secret.LiveCredentials;
 import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.SecretState;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Header;
-import io.spike.store.metadata.StoredRotation;
+import io.spike.store.metadata.StoredDerivedKey;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,6 +25,14 @@ final class SecretLookup {
 
   /** A version of the secret at a full path, and the entry that wrote it. */
   record VersionAt(String path, Secret secret, long number, long sequence) {}
+
+  /** A derived key, with the full path and the credentials of the secret that has its rule. */
+  record Derivation(String sourcePath, LiveCredentials credentials, StoredDerivedKey stored) {
+    /** Decided by time, so that it holds after either side's values were destroyed. */
+    boolean mayHaveLiveCredential(long writtenAt) {
+      return credentials.mayBeKnownAt(stored.isActive() ? writtenAt : Math.min(writtenAt, stored.removedAt()));
+    }
+  }
 
   SecretLookup(EventStore store, MetadataReader metadata, SecretUsesRequest request) {
     this.store = store;
@@ -40,14 +52,33 @@ final class SecretLookup {
         : secret.version(request.asCurrent()).filter(Secret.Version::hasValue);
   }
 
-  /** Whether a rotation has replaced this version but left its credential working, so that it counts as current. */
+  /** Whether a rule's target may still accept this version's credential, so that it counts as current. */
   boolean mayStillWork(String path, long version) {
-    return rotation(path).filter(rotation -> rotation.mayStillWork(version)).isPresent();
+    return credentials(path).filter(credentials -> credentials.mayStillWork(version)).isPresent();
   }
 
-  Optional<StoredRotation> rotation(String path) {
+  /** Empty without a rotation rule. */
+  Optional<LiveCredentials> credentials(String path) {
     TenantPath at = TenantPath.parse(path);
-    return tenantOf(at).flatMap(tenant -> metadata.secretWithoutVersions(tenant, at.path()).metadata().rotation());
+    return settings(at).filter(secret -> secret.metadata().rotation().isPresent())
+        .flatMap(secret -> secret.related().secret(at.path()).credentials());
+  }
+
+  /** The keys of a secret that other secrets' rules write or have written. */
+  List<Derivation> derivationsIn(String path) {
+    TenantPath at = TenantPath.parse(path);
+    List<Derivation> found = new ArrayList<>();
+    for (String source : settings(at).map(secret -> secret.metadata().derivedFrom()).orElse(List.of())) {
+      String sourcePath = new TenantPath(at.tenant(), source).fullPath();
+      credentials(sourcePath).ifPresent(credentials -> credentials.stored().derivedKeys().stream()
+          .filter(stored -> stored.key().path().equals(at.path()))
+          .forEach(stored -> found.add(new Derivation(sourcePath, credentials, stored))));
+    }
+    return found;
+  }
+
+  private Optional<SecretState> settings(TenantPath at) {
+    return tenantOf(at).map(tenant -> metadata.secretWithoutVersions(tenant, at.path()));
   }
 
   VersionAt writtenAt(long sequence) {

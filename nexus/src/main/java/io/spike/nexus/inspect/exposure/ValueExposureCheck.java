@@ -2,11 +2,12 @@ package io.spike.nexus.inspect.exposure;
 
 import io.spike.api.SecretUse.Carried;
 import io.spike.api.SecretUse.State;
+import io.spike.nexus.secret.LiveCredentials;
 import io.spike.store.EventStore;
-import io.spike.store.metadata.StoredRotation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.VersionEntries;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,10 @@ final class ValueExposureCheck {
   /** The digests of a version's values, by top-level key. */
   private record ValueDigests(Map<String, Set<ByteBuffer>> byKey) {
 
+    Set<ByteBuffer> all() {
+      return byKey.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
     List<String> keysWithAny(Set<ByteBuffer> known) {
       return byKey.entrySet().stream().filter(key -> key.getValue().stream().anyMatch(known::contains))
           .map(Map.Entry::getKey).toList();
@@ -49,7 +55,7 @@ final class ValueExposureCheck {
 
   /** The current state of each of the {@code known} versions of the secret at a full path. */
   Map<Long, VersionExposure> checkVersions(String path, Set<Long> known) {
-    Optional<Secret> secret = secrets.find(path).filter(each -> each.isLive() || secrets.current(each).isPresent());
+    Optional<Secret> secret = secrets.find(path).filter(each -> isServed(each) || secrets.credentials(path).isPresent() || !secrets.derivationsIn(path).isEmpty());
     Map<Long, VersionExposure> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
@@ -65,16 +71,42 @@ final class ValueExposureCheck {
    * Otherwise regular rotations, which prune old versions, would leave a secret in debt forever.
    */
   boolean isReplacedByRotation(SecretLookup.VersionAt removed) {
-    StoredRotation rotation = secrets.rotation(removed.path()).orElse(null);
-    if (rotation == null || rotation.mayStillWork(removed.number())) {
+    Secret.Version current = secrets.current(removed.secret()).filter(each -> each.number() > removed.number()).orElse(null);
+    if (current == null) {
       return false;
     }
-    Set<String> accountedFor = secrets.ignoredKeys(removed.path());
-    accountedFor.addAll(rotation.rule().keys());
-    return secrets.current(removed.secret())
-        .filter(current -> current.number() == rotation.publishedVersion() && current.number() > removed.number())
-        .flatMap(current -> digests(current.sequence()))
-        .filter(values -> accountedFor.containsAll(values.byKey.keySet())).isPresent();
+    Set<String> fresh = new HashSet<>();
+    secrets.credentials(removed.path())
+        .filter(each -> !each.mayStillWork(removed.number()) && !each.mayRepeat(removed.number())
+            && current.number() == each.stored().publishedVersion())
+        .map(each -> each.stored().rule()).ifPresent(rule -> {
+          fresh.addAll(rule.keys());
+          rule.derivedKeysIn("").forEach(derived -> fresh.add(derived.key()));
+        });
+    secrets.derivationsIn(removed.path()).stream()
+        .filter(each -> each.mayHaveLiveCredential(current.created()) && !each.mayHaveLiveCredential(timeOf(removed)))
+        .forEach(each -> fresh.add(each.stored().key().key()));
+    if (fresh.isEmpty()) {
+      return false;
+    }
+    fresh.addAll(secrets.ignoredKeys(removed.path()));
+    return digests(current.sequence()).filter(values -> fresh.containsAll(values.byKey.keySet())).isPresent();
+  }
+
+  /** The derived keys through which a version may reveal another secret's credential that has not been revoked. */
+  List<SecretLookup.Derivation> liveDerivations(SecretLookup.VersionAt version) {
+    return secrets.derivationsIn(version.path()).stream().filter(each -> each.mayHaveLiveCredential(timeOf(version))
+        && digests(version.sequence()).map(values -> values.byKey.containsKey(each.stored().key().key())).orElse(true)).toList();
+  }
+
+  /** An imported version keeps its time only while it is listed. That of its entry is later, which errs toward debt. */
+  private long timeOf(SecretLookup.VersionAt version) {
+    return version.secret().version(version.number()).map(Secret.Version::created)
+        .orElseGet(() -> store.log().latestTimeOf(version.sequence()));
+  }
+
+  private boolean isServed(Secret secret) {
+    return secret.isLive() || secrets.current(secret).isPresent();
   }
 
   /** The live versions of one secret, each decrypted at most once. */
@@ -91,8 +123,11 @@ final class ValueExposureCheck {
 
     VersionExposure find(long version, long entry) {
       if (secrets.current(secret).filter(current -> current.number() == version).isPresent()
-          || secrets.mayStillWork(path, version)) {
+          || hasLiveCredential(version, entry)) {
         return new VersionExposure(State.CURRENT, null);
+      }
+      if (!isServed(secret)) {
+        return GONE;
       }
       Optional<ValueDigests> exposedDigests = digests(entry);
       if (exposedDigests.isEmpty()) {
@@ -100,8 +135,7 @@ final class ValueExposureCheck {
             ? GONE
             : assumeStillCurrent();
       }
-      Set<ByteBuffer> known = new HashSet<>();
-      exposedDigests.get().byKey.values().forEach(known::addAll);
+      Set<ByteBuffer> known = exposedDigests.get().all();
       Optional<VersionExposure> current = secrets.current(secret)
           .flatMap(live -> findReusedValues(live, known, State.CURRENT));
       if (current.isPresent() || secret.live(version).isPresent()) {
@@ -109,6 +143,27 @@ final class ValueExposureCheck {
       }
       return secret.versions().reversed().stream().filter(Secret.Version::live)
           .flatMap(live -> findReusedValues(live, known, State.LIVE).stream()).findFirst().orElse(GONE);
+    }
+
+    /** Deleting or replacing a version revokes nothing, and a rollback publishes a credential under a second number. */
+    private boolean hasLiveCredential(long version, long entry) {
+      if (!liveDerivations(new SecretLookup.VersionAt(path, secret, version, entry)).isEmpty()) {
+        return true;
+      }
+      LiveCredentials credentials = secrets.credentials(path).orElse(null);
+      if (credentials == null) {
+        return false;
+      }
+      if (credentials.mayStillWork(version)) {
+        return true;
+      }
+      ValueDigests known = digests(entry).orElse(null);
+      if (known == null || credentials.hasRemovedValue()) {
+        return credentials.mayRepeat(version);
+      }
+      return secret.versions().stream().filter(other -> other.number() != secret.current() && credentials.mayStillWork(other.number()))
+          .flatMap(other -> digests.computeIfAbsent(other.sequence(), ValueExposureCheck.this::digests).stream())
+          .anyMatch(other -> !Collections.disjoint(other.keysWithAny(known.all()), credentials.stored().rule().keys()));
     }
 
     private Optional<VersionExposure> findReusedValues(Secret.Version live, Set<ByteBuffer> known, State state) {

@@ -62,7 +62,7 @@ final class RecordChanges {
       case RecordKind.SecretIds _ -> List.of(secretId(StoredSecretId.roleOf(key), descriptor.reason()));
       case RecordKind.TenantDefaults _ -> List.of(new Change("defaults", "", "", ""));
       // These are shown with their secret, key, secret ID or groups.
-      case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _ ->
+      case RecordKind.SecretMetadata _,RecordKind.TransitKeyNames _,RecordKind.SecretIdCreator _,RecordKind.NewestLogin _,RecordKind.RotationTest _ ->
         List.of();
       // Sessions and bookkeeping.
       case RecordKind.Token _,RecordKind.AccountSubjects _,RecordKind.SubjectAccounts _,RecordKind.Pruning _ ->

@@ -1,0 +1,75 @@
+package io.spike.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key that the rotation controller fills from a template, such as a connection string.
+ *
+ * @param path the secret that has the key, relative to the rule's tenant; empty for the rule's own secret
+ * @param key its name
+ * @param template text in which a key of the rule and {@code |url} or {@code |raw}, in double braces, stand for that
+ *     key's value with or without percent-encoding
+ */
+@Json(required = "key")
+public record DerivedKey(@OmitEmpty String path, String key, String template) {
+  private static final int MAX_TEMPLATE_LENGTH = 1024;
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([^{}|]+)\\| *(url|raw) *}}");
+  private static final Pattern TENANT_ROOT = Pattern.compile("^tenants/[^/]+/");
+
+  /** The prefix of all paths in a secret's tenant. */
+  public static String tenantRoot(String secretPath) {
+    Matcher root = TENANT_ROOT.matcher(secretPath);
+    return root.find() ? root.group() : "";
+  }
+
+  /** Safe in every part of a URL. */
+  public static String percentEncode(String value) {
+    return URLEncoder.encode(value, UTF_8).replace("+", "%20").replace("*", "%2A").replace("%7E", "~");
+  }
+
+  public String fullPath(String rulePath) {
+    return path.isEmpty() ? rulePath : tenantRoot(rulePath) + path;
+  }
+
+  public boolean hasDestinationOf(DerivedKey other) {
+    return path.equals(other.path) && key.equals(other.key);
+  }
+
+  /** The keys that the template refers to. */
+  public List<String> sourceKeys() {
+    return PLACEHOLDER.matcher(template).results().map(found -> found.group(1).strip()).toList();
+  }
+
+  public String render(UnaryOperator<String> valueOfKey) {
+    return PLACEHOLDER.matcher(template).replaceAll(found -> {
+      String value = valueOfKey.apply(found.group(1).strip());
+      return Matcher.quoteReplacement(found.group(2).equals("url") ? percentEncode(value) : value);
+    });
+  }
+
+  /** Never quotes the template, in which someone may have left a password. */
+  @Nullable
+  String validationError(RotationRule rule) {
+    if (key.length() > RotationRule.MAX_KEY_LENGTH || Validation.keyName(key) != null)
+      return "a derived key must be a valid key name of at most " + RotationRule.MAX_KEY_LENGTH + " characters";
+    String subject = "the template of " + key;
+    if (template.length() > MAX_TEMPLATE_LENGTH)
+      return subject + " is longer than " + MAX_TEMPLATE_LENGTH + " characters";
+    if (PLACEHOLDER.matcher(template).replaceAll("-").contains("{{"))
+      return subject + " must state each value's encoding: write {{KEY|url}} in a URL, and {{KEY|raw}} elsewhere";
+    // Every writer of the secret controls its other keys, and could send the password to another host with them.
+    if (!rule.credentialKeys().containsAll(sourceKeys()))
+      return subject + " can refer only to " + String.join(", ", rule.credentialKeys()) + "; write everything else as text";
+    if (Collections.disjoint(rule.keys(), sourceKeys()))
+      return subject + " must contain a rotated key, such as {{" + rule.keys().getFirst() + "|url}}";
+    return path.isEmpty() && rule.credentialKeys().contains(key) ? key + " cannot be both rotated and derived" : null;
+  }
+}

@@ -1,0 +1,35 @@
+package io.spike.api;
+
+import java.util.Locale;
+
+/**
+ * The result of a login with a secret's published credential.
+ *
+ * @param outcome the summary
+ * @param version the version that was tested
+ * @param error the cause of a failure
+ */
+@Json
+public record LoginResult(@JsonField(absent = "NOT_TESTED") Outcome outcome, long version, @OmitEmpty String error) {
+  /** How a login ended. */
+  public enum Outcome {
+    /** The credential could not be tried, for example because the target does not list its user. */
+    NOT_TESTED,
+    /** It logged in, or the rule has no target. */
+    ACCEPTED,
+    /** The target refused it. It is tried again only on request. */
+    REJECTED,
+    /** The target was down, or refused the connection for another reason. */
+    UNREACHABLE;
+
+    /** The string used in requests and responses. */
+    public String wire() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses a wire string; throws {@link IllegalArgumentException} if it is not recognized. */
+    public static Outcome fromWire(String word) {
+      return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+  }
+}

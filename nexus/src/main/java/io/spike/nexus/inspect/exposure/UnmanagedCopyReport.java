@@ -1,0 +1,143 @@
+package io.spike.nexus.inspect.exposure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.spike.api.DerivedKey;
+import io.spike.api.RotationCopiesResponse;
+import io.spike.api.RotationCopiesResponse.UnmanagedCopy;
+import io.spike.api.SecretType;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
+import io.spike.nexus.log.LogReader;
+import io.spike.nexus.log.ReadView;
+import io.spike.nexus.secret.LiveCredentials;
+import io.spike.nexus.secret.MetadataReader;
+import io.spike.nexus.secret.RelatedRecords;
+import io.spike.nexus.secret.SecretState;
+import io.spike.nexus.secret.VersionSelection;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.store.EventStore;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.tenant.TenantPath;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Finds the keys that a rotation would leave with a dead credential. It compares only what the caller may read. Thread-safe. */
+public record UnmanagedCopyReport(EventStore store, LogReader reader, MetadataReader metadata, ValueSplitter splitter) {
+  private static final int MAX_COPIES = 100;
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
+  private static final int MAX_SOUGHT_VALUES = 64;
+  /** Longer values are only compared whole, which bounds the time for one secret. */
+  private static final int MAX_EMBEDDED_BYTES = 1024;
+
+  public Result<RotationCopiesResponse> find(Call call, String path) throws Exception {
+    return reader.read(call, view -> {
+      if (view.isPast()) {
+        throw Failure.badRequest("copies can be listed only for the present");
+      }
+      TenantPath at = TenantPath.parse(path);
+      SecretState secret = metadata.latest().secret(view.tenantNumber(at.tenant()).orElseThrow(Tenants::notFound), at.path());
+      LiveCredentials credentials = secret.credentials().orElseThrow(() -> Failure.notFound("the secret has no rotation rule"));
+      List<String> synced = Stream.concat(Stream.of(at.path()), credentials.stored().rule().derivedPaths().stream())
+          .filter(each -> secret.related().secret(each).attributes().type() == SecretType.KUBERNETES)
+          .map(each -> new TenantPath(at.tenant(), each).fullPath()).toList();
+      if (!mayRead(call, path, secret)) {
+        return new RotationCopiesResponse(List.of(), synced, "you cannot read the secret's values", null);
+      }
+      List<byte[]> sought = rotatedValues(credentials);
+      try {
+        Set<UnmanagedCopy> copies = new LinkedHashSet<>();
+        String incomplete = search(call, view, at, secret.related(), sought, copies);
+        return new RotationCopiesResponse(copies.stream().limit(MAX_COPIES).toList(), synced, incomplete, null);
+      } finally {
+        sought.forEach(Crypto::wipe);
+      }
+    });
+  }
+
+  private boolean mayRead(Call call, String path, SecretState secret) {
+    return secret.isReadableBy(call.principal()) && call.permissions().allows(Operation.SECRET_GET, path, store.state());
+  }
+
+  /** Includes revoked ones, whose copies are already broken. */
+  private List<byte[]> rotatedValues(LiveCredentials credentials) {
+    List<String> keys = credentials.stored().rule().keys();
+    Set<ByteBuffer> values = new HashSet<>();
+    credentials.secret().versions(VersionSelection.CURRENT).reversed().stream().filter(SecretState.Version::isReadable)
+        .limit(MAX_SOUGHT_VALUES).forEach(version -> forEachValue(version, (key, text) -> {
+          if (keys.contains(key) && text.length > 0 && values.size() < MAX_SOUGHT_VALUES) {
+            values.add(ByteBuffer.wrap(text.clone()));
+            values.add(ByteBuffer.wrap(DerivedKey.percentEncode(new String(text, UTF_8)).getBytes(UTF_8)));
+          }
+        }));
+    return values.stream().map(ByteBuffer::array).toList();
+  }
+
+  /** Returns why the search is incomplete; empty if it is not. */
+  private String search(Call call, ReadView view, TenantPath source, RelatedRecords tenant, List<byte[]> sought, Set<UnmanagedCopy> copies) {
+    String root = DerivedKey.tenantRoot(source.fullPath());
+    long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
+    Optional<String> next = view.firstPath(root, root);
+    while (next.isPresent()) {
+      String path = next.get();
+      if (copies.size() >= MAX_COPIES || System.nanoTime() - deadline > 0) {
+        return "the search stopped after " + MAX_COPIES + " copies or " + TIME_LIMIT.toSeconds() + " seconds";
+      }
+      TenantPath at = TenantPath.parse(path);
+      if (!at.tenant().equals(source.tenant())) {
+        // The first name after that tenant's paths.
+        next = view.firstPath(root, "tenants/" + at.tenant() + "0");
+        continue;
+      }
+      SecretState other = tenant.secret(at.path());
+      if (mayRead(call, path, other) && !at.path().startsWith("spike-rotator/")) {
+        forEachValue(other.version(VersionSelection.CURRENT, 0).orElseThrow(), (key, text) -> {
+          if (sought.stream().anyMatch(value -> containsWord(text, value)) && !source.fullPath().equals(other.managedKeys(path).get(key))) {
+            copies.add(new UnmanagedCopy(path, key));
+          }
+        });
+      }
+      next = view.firstPath(root, path + "\0");
+    }
+    return call.principal().isAdministrator() && call.permissions().allows(Operation.SECRET_GET, root + "-", store.state())
+        ? ""
+        : "only the secrets that you may read were searched";
+  }
+
+  private void forEachValue(SecretState.Version version, BiConsumer<String, byte[]> action) {
+    store.secrets().value(version.stored()).ifPresent(json -> {
+      try {
+        splitter.forEach(json, action);
+      } finally {
+        Crypto.wipe(json);
+      }
+    });
+  }
+
+  /** A match inside a word would let a caller spell out another secret, letter by letter and without an audited read. */
+  private static boolean containsWord(byte[] text, byte[] word) {
+    if (word.length > MAX_EMBEDDED_BYTES) {
+      return Arrays.equals(text, word);
+    }
+    for (int start = 0, end = word.length; end <= text.length; start++, end++) {
+      if (isSeparator(text, start - 1) && isSeparator(text, end) && Arrays.equals(text, start, end, word, 0, word.length)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSeparator(byte[] text, int index) {
+    return index < 0 || index == text.length || " \t\r\n\"'=:@&;,<>/?".indexOf(text[index]) >= 0;
+  }
+}

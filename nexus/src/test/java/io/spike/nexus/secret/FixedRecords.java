@@ -1,0 +1,21 @@
+package io.spike.nexus.secret;
+
+import io.spike.store.log.Origin;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.metadata.StoredLoginTest;
+import java.util.Optional;
+
+/** A tenant without other secrets. */
+record FixedRecords(Optional<StoredLoginTest> test) implements RelatedRecords {
+  static final FixedRecords NONE = new FixedRecords(Optional.empty());
+
+  @Override
+  public SecretState secret(String path) {
+    return new SecretState(null, 0, MetadataFields.NONE, 0, MetadataFields.NONE, 0, Origin.BOOTSTRAP, this);
+  }
+
+  @Override
+  public Optional<StoredLoginTest> loginTest(String path) {
+    return test;
+  }
+}
