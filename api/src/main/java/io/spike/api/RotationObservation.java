@@ -22,7 +22,7 @@ public record RotationObservation(LoginResult login, long intervalSeconds, long 
     @OmitEmpty List<String> warnings) {
   public static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(15);
   public static final Duration MAX_INTERVAL = Duration.ofDays(1);
-  private static final int MAX_ITEMS = 64;
+  public static final int MAX_ITEMS = 64;
   private static final int MAX_USER_LENGTH = 400;
 
   /** Says nothing about earlier credentials or derived keys. */

@@ -1,8 +1,6 @@
 package io.spike.rotator;
 
 import io.spike.api.Change;
-import org.slf4j.Logger;
-import io.spike.api.Change;
 import io.spike.api.Rotation;
 import io.spike.client.Changes;
 import io.spike.client.SpikeClient;
@@ -77,12 +75,7 @@ final class Controller implements AutoCloseable {
     listNow.drainPermits();
     List<Rotation> rotations = spike.rotations().list("").rotations();
     metrics.setStates(rotations);
-    for (Rotation rotation : rotations) {
-      Instant next = rotation.nextAttempt();
-      if (next != null) {
-        schedule.add(rotation.path(), next);
-      }
-    }
+    rotations.forEach(rotation -> Reconciler.nextWork(rotation).ifPresent(next -> schedule.add(rotation.path(), next)));
     boolean _ = listNow.tryAcquire(resyncInterval.toNanos(), TimeUnit.NANOSECONDS);
   }
 
@@ -92,7 +85,8 @@ final class Controller implements AutoCloseable {
     try (Watch watch = spike.changes().watch("", spike.position(), Set.of(Changes.Include.METADATA))) {
       listNow.release();
       for (Change change = watch.next(); change != null; change = watch.next()) {
-        if (change.kind().equals(Change.METADATA_CHANGED) || metrics.hasRule(change.path())) {
+        metrics.rules.affectedBy(change.path()).forEach(rule -> schedule.add(rule, Instant.now()));
+        if (change.kind().equals(Change.METADATA_CHANGED)) {
           schedule.add(change.path(), Instant.now());
         }
       }

@@ -1,165 +1,180 @@
 package io.spike.rotator;
 
-import org.slf4j.Logger;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.spike.api.PublishedCredential;
+import io.spike.api.PublishedCredential.State;
 import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
-import java.sql.Connection;
-import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Changes the password of a secret's one user, or of the one of its two users that is not current.
+ * Changes the password of a secret's one user, or of the one of its two users that is not in use.
  *
  * <p>Every change goes through the session that holds the secret's lock. A stalled controller therefore either still
  * excludes all others, or has lost its session and can change nothing.
  */
 final class DatabaseTarget implements Target {
-
-  private static final Logger LOG = LoggerFactory.getLogger(DatabaseTarget.class);
-
-  private final TargetConfig.OfDatabase config;
-  private final List<String> users;
-  private final RotationRule rule;
-  private final Connection session;
-
-  private DatabaseTarget(TargetConfig.OfDatabase config, List<String> users, RotationRule rule, Connection session) {
-    this.config = config;
-    this.users = users;
-    this.rule = rule;
-    this.session = session;
-  }
+  private final DatabaseAccounts accounts;
+  private final DatabaseAdmin admin;
+  private final Rotation rotation;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  /** The users that this attempt has left with no other password and no earlier connection. */
+  private final Set<String> completelyReset = new HashSet<>();
 
   /** @param admins the administrator's credentials; the first that works is used */
-  static DatabaseTarget open(TargetConfig.OfDatabase config, Rotation rotation, List<Values> admins)
-      throws RotationException {
-    List<String> users = Objects.requireNonNull(config.usersByPath().get(rotation.path()));
-    if (rotation.rule().keys().size() != 1) {
-      throw new RotationException("a database takes exactly one key, its password; change the rule's --key");
-    }
+  DatabaseTarget(TargetConfig.OfDatabase config, Rotation rotation, List<Values> admins) throws RotationException {
+    this.accounts = DatabaseAccounts.of(config, rotation);
+    this.rotation = rotation;
     if (!rotation.path().equals(config.admin())
-        && users.stream().map(config.database()::loginName).anyMatch(admins.getFirst().get("username")::equals)) {
-      throw new RotationException(
-          "the target lists its own administrator as this secret's user; correct its configuration");
+        && accounts.users().stream().map(accounts::loginName).anyMatch(admins.getFirst().get("username")::equals)) {
+      throw new RotationException("the target lists its own administrator as this secret's user; correct its configuration");
     }
-    DatabaseTarget target = new DatabaseTarget(config, users, rotation.rule(), connect(config, admins));
-    try {
-      if (!config.database().tryLock(target.session, lockKey(rotation.path()))) {
-        target.close();
-        throw new RotationException.BusyException();
-      }
-      return target;
-    } catch (SQLException e) {
-      target.close();
-      throw failure("cannot take the database lock", e, "");
-    }
-  }
-
-  private static Connection connect(TargetConfig.OfDatabase config, List<Values> admins) throws RotationException {
-    Values admin = admins.getFirst();
-    if (admin.get("username").isEmpty() || admin.get("password").isEmpty()) {
-      throw new RotationException("the target's admin secret needs the keys username and password");
-    }
-    try {
-      return config.database().connect(config.url(), admin.get("username"), admin.get("password"));
-    } catch (SQLException e) {
-      if (admins.size() > 1) {
-        return connect(config, admins.subList(1, admins.size()));
-      }
-      throw failure("cannot log in as the database's administrator", e, admin.get("password"));
-    }
-  }
-
-  private static long lockKey(String path) {
-    return UUID.nameUUIDFromBytes(path.getBytes(UTF_8)).getLeastSignificantBits();
+    this.admin = DatabaseAdmin.open(config, rotation.path(), admins);
   }
 
   @Override
-  public void validate(Values current) throws RotationException {
-    userOf(current);
-  }
-
-  /** Whoever can write the secret chooses this name, so it only selects one of the configured users. */
-  private String userOf(Values values) throws RotationException {
-    return users.stream().filter(user -> config.database().loginName(user).equals(values.get(rule.userKey())))
-        .findFirst()
-        .orElseThrow(() -> new RotationException("the secret's key '" + rule.userKey()
-            + "' must be one of the users that the target lists for it: " + String.join(", ", users)));
-  }
-
-  private String passwordOf(Values values) {
-    return values.get(rule.keys().getFirst());
+  public Accounts accounts() {
+    return accounts;
   }
 
   @Override
-  public Values create(Values current, Values generated) throws RotationException {
-    String next = users.get((users.indexOf(userOf(current)) + 1) % users.size());
-    return generated.with(Map.of(rule.userKey(), config.database().loginName(next)));
+  public void validate(Values current, CredentialList credentials) throws RotationException {
+    accounts.requireUser(current);
+    if (rotation.id().isEmpty()) {
+      nextUser(current, credentials);
+    }
+  }
+
+  private String otherThan(String user) {
+    List<String> users = accounts.users();
+    return users.get((users.indexOf(user) + 1) % users.size());
+  }
+
+  private String nextUser(Values current, CredentialList credentials) throws RotationException {
+    String named = accounts.requireUser(current);
+    // After a rollback to a dead password, running applications still use the other user.
+    List<String> working = credentials.replaced().stream().filter(each -> each.state() == State.WORKING)
+        .sorted(Comparator.comparingLong(PublishedCredential::lastVersion)).map(PublishedCredential::user).filter(accounts.users()::contains).toList();
+    String inUse = credentials.isRejected(current) && !working.isEmpty() ? working.getLast() : named;
+    String next = otherThan(inUse);
+    try {
+      if (!next.equals(inUse)) {
+        admin.requireSameAccess(inUse, next);
+      }
+      return next;
+    } catch (RotationException e) {
+      if (!rotation.revoke()) {
+        throw e;
+      }
+      warnings.add("kept the user " + inUse + ": " + e.getMessage());
+      return inUse;
+    }
+  }
+
+  @Override
+  public Values create(Values current, Values generated, CredentialList credentials) throws RotationException {
+    RotationRule rule = rotation.rule();
+    return new Values(Map.of(rule.userKey(), accounts.loginName(nextUser(current, credentials)), rule.keys().getFirst(), admin.newPassword(rule.length())));
+  }
+
+  @Override
+  public boolean accepts(Values pending) throws RotationException {
+    return !accounts.userOf(pending).isEmpty();
   }
 
   @Override
   public void apply(Values current, Values pending) throws RotationException {
-    setPassword(userOf(pending), passwordOf(pending));
+    reset(accounts.requireUser(pending), accounts.passwordOf(pending));
+  }
+
+  private void reset(String user, String password) throws RotationException {
+    DatabaseAdmin.Reset reset = admin.reset(user, password, rotation.revoke());
+    warnings.addAll(reset.warnings());
+    if (reset.isComplete()) {
+      completelyReset.add(user);
+    }
   }
 
   @Override
   public void test(Values current, Values pending) throws RotationException {
-    try {
-      config.database().connect(config.url(), pending.get(rule.userKey()), passwordOf(pending)).close();
-    } catch (SQLException e) {
-      throw failure("cannot log in with the new password", e, passwordOf(pending));
+    Login login = accounts.logins().tryPublished(accounts.requireUser(pending), accounts.passwordOf(pending));
+    if (login.outcome() != Login.Outcome.ACCEPTED) {
+      throw new RotationException("cannot log in with the new password: " + login.error());
     }
   }
 
   @Override
   public void rollBack(Values current, Values pending) throws RotationException {
-    if (userOf(current).equals(userOf(pending)) && !passwordOf(current).isEmpty()) {
-      setPassword(userOf(current), passwordOf(current));
+    if (accounts.userOf(current).equals(accounts.userOf(pending)) && !accounts.passwordOf(current).isEmpty()) {
+      admin.setPassword(accounts.requireUser(current), accounts.passwordOf(current));
     }
   }
 
   @Override
   public Previous previous() {
-    return users.size() > 1 ? Previous.KEPT : Previous.GONE;
+    return accounts.users().size() > 1 ? Previous.KEPT : Previous.GONE;
   }
 
   @Override
-  public void revoke(Values replaced, Values pending) throws RotationException {
-    for (String user : users) {
-      if (!user.equals(userOf(pending))) {
-        setPassword(user, Values.randomText(rule.length()));
+  public void revoke(Values replaced, Values pending, CredentialList credentials) throws RotationException {
+    String user = otherThan(accounts.requireUser(pending));
+    String password = admin.newPassword(rotation.rule().length());
+    reset(user, password);
+    confirmReset(user, password, credentials);
+  }
+
+  @Override
+  public void confirmReplaced(Values pending, CredentialList credentials) {
+    confirmReset(accounts.userOf(pending), accounts.passwordOf(pending), credentials);
+    credentials.replaced().stream().filter(each -> !accounts.users().contains(each.user()))
+        .forEach(each -> warnings.add("the target does not list the user of " + each.label() + "; " + RotationException.REVOKE_BY_HAND));
+  }
+
+  private void confirmReset(String user, String password, CredentialList credentials) {
+    // Stands in for passwords that are gone or were rejected before. It finds a server that accepts any password.
+    String wrong = Values.randomText(rotation.rule().length());
+    Map<String, Login> results = new HashMap<>();
+    for (PublishedCredential each : credentials.replaced().stream().filter(each -> each.user().equals(user)).toList()) {
+      Optional<String> old = credentials.valuesOf(each).filter(_ -> each.mayLogIn()).map(accounts::passwordOf);
+      Login login = results.computeIfAbsent(old.orElse(wrong), tried -> tryBetweenLogins(user, password, tried));
+      switch (login.outcome()) {
+        case ACCEPTED -> {
+          credentials.mark(each, State.WORKING);
+          warnings.add("an old password of " + user + " still logs in; check the server's authentication method, and any connection pooler");
+        }
+        case UNREACHABLE -> warnings.add("cannot confirm that the old password of " + user + " is refused: " + login.error());
+        case REJECTED -> credentials.mark(each, completelyReset.contains(user)
+            ? State.REVOKED
+            : old.isPresent() || !each.mayLogIn() ? State.REJECTED : State.UNTESTED);
       }
     }
   }
 
-  private void setPassword(String user, String password) throws RotationException {
-    try {
-      config.database().setPassword(session, user, password);
-    } catch (SQLException e) {
-      throw failure("cannot change the password of " + user, e, password);
+  /** The first login proves the reset, and both clear the server's count of failures, so that no account is locked. */
+  private Login tryBetweenLogins(String user, String password, String old) {
+    DatabaseLogins logins = accounts.logins();
+    Login proof = logins.tryPublished(user, password);
+    if (proof.outcome() != Login.Outcome.ACCEPTED) {
+      return new Login(Login.Outcome.UNREACHABLE, "its new one does not log in (" + proof.error() + ")");
     }
+    Login result = logins.tryReplaced(user, old);
+    logins.tryPublished(user, password);
+    return result;
   }
 
-  /** A server's error can quote the statement. */
-  private static RotationException failure(String action, SQLException cause, String password) {
-    String message = String.valueOf(cause.getMessage());
-    return new RotationException(
-        action + ": "
-            + (password.isEmpty() ? message : message.replace(password, "***")).lines().findFirst().orElse(""));
+  @Override
+  public List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   @Override
   public void close() {
-    try {
-      session.close();
-    } catch (SQLException e) {
-      LOG.debug("cannot close a database session: SQL state {}", e.getSQLState());
-    }
+    admin.close();
   }
 }

@@ -1,6 +1,5 @@
 package io.spike.rotator;
 
-import java.util.regex.Pattern;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.SecretAttributes;
@@ -94,6 +93,21 @@ final class PendingValues {
         return SecretInfo.ABSENT;
       }
       throw e;
+    }
+  }
+
+  /** After a crash at the very end of a rotation, they would outlive the destruction of the published version. */
+  void destroyLeftovers(Rotation rotation) {
+    try {
+      long version = spike.readMetadata(pathOf(rotation.path())).currentVersion();
+      // In this order, because a rotation starts before it stores its values.
+      if (version != 0 && spike.rotations().get(rotation.path()).filter(now -> now.id().isEmpty()).isPresent()) {
+        destroy(rotation, new Pending(version, Values.NONE, Values.NONE));
+      }
+    } catch (SpikeException e) {
+      if (e.kind() != SpikeException.Kind.NOT_FOUND && e.kind() != SpikeException.Kind.DENIED) {
+        throw e;
+      }
     }
   }
 

@@ -2,39 +2,39 @@ package io.spike.rotator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.api.GoDuration;
+import io.spike.api.PublishedCredential;
 import io.spike.api.Rotation;
 import io.spike.api.wire.BadMessageException;
-import io.spike.api.wire.JsonOutput;
 import io.spike.api.wire.RawJson;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Runs the operator's program once for each step, with the step as its last argument and the values as JSON input. */
+/** Runs the operator's program once for each step of a rotation. */
 final class ProgramTarget implements Target {
 
   private static final int STEPS = 4;
-  private static final int MAX_OUTPUT_BYTES = 65_536;
+  
 
-  private final TargetConfig.OfProgram config;
+  private final Program program;
   private final Rotation rotation;
-  private final Values admin;
+  private final List<String> warnings = new ArrayList<>();
   private final Duration lease;
   private final long leaseEnd;
 
-  ProgramTarget(TargetConfig.OfProgram config, Rotation rotation, Values admin, Duration revokeDelay) {
-    this.config = config;
+  ProgramTarget(Program program, Rotation rotation, Duration revokeDelay) {
+    this.program = program;
     this.rotation = rotation;
-    this.admin = admin;
-    this.lease = config.timeout().multipliedBy(STEPS).plus(revokeDelay).plusSeconds(30);
+    this.lease = program.config().timeout().multipliedBy(STEPS).plus(revokeDelay).plusSeconds(30);
     // Counted from before Nexus grants it, so it ends here first.
     this.leaseEnd = System.nanoTime() + lease.toNanos();
+  }
+
+  @Override
+  public Accounts accounts() {
+    return new ProgramAccounts(program, rotation);
   }
 
   @Override
@@ -43,7 +43,7 @@ final class ProgramTarget implements Target {
   }
 
   @Override
-  public Values create(Values current, Values generated) throws RotationException {
+  public Values create(Values current, Values generated, CredentialList credentials) throws RotationException {
     byte[] output = run("create", current, generated);
     if (new String(output, UTF_8).isBlank()) {
       return generated;
@@ -60,7 +60,9 @@ final class ProgramTarget implements Target {
 
   @Override
   public void apply(Values current, Values pending) throws RotationException {
-    run("apply", current, pending);
+    if (!current.containsAll(pending)) {
+run("apply", current, pending);
+}
   }
 
   @Override
@@ -74,59 +76,50 @@ final class ProgramTarget implements Target {
   }
 
   @Override
-  public void revoke(Values replaced, Values pending) throws RotationException {
+  public void revoke(Values replaced, Values pending, CredentialList credentials) throws RotationException {
+    // After a rollback or an edit, the replaced credential is not the only one, so its failure must not stop the others.
+    Map<Boolean, List<PublishedCredential>> byIsReplaced = credentials.replaced().stream()
+        .collect(Collectors.partitioningBy(each -> credentials.valuesOf(each).filter(old -> isSame(old, replaced, pending)).isPresent()));
+    List<PublishedCredential> others = byIsReplaced.getOrDefault(false, List.of());
+    others.forEach(each -> revokeOther(each, pending, credentials));
     run("revoke", replaced, pending);
+    byIsReplaced.getOrDefault(true, List.of()).forEach(each -> credentials.mark(each, PublishedCredential.State.REVOKED_UNVERIFIED));
+    // A program that alternates between two accounts may have disabled the new one.
+    if (!others.isEmpty()) {
+      run("test", replaced, pending);
+    }
+  }
+
+  /** Includes the keys that the program adds, such as the ID by which it revokes. */
+  private static boolean isSame(Values old, Values replaced, Values pending) {
+    return pending.byKey().keySet().stream().allMatch(key -> old.get(key).equals(replaced.get(key)));
+  }
+
+  private void revokeOther(PublishedCredential entry, Values pending, CredentialList credentials) {
+    try {
+      run("revoke", credentials.valuesOf(entry).orElseThrow(() -> new RotationException(
+          "its values cannot be read; undelete it and rotate again, or " + RotationException.REVOKE_BY_HAND)), pending);
+      credentials.mark(entry, PublishedCredential.State.REVOKED_UNVERIFIED);
+    } catch (RotationException e) {
+      // A program's failed test does not prove that a credential is dead.
+      credentials.mark(entry, entry.mayLogIn() ? entry.state() : PublishedCredential.State.UNTESTED);
+      warnings.add("cannot revoke " + entry.label() + ": " + e.getMessage());
+    }
+  }
+
+  @Override
+  public List<String> warnings() {
+    return warnings;
   }
 
   private byte[] run(String step, Values old, Values pending) throws RotationException {
-    String subject = "the program's '" + step + "' step";
-    if (leaseEnd - System.nanoTime() < config.timeout().toNanos()) {
-      throw new RotationException("too little of the lease is left for " + subject);
+    if (leaseEnd - System.nanoTime() < program.config().timeout().toNanos()) {
+      throw new RotationException("too little of the lease is left for " + Program.nameOf(step));
     }
-    JsonOutput json = new JsonOutput().beginObject().name("path").string(rotation.path());
-    old.writeTo(json.name("old"));
-    pending.writeTo(json.name("new"));
-    byte[] input = admin.writeTo(json.name("admin")).endObject().finish();
-    Process process;
-    try {
-      process = new ProcessBuilder(Stream.concat(config.command().stream(), Stream.of(step)).toList())
-          .redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    } catch (IOException e) {
-      throw new RotationException("cannot start the target's program: " + e.getMessage());
+    Program.Exit exit = program.run(step, old, pending);
+    if (exit.status() != 0) {
+      throw new RotationException(exit.describe(step));
     }
-    long deadline = System.nanoTime() + config.timeout().toNanos();
-    // Pipes block their threads, and a program need not read its input.
-    Thread.ofPlatform().daemon().start(() -> write(process, input));
-    FutureTask<byte[]> output = new FutureTask<>(() -> process.getInputStream().readNBytes(MAX_OUTPUT_BYTES + 1));
-    Thread.ofPlatform().daemon().start(output);
-    try {
-      byte[] bytes = output.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (bytes.length > MAX_OUTPUT_BYTES) {
-        throw new RotationException(subject + " printed more than " + MAX_OUTPUT_BYTES + " bytes");
-      }
-      int status = process.onExit().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).exitValue();
-      if (status != 0) {
-        throw new RotationException(subject + " exited with " + status + "; see the controller's standard error");
-      }
-      return bytes;
-    } catch (TimeoutException _) {
-      throw new RotationException(subject + " timed out after " + GoDuration.format(config.timeout()));
-    } catch (ExecutionException _) {
-      throw new RotationException("cannot read the output of " + subject);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new RotationException(subject + " was interrupted");
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
-  }
-
-  private static void write(Process process, byte[] input) {
-    try (OutputStream in = process.getOutputStream()) {
-      in.write(input);
-    } catch (IOException _) {
-      // The program has closed its input; its exit status decides.
-    }
+    return exit.output();
   }
 }

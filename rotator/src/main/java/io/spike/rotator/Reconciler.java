@@ -4,18 +4,22 @@ import io.spike.api.Printable;
 import io.spike.api.Rotation;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationReportRequest;
+import io.spike.api.RotationVerification;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whether a secret's rotation should run now, runs it, and reports a failure. Thread-safe. */
+/** Decides whether a secret's test or rotation should run now, runs it, and reports a failure. Thread-safe. */
 final class Reconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -40,15 +44,21 @@ final class Reconciler {
   Optional<Instant> reconcile(String path) throws InterruptedException {
     try {
       Rotation rotation = spike.rotations().get(path).orElse(null);
-      metrics.setState(path, rotation == null ? null : rotation.displayState());
-      Instant next = rotation == null ? null : rotation.nextAttempt();
-      if (rotation == null || next == null || next.isAfter(clock.instant())) {
-        return Optional.ofNullable(next);
+      // Before the test too, so that the watch reports the changes that it misses.
+      metrics.rules.set(path, rotation);
+      if (rotation != null && isDue(nextTest(rotation))) {
+        rotation = test(rotation);
       }
-      return Optional.of(clock.instant().plus(attempt(rotation)));
+      metrics.rules.set(path, rotation);
+      if (rotation == null) {
+        return Optional.empty();
+      }
+      return isDue(rotation.nextAttempt())
+          ? Optional.of(clock.instant().plus(attempt(rotation)))
+          : nextWork(rotation).map(next -> isDue(next) ? clock.instant().plus(AFTER_CONFLICT) : next);
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND) {
-        metrics.setState(path, null);
+        metrics.rules.set(path, null);
         return Optional.empty();
       }
       if (e.kind() == SpikeException.Kind.CONFLICT) {
@@ -59,6 +69,32 @@ final class Reconciler {
       return e.kind() == SpikeException.Kind.DENIED
           ? Optional.empty()
           : Optional.of(clock.instant().plus(AFTER_OUTAGE));
+    }
+  }
+
+  /** The time of the next test or attempt. */
+  static Optional<Instant> nextWork(Rotation rotation) {
+    return Stream.concat(Stream.ofNullable(nextTest(rotation)), Stream.ofNullable(rotation.nextAttempt())).min(Comparator.naturalOrder());
+  }
+
+  private static @Nullable Instant nextTest(Rotation rotation) {
+    RotationVerification verification = rotation.verification();
+    return verification == null ? null : verification.nextTest();
+  }
+
+  private boolean isDue(@Nullable Instant time) {
+    return time != null && !time.isAfter(clock.instant());
+  }
+
+  /** No test may hold up a revocation. */
+  private Rotation test(Rotation rotation) {
+    try {
+      return rotator.tester().test(rotation.path());
+    } catch (SpikeException e) {
+      if (!rotation.revoke()) {
+        throw e;
+      }
+      return rotation;
     }
   }
 
@@ -112,7 +148,7 @@ final class Reconciler {
   private Duration reportFailure(Rotation seen, String error) {
     LOG.warn("cannot rotate {}: {}", Printable.line(seen.path()), Printable.line(error));
     metrics.attempts.labelValues("failed").inc();
-    metrics.setState(seen.path(), Rotation.State.FAILED.wire());
+    metrics.rules.setFailed(seen.path());
     // The attempt may have started the rotation, which gave it an ID.
     spike.rotations().get(seen.path()).filter(now -> now.version() == seen.version())
         .ifPresent(now -> spike.rotations().report(RotationReportRequest.fail(now, error)));

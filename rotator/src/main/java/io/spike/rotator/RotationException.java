@@ -4,6 +4,7 @@ package io.spike.rotator;
 class RotationException extends Exception {
 
   private static final long serialVersionUID = 1L;
+  static final String REVOKE_BY_HAND = "revoke it by hand, and have an administrator delete the rule with --force and set it again";
 
   RotationException(String message) {
     super(message, null, false, false);

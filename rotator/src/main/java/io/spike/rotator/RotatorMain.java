@@ -1,8 +1,5 @@
 package io.spike.rotator;
 
-import io.spike.server.ServerSettings;
-import io.spike.server.ServerProcess;
-import org.slf4j.Logger;
 import io.spike.api.Printable;
 import io.spike.api.config.ConfigException;
 import io.spike.api.config.Option;
@@ -11,6 +8,8 @@ import io.spike.client.SpikeClient;
 import io.spike.identity.Role;
 import io.spike.identity.SvidSource;
 import io.spike.identity.http.PlainServer;
+import io.spike.server.ServerProcess;
+import io.spike.server.ServerSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -61,7 +60,7 @@ public final class RotatorMain extends ServerProcess<RotatorSettings> {
     RotatorMetrics metrics = new RotatorMetrics(() -> identity.current().chain().getFirst().getNotAfter().toInstant());
     String id = identity.current().id().toString();
     Logger steps = LoggerFactory.getLogger(Rotator.class);
-    Rotator rotator = new Rotator(spike, id, settings.targets(), settings.revokeDelay(),
+    Rotator rotator = new Rotator(spike, id, settings.targets(), settings.revokeDelay(), settings.testInterval(),
         (path, step) -> steps.debug("{}: {}", Printable.line(path), step));
     Controller controller = new Controller(spike, new Reconciler(spike, rotator, metrics, InstantSource.system()),
         metrics, settings.resyncInterval());

@@ -9,19 +9,14 @@ import io.spike.api.Rotation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The controller's metrics. Labels never name a secret. */
 final class RotatorMetrics {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final Map<String, String> states = new ConcurrentHashMap<>();
+  final KnownRules rules = new KnownRules();
   private final Gauge lastListing = Gauge.builder().name("spike_rotator_last_listing_timestamp_seconds")
       .help("Time of the last successful listing of rules, in Unix seconds; 0 before the first.").withoutExemplars()
       .register(registry);
@@ -36,26 +31,15 @@ final class RotatorMetrics {
     GaugeWithCallback.builder().name("spike_rotator_rules").help("Rotation rules that the controller sees.")
         .labelNames("state").callback(gauge -> {
           for (Rotation.State state : Rotation.State.values()) {
-            gauge.call(Collections.frequency(states.values(), state.wire()), state.wire());
+            gauge.call(rules.count(state.wire()), state.wire());
           }
-          gauge.call(Collections.frequency(states.values(), Rotation.WAITING), Rotation.WAITING);
+          List.of(Rotation.WAITING, Rotation.UNTESTED).forEach(state -> gauge.call(rules.count(state), state));
         }).register(registry);
   }
 
   void setStates(List<Rotation> all) {
-    Map<String, String> listed = all.stream().collect(Collectors.toMap(Rotation::path, Rotation::displayState));
-    states.keySet().retainAll(listed.keySet());
-    states.putAll(listed);
+    rules.setAll(all);
     lastListing.set((double) Instant.now().getEpochSecond());
-  }
-
-  /** @param state null if the secret has no rule */
-  void setState(String path, @Nullable String state) {
-    states.compute(path, (_, _) -> state);
-  }
-
-  boolean hasRule(String path) {
-    return states.containsKey(path);
   }
 
   boolean hasListed() {

@@ -1,14 +1,18 @@
 package io.spike.rotator;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * One attempt's access to the system that accepts a secret's credential. Every step may be repeated after a crash.
  * The defaults are those of a value that is only generated.
  */
 interface Target extends AutoCloseable {
-
   Target GENERATED = new Target() {};
+
+  default Accounts accounts() {
+    return Accounts.NONE;
+  }
 
   /** How long Nexus must keep other controllers out; zero if the target has a lock of its own, or needs none. */
   default Duration lease() {
@@ -16,14 +20,19 @@ interface Target extends AutoCloseable {
   }
 
   /** Rejects a secret that cannot be rotated, before anything is changed. */
-  default void validate(Values current) throws RotationException {}
+  default void validate(Values current, CredentialList credentials) throws RotationException {}
 
   /** The keys to change, and their new values. Must leave the current credential working. */
-  default Values create(Values current, Values generated) throws RotationException {
+  default Values create(Values current, Values generated, CredentialList credentials) throws RotationException {
     return generated;
   }
 
-  /** Makes the pending credential work. */
+  /** Whether values that an earlier attempt created can still be applied. */
+  default boolean accepts(Values pending) throws RotationException {
+    return true;
+  }
+
+  /** Makes the pending credential work. After a crash, it may already be the current one. */
   default void apply(Values current, Values pending) throws RotationException {}
 
   /** Logs in with the pending credential. */
@@ -37,8 +46,16 @@ interface Target extends AutoCloseable {
     return Previous.GONE;
   }
 
-  /** Invalidates every credential except the pending one, which has been published. */
-  default void revoke(Values replaced, Values pending) throws RotationException {}
+  /** Invalidates every credential except the pending one, which has been published, and records the results. */
+  default void revoke(Values replaced, Values pending, CredentialList credentials) throws RotationException {}
+
+  /** Records what became of the credentials that {@link #apply} replaced. */
+  default void confirmReplaced(Values pending, CredentialList credentials) {}
+
+  /** What this attempt could not do, although it did not fail. */
+  default List<String> warnings() {
+    return List.of();
+  }
 
   @Override
   default void close() {}

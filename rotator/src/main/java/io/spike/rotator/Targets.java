@@ -30,23 +30,34 @@ final class Targets {
   }
 
   Target open(Rotation rotation) throws RotationException {
-    String name = rotation.rule().target();
-    if (name.isEmpty()) {
+    if (rotation.rule().target().isEmpty()) {
       return Target.GENERATED;
     }
+    TargetConfig config = find(rotation);
+    Values admin = readAdmin(config.admin());
+    return switch (config) {
+      case TargetConfig.OfProgram program -> new ProgramTarget(new Program(program, rotation.path(), admin), rotation, revokeDelay);
+      case TargetConfig.OfDatabase database -> new DatabaseTarget(database, rotation, candidates(config, rotation, admin));
+    };
+  }
+
+  /** Does not log in as a database's administrator, whose password may be out of date too. */
+  Accounts accounts(Rotation rotation) throws RotationException {
+    return rotation.rule().target().isEmpty() ? Accounts.NONE : switch (find(rotation)) {
+      case TargetConfig.OfProgram program -> new ProgramAccounts(new Program(program, rotation.path(), readAdmin(program.admin())), rotation);
+      case TargetConfig.OfDatabase database -> DatabaseAccounts.of(database, rotation);
+    };
+  }
+
+  private TargetConfig find(Rotation rotation) throws RotationException {
+    String name = rotation.rule().target();
     TargetConfig config = load().get(name);
     // One message for both, so that a rule's author does not learn of other tenants' targets.
     if (config == null || !config.paths().contains(rotation.path())) {
-      throw new RotationException(
-          "the controller has no target '" + name
-              + "' that lists this secret; check the name, or ask its operator to add it");
+      throw new RotationException("the controller has no target '" + name
+          + "' that lists this secret; check the name, or ask its operator to add it");
     }
-    Values admin = readAdmin(config.admin());
-    return switch (config) {
-      case TargetConfig.OfProgram program -> new ProgramTarget(program, rotation, admin, revokeDelay);
-      case TargetConfig.OfDatabase database ->
-        DatabaseTarget.open(database, rotation, candidates(config, rotation, admin));
-    };
+    return config;
   }
 
   private Map<String, TargetConfig> load() throws RotationException {

@@ -3,6 +3,7 @@ package io.spike.rotator;
 import io.spike.api.PutPolicyRequest;
 import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
+import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretValues;
 import io.spike.api.SetRotationRequest;
@@ -125,7 +126,7 @@ final class RotatorFixture implements AutoCloseable {
   }
 
   Rotator rotator(Consumer<Rotator.Step> listener) {
-    return new Rotator(controller, ID, targets, Duration.ZERO, (_, step) -> listener.accept(step));
+    return new Rotator(controller, ID, targets, Duration.ZERO, RotationObservation.DEFAULT_INTERVAL, (_, step) -> listener.accept(step));
   }
 
   Rotator crashingAfter(Rotator.Step last) {

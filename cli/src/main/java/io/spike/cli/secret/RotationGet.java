@@ -1,11 +1,16 @@
 package io.spike.cli.secret;
 
 import io.spike.api.EscapedIds;
+import io.spike.api.LoginResult;
+import io.spike.api.Printable;
 import io.spike.api.Rotation;
+import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationHoldersResponse;
 import io.spike.api.RotationRule;
+import io.spike.api.RotationVerification;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
+import io.spike.cli.command.RotationText;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -44,11 +49,20 @@ public final class RotationGet extends ClusterVerb {
     return client -> {
       Rotation rotation = require(client, path);
       RotationHoldersResponse holders = rotation.oldestValidVersion() == 0 ? null : holders(client, path, console);
-      Fields document = RotationList.document(rotation);
+      RotationCopiesResponse copies = RotationCopies.find(client, path);
+      Fields document = RotationList.document(rotation)
+          .add("unmanagedCopies", copies.copies().stream().map(copy -> new Fields().add("path", copy.path()).add("key", copy.key())).toList())
+          .add("copiesIncomplete", copies.incomplete()).add("syncedPaths", copies.syncedPaths());
       if (holders != null)
         document.add("holders", holders.holders().stream().map(holder -> new Fields().add("actor", holder.actor())
-            .add("version", holder.version()).add("readAt", holder.readAt())).toList());
-      new Renderer(console.out(), format).print(document, () -> print(console.out(), rotation, holders));
+            .add("version", holder.version()).add("readAt", holder.readAt()).add("path", holder.path().isEmpty() ? path : holder.path())).toList());
+      new Renderer(console.out(), format).print(document, () -> {
+        print(console.out(), rotation);
+        if (holders != null)
+          printHolders(console.out(), holders, copies);
+      });
+      RotationText.warnings(rotation).forEach(warning -> console.notice("warning: " + warning));
+      RotationCopies.print(copies, console);
       return ExitCode.OK;
     };
   }
@@ -67,15 +81,24 @@ public final class RotationGet extends ClusterVerb {
     }
   }
 
-  private static void print(PrintStream out, Rotation rotation, @Nullable RotationHoldersResponse holders) {
+  private static void print(PrintStream out, Rotation rotation) {
     RotationRule rule = rotation.rule();
     out.println("State:         " + rotation.displayState());
     out.println("Target:        " + RotationList.target(rule));
     out.println("Keys:          " + String.join(", ", rule.keys()) + " (" + rule.length() + " characters)");
+    rule.derivedKeys().forEach(each -> out.println("Derived:       "
+        + Printable.line((each.path().isEmpty() ? "" : each.fullPath(rotation.path()) + "#") + each.key() + "=" + each.template())));
     out.println("Every:         " + RotationList.interval(rule.everySeconds()));
+    if (rule.window() != null)
+      out.println("Window:        " + rule.window());
     out.println("Last rotation: " + RotationList.time(rotation.rotatedAt())
         + (rotation.version() == 0 ? "" : " (version " + rotation.version() + ")"));
     out.println("Next attempt:  " + RotationList.time(rotation.nextAttempt()));
+    RotationVerification verification = rotation.verification();
+    if (verification != null) {
+      out.println("Last test:     " + lastTest(rule, verification));
+      verification.credentials().forEach(each -> out.println("Credential:    " + Printable.line(RotationText.describe(each))));
+    }
     if (rotation.failures() > 0)
       out.println("Error:         " + rotation.error() + " (failed attempts: " + rotation.failures() + ")");
     else if (!rotation.error().isEmpty())
@@ -84,10 +107,25 @@ public final class RotationGet extends ClusterVerb {
       out.println("Still valid:   from version " + rotation.oldestValidVersion());
       out.println("Maximum wait:  " + RotationList.interval(rule.maxWaitSeconds()));
     }
-    if (holders != null && holders.holders().isEmpty())
-      out.println("Held by:       nobody");
-    if (holders != null)
-      holders.holders().forEach(holder -> out.println("Held by:       " + EscapedIds.toReadable(holder.actor())
-          + " (read version " + holder.version() + " at " + RotationList.time(holder.readAt()) + ")"));
+  }
+
+  static String lastTest(RotationRule rule, RotationVerification verification) {
+    LoginResult login = verification.login();
+    if (login == null)
+      return "none since the last change";
+    return RotationList.time(verification.testedAt()) + ", version " + login.version() + switch (login.outcome()) {
+      case ACCEPTED -> rule.target().isEmpty() ? " was compared with its derived keys" : " logged in";
+      case REJECTED -> " was rejected: ";
+      case UNREACHABLE -> " was not tested, because the target is unreachable: ";
+      case NOT_TESTED -> " was not tested: ";
+    } + Printable.line(login.error());
+  }
+
+  private static void printHolders(PrintStream out, RotationHoldersResponse holders, RotationCopiesResponse copies) {
+    if (holders.holders().isEmpty() && copies.syncedPaths().isEmpty())
+      out.println("Held by:       " + (holders.incomplete() || !copies.copies().isEmpty() ? "unknown" : "nobody"));
+    copies.syncedPaths().forEach(path -> out.println("Held by:       unknown pods (" + path + ")"));
+    holders.holders().forEach(holder -> out.println("Held by:       " + EscapedIds.toReadable(holder.actor())
+        + " (read version " + holder.version() + (holder.path().isEmpty() ? "" : " of " + holder.path()) + " at " + RotationList.time(holder.readAt()) + ")"));
   }
 }

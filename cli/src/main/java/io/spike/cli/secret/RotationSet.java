@@ -1,6 +1,8 @@
 package io.spike.cli.secret;
 
+import io.spike.api.DerivedKey;
 import io.spike.api.Rotation;
+import io.spike.api.RotationCopiesResponse;
 import io.spike.api.RotationRule;
 import io.spike.api.SecretDetails;
 import io.spike.api.SetRotationRequest;
@@ -14,6 +16,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.ShellWord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code spike secret rotation set} command. Flags that are not given keep the values of an existing rule. */
@@ -27,6 +30,9 @@ public final class RotationSet extends ClusterVerb {
   private static final String USER_KEY = "--user-key";
   private static final String LENGTH = "--length";
   private static final String MAX_WAIT = "--max-wait";
+  private static final String WINDOW = "--window";
+  private static final String DERIVE = "--derive";
+  private static final String REMOVE_DERIVED = "--remove-derived";
   private static final RotationRule DEFAULTS = new RotationRule("", List.of("password"), "username", 32, 0,
       Duration.ofDays(1).toSeconds());
 
@@ -41,16 +47,20 @@ public final class RotationSet extends ClusterVerb {
             "'spike rotator' carries it out. Without --target, it only generates new values. Flags that you omit keep",
             "the values of an existing rule.",
             "\nExamples:\n  spike secret rotation set app/session --key signing-key --every 7d",
-            "  spike secret rotation set tenants/acme/db --target shop-db --every 30d")
+            "  spike secret rotation set tenants/acme/db --target shop-db --every 30d --window 'Sat 02:00-04:00'",
+            "  spike secret rotation set tenants/acme/db --derive 'url=postgres://{{username|url}}:{{password|url}}@db/shop'")
         .with(Flag.value("DURATION", "time between rotations, such as 30d or 12h; 0 for only on request (default: 0)",
             EVERY))
         .with(Flag.value("NAME", "a database or program from the controller's configuration", TARGET).allowingEmpty())
         .with(Flag.value("KEY", "a key that gets a new value (default: password); repeatable", KEY).repeatable())
         .with(Flag.value("KEY", "the key with the database user (default: username)", USER_KEY))
-        .with(Flag.value("N", "letters and digits in a new value (default: 32)", LENGTH))
+        .with(Flag.value("N", "characters in a new value (default: 32)", LENGTH))
         .with(Flag.value("DURATION",
             "how long a scheduled rotation waits for holders of the previous version (default: 1d, or --every if shorter)",
             MAX_WAIT))
+        .with(Flag.value("WINDOW", "when a routine rotation may start: '[DAYS] HH:MM-HH:MM [ZONE]', by default in UTC; '' for any time", WINDOW).allowingEmpty())
+        .with(Flag.value("[PATH#]KEY=TEMPLATE", "a key, here or in another secret of the tenant, that follows each rotation; repeatable", DERIVE).repeatable())
+        .with(Flag.value("[PATH#]KEY", "stop updating a derived key; repeatable", REMOVE_DERIVED).repeatable())
         .with(forceFlag());
   }
 
@@ -61,11 +71,13 @@ public final class RotationSet extends ClusterVerb {
   @Override
   protected Call prepareCall(ParsedArguments parsed, Console console) throws CommandException {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
-    withFlags(DEFAULTS, parsed);
+    withFlags(DEFAULTS, parsed, List.of());
+    List<DerivedKey> added = derivedKeys(parsed, DERIVE, path);
+    List<DerivedKey> removed = derivedKeys(parsed, REMOVE_DERIVED, path);
     return client -> {
       SecretDetails details = client.details(path);
       Rotation old = details.rotation();
-      RotationRule rule = withFlags(old == null ? DEFAULTS : old.rule(), parsed);
+      RotationRule rule = withFlags(old == null ? DEFAULTS : old.rule(), parsed, added);
       List<String> keys = details.versions().stream().filter(each -> each.number() == details.currentVersion())
           .flatMap(each -> each.keys().stream()).toList();
       for (String key : rule.keys()) {
@@ -73,13 +85,19 @@ public final class RotationSet extends ClusterVerb {
           throw CommandException.usage(path + " has no key '" + key + "'; name the keys to rotate with " + KEY
               + ". It has: " + String.join(", ", keys) + ".");
       }
-      client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE)));
+      RotationRule stored = client.rotations().set(new SetRotationRequest(path, rule, parsed.has(FORCE), removed)).orElseThrow().rule();
+      if (!stored.derivedKeys().containsAll(added) || (stored.window() == null && !parsed.value(WINDOW, "").isEmpty()))
+        throw new CommandException(ExitCode.UNAVAILABLE, "The node stored the rule without its window and derived keys. Upgrade the cluster, and repeat the command.");
       console.out().println("OK");
       if (rule.target().isEmpty()
           && (old == null || !old.rule().target().isEmpty() || !old.rule().keys().equals(rule.keys())))
         console.notice(
             "this rule only stores random text and revokes nothing; a key from a provider or database needs " + TARGET);
+      RotationCopiesResponse copies = RotationCopies.find(client, path);
+      RotationCopies.print(copies, console);
       List<String> others = keys.stream()
+          .filter(key -> stored.derivedKeysIn("").stream().noneMatch(derived -> derived.key().equals(key))
+              && !copies.copies().contains(new RotationCopiesResponse.UnmanagedCopy(path, key)))
           .filter(key -> !rule.keys().contains(key) && !details.nonSecretKeys().contains(key)).toList();
       if (!others.isEmpty())
         console
@@ -93,16 +111,32 @@ public final class RotationSet extends ClusterVerb {
     };
   }
 
-  private static RotationRule withFlags(RotationRule base, ParsedArguments parsed) throws CommandException {
+  private static RotationRule withFlags(RotationRule base, ParsedArguments parsed, List<DerivedKey> added) throws CommandException {
     long every = seconds(parsed, EVERY, base.everySeconds());
     long maxWait = parsed.has(EVERY) && every > 0 ? Math.min(base.maxWaitSeconds(), every) : base.maxWaitSeconds();
     RotationRule rule = new RotationRule(parsed.value(TARGET, base.target()),
         parsed.has(KEY) ? parsed.values(KEY) : base.keys(), parsed.value(USER_KEY, base.userKey()),
-        parsed.has(LENGTH) ? parsed.number(LENGTH) : base.length(), every, seconds(parsed, MAX_WAIT, maxWait));
+        parsed.has(LENGTH) ? parsed.number(LENGTH) : base.length(), every, seconds(parsed, MAX_WAIT, maxWait), parsed.has(WINDOW) ? parsed.value(WINDOW, "") : null, added);
     String invalid = rule.validationError();
     if (invalid != null)
       throw CommandException.usage(invalid + ".");
     return rule;
+  }
+
+  private static List<DerivedKey> derivedKeys(ParsedArguments parsed, String flag, String rulePath) throws CommandException {
+    String root = DerivedKey.tenantRoot(rulePath);
+    List<DerivedKey> keys = new ArrayList<>();
+    for (String text : parsed.values(flag)) {
+      String[] parts = text.split("=", 2);
+      if (flag.equals(DERIVE) != (parts.length == 2))
+        throw CommandException.usage(DERIVE + " takes [PATH#]KEY=TEMPLATE, and " + REMOVE_DERIVED + " takes [PATH#]KEY.");
+      int hash = parts[0].indexOf('#');
+      String path = hash < 0 ? rulePath : SecretArguments.path(parts[0].substring(0, hash));
+      if (!DerivedKey.tenantRoot(path).equals(root))
+        throw CommandException.usage(path + " is not in the tenant of " + rulePath + "; a derived key needs the full path of a secret there.");
+      keys.add(new DerivedKey(path.equals(rulePath) ? "" : path.substring(root.length()), parts[0].substring(hash + 1), parts.length == 2 ? parts[1] : ""));
+    }
+    return keys;
   }
 
   private static long seconds(ParsedArguments parsed, String flag, long fallback) throws CommandException {

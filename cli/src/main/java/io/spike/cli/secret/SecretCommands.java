@@ -32,6 +32,7 @@ public final class SecretCommands {
         .add("set", () -> new RotationSet())
         .add("get", () -> new RotationGet())
         .add("list", () -> new RotationList())
+        .add("test", () -> new RotationRetest())
         .add("resume", () -> new RotationResume())
         .add("delete", () -> new RotationDelete());
   }

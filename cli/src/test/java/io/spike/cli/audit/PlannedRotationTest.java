@@ -19,7 +19,7 @@ class PlannedRotationTest {
   void stoppedRulesAndHiddenKeysAreSkipped(Rotation.State state, boolean waiting, String key,
       PlannedRotation.Action action, String detail) {
     Rotation rotation = new Rotation("db", new RotationRule("db", List.of("password"), "user", 32, 0, 0), state, null,
-        0, 0, null, null, 0, 0, false, "", 0, "", waiting);
+        0, 0, null, null, 0, 0, false, "", 0, "", waiting, null);
     SecretUse use = new SecretUse("db", "spiffe://a/b", true, false, 1, 1, Instant.EPOCH, Instant.EPOCH, "",
         new Position(0, 0), SecretUse.State.CURRENT, false,
         new SecretUse.Carried(2, 1, key.isEmpty() ? List.of() : List.of(key), false), "");

@@ -1,8 +1,20 @@
 package io.spike.nexus.secret;
 
+import io.spike.api.ErrorCode;
+import io.spike.api.ReadMetadataRequest;
+import io.spike.api.RotateSecretRequest;
+import io.spike.api.RotationResponse;
+import io.spike.api.RotationRule;
+import io.spike.api.SecretType;
+import io.spike.api.SetRotationRequest;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Clocks;
+import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredDerivedKey;
+import io.spike.store.metadata.StoredRotation;
 import java.util.List;
 import java.util.Objects;
 

@@ -2,13 +2,20 @@ package io.spike.nexus.secret;
 
 import io.spike.api.LoginResult;
 import io.spike.api.PublishedCredential;
+import io.spike.api.Rotation;
 import io.spike.api.RotationRule;
 import io.spike.api.RotationVerification;
+import io.spike.nexus.log.Clocks;
 import io.spike.store.metadata.StoredLoginTest;
+import io.spike.store.metadata.StoredRotation;
 import io.spike.store.tenant.TenantPath;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a stored rotation rule at one moment. Times are in nanoseconds since 1970. */
 final class RotationStatus {

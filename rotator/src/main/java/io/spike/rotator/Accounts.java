@@ -1,0 +1,28 @@
+package io.spike.rotator;
+
+import java.util.List;
+
+/** Tries a secret's credentials at its target, and changes nothing. The defaults are those of a rule without a target. */
+interface Accounts {
+  Accounts NONE = new Accounts() {};
+
+  /** The database users that the operator lists for the secret; empty for other targets. */
+  default List<String> users() {
+    return List.of();
+  }
+
+  /** The listed user that these values name; empty if there is none. */
+  default String userOf(Values values) {
+    return "";
+  }
+
+  /** Throws if the current version may not be tried. */
+  default Login tryCurrent(SecretVersions versions) throws RotationException {
+    return new Login(Login.Outcome.ACCEPTED, "");
+  }
+
+  /** Whether a replaced credential was tried and refused. */
+  default boolean rejects(Values previous) {
+    return false;
+  }
+}

@@ -1,0 +1,107 @@
+package io.spike.rotator;
+
+import io.spike.api.LoginResult;
+import io.spike.api.Printable;
+import io.spike.api.PublishedCredential;
+import io.spike.api.PublishedCredential.State;
+import io.spike.api.Rotation;
+import io.spike.api.RotationObservation;
+import io.spike.api.RotationTestReport;
+import io.spike.api.endpoint.RotationEndpoints;
+import io.spike.client.SpikeClient;
+import io.spike.client.SpikeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tests a secret's credentials between rotations, and repairs its derived keys. It changes nothing at the target, and
+ * tries no password that was rejected before. Thread-safe.
+ */
+record Tester(SpikeClient spike, String ownId, Targets targets, Duration interval) {
+  private static final Logger LOG = LoggerFactory.getLogger(Tester.class);
+  private static final Duration LEASE = Duration.ofMinutes(1);
+
+  /**
+   * Returns the status with the result.
+   *
+   * @throws SpikeException of kind CONFLICT if another controller is testing, or the rule has changed
+   */
+  Rotation test(String path) {
+    String id = UUID.randomUUID().toString();
+    // First, so that two controllers, or one that cannot store its result, do not repeat a wrong password.
+    Rotation rotation = report(new RotationTestReport(path, id, LEASE.toSeconds(), null));
+    long version = spike.readMetadata(path).currentVersion();
+    RotationObservation found;
+    try {
+      found = observe(rotation);
+    } catch (RotationException | SpikeException e) {
+      found = RotationObservation.of(notTested(version, e), interval);
+    }
+    Rotation tested = report(new RotationTestReport(path, id, 0, found));
+    if (found.login().outcome() == LoginResult.Outcome.ACCEPTED) {
+      new PendingValues(spike, ownId).destroyLeftovers(tested);
+    } else {
+      LOG.warn("the test of {} failed: {}", Printable.line(path), Printable.line(found.login().error()));
+    }
+    return tested;
+  }
+
+  private Rotation report(RotationTestReport report) {
+    return Objects.requireNonNull(spike.call(RotationEndpoints.REPORT_ROTATION_TEST, report).rotation());
+  }
+
+  private RotationObservation observe(Rotation rotation) throws RotationException {
+    Accounts accounts = targets.accounts(rotation);
+    SecretVersions versions = new SecretVersions(spike, rotation.path());
+    CredentialList credentials = new CredentialList(rotation, accounts, versions, ownId);
+    LoginResult login = tryCurrent(rotation, accounts, versions, credentials);
+    // Nexus stores no list for a waiting rule, so a rejection would be forgotten.
+    if (!rotation.waiting()) {
+      tryPrevious(accounts, credentials);
+    }
+    if (login.outcome() != LoginResult.Outcome.ACCEPTED) {
+      return credentials.toObservation(login, interval, DerivedKeys.Update.NONE, List.of());
+    }
+    DerivedKeys derived = new DerivedKeys(spike, rotation, accounts, versions);
+    versions.publish(derived.withOwn(Values.NONE));
+    if (versions.currentNumber() != login.version()) {
+      versions.reload();
+      credentials.addNewVersions();
+    }
+    return credentials.toObservation(new LoginResult(login.outcome(), versions.currentNumber(), ""), interval,
+        derived.updateOthers(rotation.version()), List.of());
+  }
+
+  private static LoginResult tryCurrent(Rotation rotation, Accounts accounts, SecretVersions versions, CredentialList credentials) {
+    long version = versions.currentNumber();
+    if (credentials.isRejected(versions.current()) && !Objects.requireNonNull(rotation.verification()).retest()) {
+      return new LoginResult(LoginResult.Outcome.REJECTED, version, "in an earlier test of the same credential");
+    }
+    try {
+      Login login = accounts.tryCurrent(versions);
+      if (login.outcome() != Login.Outcome.UNREACHABLE) {
+        credentials.mark(versions.current(), login.outcome() == Login.Outcome.ACCEPTED ? State.WORKING : State.REJECTED);
+      }
+      return new LoginResult(LoginResult.Outcome.valueOf(login.outcome().name()), version, login.error());
+    } catch (RotationException e) {
+      return notTested(version, e);
+    }
+  }
+
+  /** Only those that worked last time. Their logins also reset the server's count of failed ones. */
+  private static void tryPrevious(Accounts accounts, CredentialList credentials) {
+    for (PublishedCredential each : credentials.replaced()) {
+      credentials.valuesOf(each)
+          .filter(values -> each.state() == State.WORKING && !credentials.isRejected(values) && accounts.rejects(values))
+          .ifPresent(values -> credentials.mark(values, State.REJECTED));
+    }
+  }
+
+  private static LoginResult notTested(long version, Exception cause) {
+    return new LoginResult(LoginResult.Outcome.NOT_TESTED, version, String.valueOf(cause.getMessage()));
+  }
+}
