@@ -7,7 +7,6 @@ import io.spike.api.Rotation;
 import io.spike.api.SetRotationRequest;
 import io.spike.identity.dev.HeldPorts;
 import io.spike.testkit.process.Spike;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +95,7 @@ class RestoredCopyIT {
   void restoreLeavesProductionIntactUntilResumed(@TempDir Path home) throws Exception {
     try (RotatorFixture copy = startEmpty(home)) {
       copy.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", backup).orFail();
-      submitShard(copy).orFail();
+      copy.submitShard(shards).orFail();
       // Setting a rule again, as a deployment pipeline would, is no decision to rotate.
       copy.setRule(FOLDER + "requested", "requested", 0);
       runController(copy);
@@ -128,7 +127,7 @@ class RestoredCopyIT {
     String statements = database.log();
     try (RotatorFixture copy = startEmpty(home)) {
       copy.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", "--rehearsal", backup).orFail();
-      submitShard(copy).orFail();
+      copy.submitShard(shards).orFail();
       assertThat(copy.cli("secret", "rotate", FOLDER + "scheduled").err()).contains("rehearsal");
       copy.admin.rotations().set(new SetRotationRequest(FOLDER + "scheduled", null, true));
       copy.setRule(FOLDER + "scheduled", "scheduled", 3600);
@@ -154,24 +153,18 @@ class RestoredCopyIT {
       copy.cluster.stop("keeper-1");
       copy.cluster.spikeAs(ROLE + "restore", "operator", "backup", "restore", backup).orFail();
 
-      Spike.Result submitted = submitShard(copy);
+      Spike.Result submitted = copy.submitShard(shards);
 
       assertThat(submitted.out()).doesNotContain("ready to use");
       assertThat(submitted.status()).isEqualTo(6);
       copy.cluster.start("keeper-1");
-      assertThat(submitShard(copy).orFail().out()).contains("ready to use");
+      assertThat(copy.submitShard(shards).orFail().out()).contains("ready to use");
     }
   }
 
   private RotatorFixture startEmpty(Path home) throws Exception {
     return new RotatorFixture(home, "--empty", "--set", "SPIKE_NEXUS_BACKUP_TARGET=" + target, "--set",
         "SPIKE_NEXUS_BACKUP_INTERVAL=2s", "--set", "SPIKE_NEXUS_BACKUP_KEEP=1");
-  }
-
-  private Spike.Result submitShard(RotatorFixture copy) throws IOException {
-    return Spike.runIn(shards, Files.readString(shards.resolve("spike.recovery.1.txt")), "dev", "as", "--data",
-        copy.cluster.directory().toString(), ROLE + "restore", "--", Spike.root().resolve("spike").toString(),
-        "operator", "restore");
   }
 
   /** Returns once the controller's process works, and every rule has had its turn. */

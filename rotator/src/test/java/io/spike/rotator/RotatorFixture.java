@@ -5,6 +5,8 @@ import io.spike.api.ReadJsonResponse;
 import io.spike.api.Rotation;
 import io.spike.api.RotationObservation;
 import io.spike.api.RotationRule;
+import io.spike.api.SecretUse;
+import io.spike.api.SecretUsesRequest;
 import io.spike.api.SecretValues;
 import io.spike.api.SetRotationRequest;
 import io.spike.client.ClientSettings;
@@ -63,15 +65,39 @@ final class RotatorFixture implements AutoCloseable {
     }
   }
 
-  /** Runs {@code spike rotator} until this fixture is closed. */
-  void startController() throws IOException {
-    Process process = Spike.command("dev", "as", "--data", cluster.directory().toString(), ID, "--",
-        Spike.root().resolve("spike").toString(), "rotator", "--targets", targets.toString())
-        .redirectErrorStream(true).redirectOutput(targets.resolveSibling("rotator.log").toFile()).start();
+  /** Runs {@code spike rotator}, at most until this fixture is closed. */
+  Process startController(String... options) throws IOException {
+    ProcessBuilder command = Spike.command("dev", "as", "--data", cluster.directory().toString(), ID, "--",
+        Spike.root().resolve("spike").toString(), "rotator", "--targets", targets.toString());
+    command.command().addAll(List.of(options));
+    Process process = command.redirectErrorStream(true).redirectOutput(controllerLog().toFile()).start();
     cleanUps.add(() -> {
       process.descendants().forEach(ProcessHandle::destroy);
       process.onExit().join();
     });
+    return process;
+  }
+
+  Path controllerLog() {
+    return targets.resolveSibling("rotator.log");
+  }
+
+  void patch(String path, Map<String, String> changes) {
+    SecretVersions.patch(admin, path, admin.readMetadata(path).currentVersion(), new Values(changes));
+  }
+
+  /** Lets a controller work until nothing is due, and returns the status. */
+  Rotation settle(String path) {
+    return Awaitility.await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(2)).until(() -> {
+      reconciler(InstantSource.system()).reconcile(path);
+      return status(path);
+    }, status -> Reconciler.nextWork(status).filter(next -> !next.isAfter(Instant.now())).isEmpty());
+  }
+
+  /** What exposure reports count as current for an identity, as {@code PATH@VERSION}. */
+  List<String> exposedTo(String id) {
+    return admin.audit().onGap(_ -> {}).uses(new SecretUsesRequest("", id, null, null, "", List.of(), "")).stream()
+        .filter(use -> use.state() == SecretUse.State.CURRENT).map(use -> use.path() + "@" + use.version()).toList();
   }
 
   SpikeClient clientOf(String id) throws IOException {
@@ -92,6 +118,12 @@ final class RotatorFixture implements AutoCloseable {
 
   Spike.Result cli(String... arguments) {
     return Spike.run(cluster.environment(), arguments);
+  }
+
+  Spike.Result submitShard(Path shards) throws IOException {
+    return Spike.runIn(shards, Files.readString(shards.resolve("spike.recovery.1.txt")), "dev", "as", "--data",
+        cluster.directory().toString(), "spiffe://spike.ist/spike/pilot/role/restore", "--", Spike.root().resolve("spike").toString(),
+        "operator", "restore");
   }
 
   void allow(String policy, String id, String pathPattern, String... permissions) {

@@ -248,9 +248,10 @@ public final class AuditExposureReport extends ClusterVerb {
   private Call debtCall(BiFunction<SpikeClient, AuditGapCollector, QueryContext> contexts, DebtFilter filter,
       @Nullable DebtRotation rotation, Format format) {
     return client -> {
+      boolean isDone = true;
       if (rotation != null && !rotation.isDryRun()) {
         QueryContext before = contexts.apply(client, new AuditGapCollector());
-        rotation.run(client, filter.select(query.run(before), before::fetchUsesOfLogin));
+        isDone = rotation.run(client, filter.select(query.run(before), before::fetchUsesOfLogin));
       }
       QueryContext context = contexts.apply(client, new AuditGapCollector());
       List<SecretUse> all = query.run(context);
@@ -263,7 +264,7 @@ public final class AuditExposureReport extends ClusterVerb {
           : print(context.console, format, debt, empty, context.gaps);
       if (debt.size() < all.size())
         context.console.notice("rows of the debt that the filters hide: " + (all.size() - debt.size()));
-      return exitCode == ExitCode.OK && rotation != null && !debt.isEmpty() ? ExitCode.CHANGES : exitCode;
+      return exitCode == ExitCode.OK && rotation != null && (!debt.isEmpty() || !isDone) ? ExitCode.CHANGES : exitCode;
     };
   }
 

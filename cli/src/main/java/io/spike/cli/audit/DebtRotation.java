@@ -7,6 +7,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.RotationWaiter;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
+import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
 import io.spike.cli.line.ParsedArguments;
 import io.spike.cli.output.Format;
@@ -52,11 +53,11 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
     return exitCode;
   }
 
-  /** Reports each secret as a notice. One that cannot be rotated does not stop the others. */
-  void run(SpikeClient client, List<SecretUse> debt) throws CommandException {
+  /** Reports each secret as a notice. One that cannot be rotated does not stop the others. Returns false if a rotation left work undone. */
+  boolean run(SpikeClient client, List<SecretUse> debt) throws CommandException {
     List<PlannedRotation> plan = plan(client, debt);
     if (!confirm(plan))
-      return;
+      return true;
     List<Rotation> requested = new ArrayList<>();
     for (PlannedRotation each : plan) {
       try {
@@ -72,7 +73,7 @@ record DebtRotation(ParsedArguments parsed, Console console, RotationWaiter wait
       }
     }
     printAdvice(plan);
-    waiter.await(client, requested, console);
+    return waiter.await(client, requested, console) == ExitCode.OK;
   }
 
   private static List<PlannedRotation> plan(SpikeClient client, List<SecretUse> debt) {

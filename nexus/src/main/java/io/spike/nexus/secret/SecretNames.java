@@ -103,6 +103,10 @@ public final class SecretNames {
     /** Called once for each candidate, in order. */
     boolean accept(String path, SecretState secret);
 
+    default boolean includesDestroyed() {
+      return false;
+    }
+
     /** Whether the page must end although it is below its limit. */
     default boolean isFull() {
       return false;
@@ -138,14 +142,22 @@ public final class SecretNames {
     });
   }
 
-  /** A page of the rotation rules of secrets whose metadata the caller may read, deleted secrets included. */
+  /** A page of the rotation rules of secrets whose metadata the caller may read, deleted and destroyed secrets included. */
   public Result<ListRotationsResponse> rotations(Call call, String prefix, String after) throws Exception {
     return reader.read(call, view -> {
       List<Rotation> found = new ArrayList<>();
-      Page page = page(call, view, new Query(prefix, true, "", true, after, Limits.MAX_NAMES), (path, secret) -> {
+      Page page = page(call, view, new Query(prefix, true, "", true, after, Limits.MAX_NAMES), new Selection() {
+        @Override
+        public boolean includesDestroyed() {
+          return true;
+        }
+
+        @Override
+        public boolean accept(String path, SecretState secret) {
         Rotation rotation = secret.rotation(path);
         return rotation != null && call.permissions().allows(Operation.SECRET_METADATA, path, view.state())
             && found.add(rotation);
+}
       });
       return new ListRotationsResponse(found, page.next,
           SearchResultCollector.skippedTenants(call, view.state(), store, prefix), null);
@@ -249,7 +261,7 @@ public final class SecretNames {
         TenantPath tenantPath = TenantPath.parse(path);
         Optional<SecretState> secret = matches && isLastVisible
             ? view.tenantNumber(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path()))
-                .filter(this::isListed)
+                .filter(found -> isListed(found) || selection.includesDestroyed())
             : Optional.empty();
         if (secret.isPresent() && selection.accept(path, secret.get())) {
           visible.recordDisclosure(path);
