@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param credentials those up to that version that are not known to be dead, and those that the last rotation revoked
  * @param warnings what the last rotation could not do
  * @param restored whether the original cluster may have published more credentials after the backup, which may work
+ * @param readOnly whether tests must write nothing: the rule is waiting, or its secret is unchanged since a tenant import
  */
 @Json
 public record RotationVerification(@OmitEmpty @Nullable LoginResult login, @OmitEmpty @Nullable Instant testedAt,
     @OmitEmpty @Nullable Instant nextTest, @OmitEmpty boolean retest, @OmitEmpty String derivedError, long examinedVersion,
-    List<PublishedCredential> credentials, @OmitEmpty List<String> warnings, @OmitEmpty boolean restored) {}
+    List<PublishedCredential> credentials, @OmitEmpty List<String> warnings, @OmitEmpty boolean restored, @OmitEmpty boolean readOnly) {}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
 import io.spike.api.TenantImportAnswer;
+import io.spike.api.endpoint.RotationEndpoints;
 import io.spike.store.EventStore;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ExportSource;
@@ -336,6 +337,20 @@ class RepeatedImportIT {
     to.vault("POST", "auth/approle/role/web/secret-id", "{}");
     assertThat(to.send(export(), true, List.of(), false)).flatExtracting(TenantImportAnswer::warnings)
         .anyMatch(warning -> warning.contains("only this cluster has secret IDs of approle:web"));
+  }
+
+  @Test
+  void rotationTestAtDestinationCausesNoDifference() throws Exception {
+    String at = "{'path':'" + from.path("db") + "',";
+    from.put("db", "v");
+    from.pilot().ok(RotationEndpoints.SET_ROTATION.target(), at + "'rule':{'target':'db','keys':['v'],'userKey':'u','length':32}}");
+    move();
+
+    String report = RotationEndpoints.REPORT_ROTATION_TEST.target();
+    assertThat(to.pilot().ok(report, at + "'id':'1'}").body()).contains("\"readOnly\":true", "\"state\":\"due\"");
+    assertThat(to.pilot().ok(report, at + "'id':'1','observation':{'login':{'outcome':'accepted','version':1},'intervalSeconds':60,'examinedVersion':1}}").body())
+        .contains("\"state\":\"ok\"");
+    assertThat(to.importFile(export())).isEmpty();
   }
 
   @Test

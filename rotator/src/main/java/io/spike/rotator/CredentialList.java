@@ -33,6 +33,7 @@ final class CredentialList {
   private final String ownId;
   private final List<PublishedCredential> entries = new ArrayList<>();
   private long examined;
+  private long resumedAfter = Long.MAX_VALUE;
 
   CredentialList(Rotation rotation, Accounts accounts, SecretVersions versions, String ownId) {
     this.rule = rotation.rule();
@@ -145,7 +146,14 @@ final class CredentialList {
   }
 
   void mark(PublishedCredential entry, State state) {
-    entries.replaceAll(each -> each.equals(entry) ? each.withState(state) : each);
+    if (entry.lastVersion() <= resumedAfter || valuesOf(entry).isPresent()) {
+      entries.replaceAll(each -> each.equals(entry) ? each.withState(state) : each);
+    }
+  }
+
+  /** An earlier attempt may have published the pending credential in those versions, so this one cannot revoke them. */
+  void keepUnreadableAfter(long version) {
+    resumedAfter = version;
   }
 
   /** The status shows only what the last rotation revoked. */

@@ -130,7 +130,9 @@ final class DatabaseTarget implements Target {
   }
 
   @Override
-  public void confirmReplaced(Values pending, CredentialList credentials) {
+  public void confirmReplaced(Values pending, CredentialList credentials) throws RotationException {
+    // An open connection may have changed the password since it was published.
+    test(pending, pending);
     confirmReset(accounts.userOf(pending), accounts.passwordOf(pending), credentials);
     credentials.replaced().stream().filter(each -> !accounts.users().contains(each.user()))
         .forEach(each -> warnings.add("the target does not list the user of " + each.label() + "; " + RotationException.REVOKE_BY_HAND));

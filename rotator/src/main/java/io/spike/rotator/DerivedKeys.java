@@ -52,6 +52,38 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
     }
   }
 
+  Update compareAll() {
+    String outdated = "they differ, and this cluster has not taken over the rule; resume it after a restore, or run 'spike secret rotation test' after the last import";
+    if (!versions.current().containsAll(withOwn(Values.NONE))) {
+      return new Update(List.of(), failure(List.of(rotation.path()), outdated));
+    }
+    return forEachSecret((path, grants) -> {
+      try (ReadJsonResponse secret = spike.readJson(path, 0)) {
+        if (!Values.of(secret).containsAll(wanted(grants))) {
+          throw new RotationException(outdated);
+        }
+        return secret.version();
+      }
+    });
+  }
+
+  Update repairAll() {
+    try {
+      versions.publish(withOwn(Values.NONE));
+      return updateOthers(rotation.version());
+    } catch (SpikeException e) {
+      return new Update(List.of(), failure(List.of(rotation.path()), describe(e)));
+    }
+  }
+
+  private Values wanted(List<DerivedKeyGrant> grants) {
+    return render(grants.stream().map(DerivedKeyGrant::derivedKey).toList(), versions.current());
+  }
+
+  private static String failure(List<String> paths, String cause) {
+    return "cannot update the derived keys of " + String.join(", ", paths) + ": " + cause;
+  }
+
   /** @param published the version that a rotation last wrote */
   Update updateOthers(long published) {
     return forEachSecret((path, grants) -> {
@@ -68,7 +100,7 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
   }
 
   private long update(String path, List<DerivedKeyGrant> grants, long published) throws RotationException {
-    Values wanted = render(grants.stream().map(DerivedKeyGrant::derivedKey).toList(), versions.current());
+    Values wanted = wanted(grants);
     try (ReadJsonResponse secret = spike.readJson(path, 0)) {
       if (Values.of(secret).containsAll(wanted)) {
         return secret.version();
@@ -109,7 +141,7 @@ record DerivedKeys(SpikeClient spike, Rotation rotation, Accounts accounts, Secr
       }
     }
     return new Update(failedByCause.isEmpty() ? current : List.of(), failedByCause.entrySet().stream()
-        .map(each -> "cannot update the derived keys of " + String.join(", ", each.getValue()) + ": " + each.getKey())
+        .map(each -> failure(each.getValue(), each.getKey()))
         .collect(Collectors.joining("; ")));
   }
 

@@ -33,8 +33,9 @@ final class PendingValues {
   /**
    * @param version of the secret that holds it
    * @param replaced what the secret had before, if the target needs that to revoke it
+   * @param replacedVersion the version that was current then; 0 if 0.2.0 stored these values
    */
-  record Pending(long version, Values next, Values replaced) {}
+  record Pending(long version, Values next, Values replaced, long replacedVersion) {}
 
   PendingValues(SpikeClient spike, String ownId) {
     this.spike = spike;
@@ -69,19 +70,19 @@ final class PendingValues {
       Map<String, RawJson> fields = RawJson.of(Objects.requireNonNull(stored.data())).members();
       return Values.of(stored).get("rotation").equals(id)
           ? Optional.of(new Pending(version, Values.of(fields.getOrDefault("new", RawJson.NULL)),
-              Values.of(fields.getOrDefault("old", RawJson.NULL))))
+              Values.of(fields.getOrDefault("old", RawJson.NULL)), Long.parseLong("0" + Values.of(stored).get("oldVersion"))))
           : Optional.empty();
     }
   }
 
-  Pending store(Rotation rotation, Values next, Values replaced) {
+  Pending store(Rotation rotation, Values next, Values replaced, long replacedVersion) {
     String path = pathOf(rotation.path());
-    JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id());
+    JsonOutput json = new JsonOutput().beginObject().name("rotation").string(rotation.id()).name("oldVersion").string(Long.toString(replacedVersion));
     next.writeTo(json.name("new"));
     byte[] data = replaced.writeTo(json.name("old")).endObject().finish();
     SecretAttributes bound = new SecretAttributes(SecretType.WORKLOAD, ownId, Map.of(), Map.of(), null, null);
     try (WriteTypedRequest request = new WriteTypedRequest(path, bound, data, revision(path), null, null)) {
-      return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced);
+      return new Pending(spike.call(SecretEndpoints.WRITE_TYPED, request).secret().version(), next, replaced, replacedVersion);
     }
   }
 
@@ -102,7 +103,7 @@ final class PendingValues {
       long version = spike.readMetadata(pathOf(rotation.path())).currentVersion();
       // In this order, because a rotation starts before it stores its values.
       if (version != 0 && spike.rotations().get(rotation.path()).filter(now -> now.id().isEmpty()).isPresent()) {
-        destroy(rotation, new Pending(version, Values.NONE, Values.NONE));
+        destroy(rotation, version);
       }
     } catch (SpikeException e) {
       if (e.kind() != SpikeException.Kind.NOT_FOUND && e.kind() != SpikeException.Kind.DENIED) {
@@ -112,10 +113,10 @@ final class PendingValues {
   }
 
   /** Includes what earlier rotations left behind, but not a later rotation's values. */
-  void destroy(Rotation rotation, Pending pending) {
+  void destroy(Rotation rotation, long upTo) {
     String path = pathOf(rotation.path());
     List<Long> versions = spike.details(path).versions().stream()
-        .filter(each -> each.number() <= pending.version() && each.state() != SecretDetails.State.DESTROYED)
+        .filter(each -> each.number() <= upTo && each.state() != SecretDetails.State.DESTROYED)
         .map(SecretDetails.Version::number).toList();
     if (!versions.isEmpty()) {
       spike.destroy(path, versions);

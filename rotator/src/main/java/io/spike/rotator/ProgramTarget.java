@@ -81,12 +81,15 @@ run("apply", current, pending);
     Map<Boolean, List<PublishedCredential>> byIsReplaced = credentials.replaced().stream()
         .collect(Collectors.partitioningBy(each -> credentials.valuesOf(each).filter(old -> isSame(old, replaced, pending)).isPresent()));
     List<PublishedCredential> others = byIsReplaced.getOrDefault(false, List.of());
-    others.forEach(each -> revokeOther(each, pending, credentials));
-    run("revoke", replaced, pending);
-    byIsReplaced.getOrDefault(true, List.of()).forEach(each -> credentials.mark(each, PublishedCredential.State.REVOKED_UNVERIFIED));
+    try {
+      run("revoke", replaced, pending);
+      byIsReplaced.getOrDefault(true, List.of()).forEach(each -> credentials.mark(each, PublishedCredential.State.REVOKED_UNVERIFIED));
+    } finally {
+      others.forEach(each -> revokeOther(each, pending, credentials));
+    }
     // A program that alternates between two accounts may have disabled the new one.
     if (!others.isEmpty()) {
-      run("test", replaced, pending);
+      runWithoutLease("test", replaced, pending);
     }
   }
 
@@ -116,6 +119,10 @@ run("apply", current, pending);
     if (leaseEnd - System.nanoTime() < program.config().timeout().toNanos()) {
       throw new RotationException("too little of the lease is left for " + Program.nameOf(step));
     }
+    return runWithoutLease(step, old, pending);
+  }
+
+  private byte[] runWithoutLease(String step, Values old, Values pending) throws RotationException {
     Program.Exit exit = program.run(step, old, pending);
     if (exit.status() != 0) {
       throw new RotationException(exit.describe(step));

@@ -89,7 +89,7 @@ final class Reconciler {
   /** No test may hold up a revocation. */
   private Rotation test(Rotation rotation) {
     try {
-      return rotator.tester().test(rotation.path());
+      return rotator.tester().test(rotation);
     } catch (SpikeException e) {
       if (!rotation.revoke()) {
         throw e;

@@ -115,7 +115,7 @@ final class Rotator {
       }
       target.confirmReplaced(pending.next(), credentials);
       finish(update, keepsPrevious || credentials.replaced().stream().anyMatch(PublishedCredential::mayLogIn));
-      pendingValues.destroy(rotation, pending);
+      pendingValues.destroy(rotation, pending.version());
     }
 
     private Pending findOrCreatePending() throws RotationException {
@@ -123,8 +123,13 @@ final class Rotator {
       Pending pending = pendingValues.find(rotation).orElse(null);
       if (pending == null || !target.accepts(pending.next())) {
         pending = pendingValues.store(rotation, target.create(current, Values.generate(rotation.rule()), credentials),
-            target.previous() == Target.Previous.REVOKED ? current : Values.NONE);
+            target.previous() == Target.Previous.REVOKED ? current : Values.NONE, versions.currentNumber());
         done(Step.STORED);
+      } else if (pending.replacedVersion() != 0) {
+        credentials.keepUnreadableAfter(pending.replacedVersion());
+        if (target.previous() == Target.Previous.REVOKED) {
+          versions.remember(pending.replacedVersion(), pending.replaced());
+        }
       }
       return pending;
     }

@@ -49,6 +49,10 @@ final class SecretVersions {
     }
   }
 
+  void remember(long number, Values known) {
+    values.put(number, Optional.of(known));
+  }
+
   /** Finds the versions that were written since. The current one stays the same. */
   void reload() {
     details = spike.details(path);

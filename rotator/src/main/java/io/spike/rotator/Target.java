@@ -50,7 +50,7 @@ interface Target extends AutoCloseable {
   default void revoke(Values replaced, Values pending, CredentialList credentials) throws RotationException {}
 
   /** Records what became of the credentials that {@link #apply} replaced. */
-  default void confirmReplaced(Values pending, CredentialList credentials) {}
+  default void confirmReplaced(Values pending, CredentialList credentials) throws RotationException {}
 
   /** What this attempt could not do, although it did not fail. */
   default List<String> warnings() {

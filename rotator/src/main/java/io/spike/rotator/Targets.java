@@ -49,6 +49,16 @@ final class Targets {
     };
   }
 
+  /** How long a test may take beyond what a database's does. */
+  Duration programTimeout(Rotation rotation) {
+    try {
+      return find(rotation) instanceof TargetConfig.OfProgram program ? program.timeout() : Duration.ZERO;
+    } catch (RotationException _) {
+      // The test reports it.
+      return Duration.ZERO;
+    }
+  }
+
   private TargetConfig find(Rotation rotation) throws RotationException {
     String name = rotation.rule().target();
     TargetConfig config = load().get(name);

@@ -30,10 +30,11 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
    *
    * @throws SpikeException of kind CONFLICT if another controller is testing, or the rule has changed
    */
-  Rotation test(String path) {
+  Rotation test(Rotation seen) {
+    String path = seen.path();
     String id = UUID.randomUUID().toString();
     // First, so that two controllers, or one that cannot store its result, do not repeat a wrong password.
-    Rotation rotation = report(new RotationTestReport(path, id, LEASE.toSeconds(), null));
+    Rotation rotation = report(new RotationTestReport(path, id, LEASE.plus(targets.programTimeout(seen)).toSeconds(), null));
     long version = spike.readMetadata(path).currentVersion();
     RotationObservation found;
     try {
@@ -42,12 +43,16 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
       found = RotationObservation.of(notTested(version, e), interval);
     }
     Rotation tested = report(new RotationTestReport(path, id, 0, found));
-    if (found.login().outcome() == LoginResult.Outcome.ACCEPTED) {
-      new PendingValues(spike, ownId).destroyLeftovers(tested);
-    } else {
+    if (found.login().outcome() != LoginResult.Outcome.ACCEPTED) {
       LOG.warn("the test of {} failed: {}", Printable.line(path), Printable.line(found.login().error()));
+    } else if (!isReadOnly(rotation)) {
+      new PendingValues(spike, ownId).destroyLeftovers(tested);
     }
     return tested;
+  }
+
+  private static boolean isReadOnly(Rotation rotation) {
+    return Objects.requireNonNull(rotation.verification()).readOnly();
   }
 
   private Rotation report(RotationTestReport report) {
@@ -59,21 +64,21 @@ record Tester(SpikeClient spike, String ownId, Targets targets, Duration interva
     SecretVersions versions = new SecretVersions(spike, rotation.path());
     CredentialList credentials = new CredentialList(rotation, accounts, versions, ownId);
     LoginResult login = tryCurrent(rotation, accounts, versions, credentials);
-    // Nexus stores no list for a waiting rule, so a rejection would be forgotten.
-    if (!rotation.waiting()) {
+    // Nexus would not store the list, so a rejection would be forgotten.
+    if (!isReadOnly(rotation)) {
       tryPrevious(accounts, credentials);
     }
     if (login.outcome() != LoginResult.Outcome.ACCEPTED) {
       return credentials.toObservation(login, interval, DerivedKeys.Update.NONE, List.of());
     }
     DerivedKeys derived = new DerivedKeys(spike, rotation, accounts, versions);
-    versions.publish(derived.withOwn(Values.NONE));
+    DerivedKeys.Update update = isReadOnly(rotation) ? derived.compareAll() : derived.repairAll();
     if (versions.currentNumber() != login.version()) {
       versions.reload();
       credentials.addNewVersions();
     }
     return credentials.toObservation(new LoginResult(login.outcome(), versions.currentNumber(), ""), interval,
-        derived.updateOthers(rotation.version()), List.of());
+        update, List.of());
   }
 
   private static LoginResult tryCurrent(Rotation rotation, Accounts accounts, SecretVersions versions, CredentialList credentials) {

@@ -71,7 +71,7 @@ class RotatorIT extends DatabaseRotationCases {
     assertThatThrownBy(() -> spike.crashingAfter(Step.STARTED).rotate(requested))
         .isInstanceOf(RotatorFixture.Crash.class);
     new PendingValues(spike.admin, RotatorFixture.ID).store(spike.status(path),
-        new Values(Map.of("username", "forged", "password", "chosen")), Values.NONE);
+        new Values(Map.of("username", "forged", "password", "chosen")), Values.NONE, 1);
 
     spike.resume(path);
 

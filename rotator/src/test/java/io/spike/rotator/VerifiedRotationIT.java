@@ -229,7 +229,7 @@ class VerifiedRotationIT extends DatabaseFixture {
   }
 
   @Test
-  void writerOfGeneratedValueCannotReachDerivedSecret() {
+  void writerOfGeneratedValueCannotReachDerivedSecret() throws Exception {
     String path = "tenants/plain/session";
     String copy = "tenants/plain/copy";
     spike.put(path, Map.of("password", "plain-1"));
@@ -240,6 +240,11 @@ class VerifiedRotationIT extends DatabaseFixture {
 
     assertThat(spike.settle(path).error()).contains("changed by hand");
     assertThat(spike.read(copy).get("key")).isEqualTo("plain-1");
+
+    leak(copy);
+    spike.rotate(path, true);
+    spike.patch(path, Map.of("note", "unrelated"));
+    assertThat(debt()).doesNotContain(path, copy);
   }
 
   @Test
@@ -257,6 +262,20 @@ class VerifiedRotationIT extends DatabaseFixture {
     spike.settle(path);
     assertThat(spike.rotate(path, false).error()).contains(env);
     assertThat(database.accepts(first)).isTrue();
+  }
+
+  @Test
+  void resumedRotationDoesNotCallItsOwnPasswordRevoked() throws Exception {
+    String path = create("resumed", "resumed");
+    Rotation requested = spike.admin.rotations().rotate(path, false);
+    assertThatThrownBy(() -> spike.crashingAfter(Rotator.Step.PUBLISHED).rotate(requested)).isInstanceOf(RotatorFixture.Crash.class);
+    Values leaked = spike.read(path);
+    leak(path);
+    spike.admin.destroy(path, List.of(2L));
+
+    spike.settle(path);
+    assertThat(database.accepts(leaked)).isTrue();
+    assertThat(debt()).contains(path);
   }
 
   @Test

@@ -87,7 +87,7 @@ record SecretsImport(ChunkImport run, Predicate<byte[]> isValidValuesJson) {
     String what = "secret " + run.fullPath(secret.path());
     MetadataFields exported = MetadataFields.decode(secret.metadata());
     if ((exported.rotation().isPresent()
-        && !run.requireFeatureLevel(what, FeatureLevel.ROTATION_RULES, "it has a rotation rule"))
+        && !run.requireFeatureLevel(what, exported.rotation().get().minFeatureLevel(), "it has a rotation rule"))
         || (!exported.attributes().equals(SecretAttributes.NONE)
             && !run.requireFeatureLevel(what, FeatureLevel.SECRET_ATTRIBUTES, "it has attributes"))) {
       return;

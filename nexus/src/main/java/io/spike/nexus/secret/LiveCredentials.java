@@ -23,11 +23,13 @@ public record LiveCredentials(StoredRotation stored, SecretState secret) {
 
   /** All later versions may work. */
   long examinedVersion() {
+    // An import can stop after the metadata.
+    long newest = secret.selectedVersionNumber(VersionSelection.NEWEST);
     if (isTracked()) {
-      return stored.examinedVersion();
+      return Math.min(stored.examinedVersion(), newest);
     }
     long published = stored.publishedVersion();
-    return Math.max(firstVersion(), published == 0 || stored.oldestValidVersion() == 0 ? published : stored.oldestValidVersion()) - 1;
+    return Math.min(newest, Math.max(firstVersion(), published == 0 || stored.oldestValidVersion() == 0 ? published : stored.oldestValidVersion()) - 1);
   }
 
   /** The version that was current when the rule was set, or an earlier one. */

@@ -133,6 +133,12 @@ public final class MetadataReader {
       return new SecretState(stored, sequence, metadataAt(sequence), defaultsSequence(tenant), defaults(tenant),
           past == null ? now() : pastTime, store.log().origin(), new RelatedRecords() {
             @Override
+            public boolean isImported(Secret.Version version, long entry) {
+              // No other writer of metadata gives a reason.
+              return store.secrets().isImported(version) && store.history().descriptor(entry).filter(descriptor -> !descriptor.reason().isEmpty()).isPresent();
+            }
+
+            @Override
             public SecretState secret(String path) {
               return Snapshot.this.secret(tenant, path);
             }

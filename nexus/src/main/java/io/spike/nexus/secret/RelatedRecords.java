@@ -1,11 +1,15 @@
 package io.spike.nexus.secret;
 
 import io.spike.store.metadata.StoredLoginTest;
+import io.spike.store.secret.Secret;
 import java.util.Optional;
 
 /** The other records of a secret's tenant that rotation rules refer to, read on demand. Paths are inside the tenant. */
 public interface RelatedRecords {
   SecretState secret(String path);
+
+  /** Whether an import wrote both this version and this metadata entry. */
+  boolean isImported(Secret.Version version, long metadataSequence);
 
   /** Empty where tests are not recorded: below feature level 6, and for an earlier moment. */
   Optional<StoredLoginTest> loginTest(String path);

@@ -81,8 +81,8 @@ public final class RotationReports {
     StoredRotation seen = RotationRecords.requireRule(secret.metadata());
     requireCurrent(!seen.isRunning() && secret.related().loginTest(TenantPath.parse(path).path()).orElseThrow()
         .under(seen, secret.origin()).isInProgress(report.id()));
-    // Metadata is permanent, so it is written only for news. After a restore, its sequence keeps the rule waiting.
-    if (RotationBlock.of(seen, secret) == RotationBlock.NONE
+    // Metadata is permanent, so it is written only for news.
+    if (Optional.ofNullable(secret.rotation(path)).map(Rotation::verification).filter(status -> !status.readOnly()).isPresent()
         && !secret.metadata().withRotation(seen.observed(found)).equals(secret.metadata())) {
       records.changeRule(call, path, report, old -> {
         requireCurrent(!old.isRunning() && old.rotatedAt() == seen.rotatedAt() && old.changedAt() == seen.changedAt());

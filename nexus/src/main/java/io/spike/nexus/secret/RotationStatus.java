@@ -66,15 +66,20 @@ final class RotationStatus {
     long restoreTime = secret.origin().restoreTime();
     long lastChange = LongStream.concat(derived.stream().mapToLong(SecretState::updatedTime),
         LongStream.of(secret.updatedTime(), stored.activatedAt(), stored.changedAt(), test.requestedAt(), restoreTime)).max().orElseThrow();
+    long newest = secret.selectedVersionNumber(VersionSelection.NEWEST);
+    // A repeated import would refuse a secret that the controller has changed. Its older versions have dead passwords.
+    boolean isImported = secret.version(VersionSelection.NEWEST, 0).filter(version -> secret.related().isImported(version.stored(), secret.metadataSequence())).isPresent();
+    boolean isPartlyImported = isImported && newest < Math.max(stored.examinedVersion(), stored.publishedVersion());
+    boolean isReadOnly = isImported || block != RotationBlock.NONE;
     // A version that was written and deleted again leaves the result valid, but still has to be examined.
-    boolean hasUnexamined = login != null && login.outcome() == LoginResult.Outcome.ACCEPTED && block == RotationBlock.NONE
-        && credentials.isTracked() && secret.selectedVersionNumber(VersionSelection.NEWEST) > stored.examinedVersion();
+    boolean hasUnexamined = login != null && login.outcome() == LoginResult.Outcome.ACCEPTED && !isReadOnly
+        && credentials.isTracked() && newest > stored.examinedVersion();
     long due = login == null || hasUnexamined ? Math.min(lastChange, now) : test.nextTest();
-    boolean mayTest = due != 0 && isLive() && !stored.isRunning() && block != RotationBlock.REHEARSAL;
+    boolean mayTest = due != 0 && !isPartlyImported && isLive() && !stored.isRunning() && block != RotationBlock.REHEARSAL;
     return new RotationVerification(login, time(login == null ? 0 : test.time()),
         time(mayTest ? due : 0), test.requestedAt() != 0,
         login == null ? "" : test.derivedError(), credentials.examinedVersion(), stored.credentials(), stored.warnings(),
-        !rule.target().isEmpty() && Math.max(stored.createdAt(), stored.revokedAt()) < restoreTime) ;
+        !rule.target().isEmpty() && Math.max(stored.createdAt(), stored.revokedAt()) < restoreTime, isReadOnly) ;
   }
 
   private Summary summarize(@Nullable RotationVerification verification) {

@@ -3,11 +3,17 @@ package io.spike.nexus.secret;
 import io.spike.store.log.Origin;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.StoredLoginTest;
+import io.spike.store.secret.Secret;
 import java.util.Optional;
 
 /** A tenant without other secrets. */
 record FixedRecords(Optional<StoredLoginTest> test) implements RelatedRecords {
   static final FixedRecords NONE = new FixedRecords(Optional.empty());
+
+  @Override
+  public boolean isImported(Secret.Version version, long metadataSequence) {
+    return false;
+  }
 
   @Override
   public SecretState secret(String path) {

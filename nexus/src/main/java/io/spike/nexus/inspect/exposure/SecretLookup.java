@@ -27,12 +27,7 @@ final class SecretLookup {
   record VersionAt(String path, Secret secret, long number, long sequence) {}
 
   /** A derived key, with the full path and the credentials of the secret that has its rule. */
-  record Derivation(String sourcePath, LiveCredentials credentials, StoredDerivedKey stored) {
-    /** Decided by time, so that it holds after either side's values were destroyed. */
-    boolean mayHaveLiveCredential(long writtenAt) {
-      return credentials.mayBeKnownAt(stored.isActive() ? writtenAt : Math.min(writtenAt, stored.removedAt()));
-    }
-  }
+  record Derivation(String sourcePath, LiveCredentials credentials, StoredDerivedKey stored) {}
 
   SecretLookup(EventStore store, MetadataReader metadata, SecretUsesRequest request) {
     this.store = store;

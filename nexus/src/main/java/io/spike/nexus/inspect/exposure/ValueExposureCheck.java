@@ -1,5 +1,7 @@
 package io.spike.nexus.inspect.exposure;
 
+import io.spike.api.DerivedKey;
+import io.spike.api.RotationRule;
 import io.spike.api.SecretUse.Carried;
 import io.spike.api.SecretUse.State;
 import io.spike.nexus.secret.LiveCredentials;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +87,7 @@ final class ValueExposureCheck {
           rule.derivedKeysIn("").forEach(derived -> fresh.add(derived.key()));
         });
     secrets.derivationsIn(removed.path()).stream()
-        .filter(each -> each.mayHaveLiveCredential(current.created()) && !each.mayHaveLiveCredential(timeOf(removed)))
+        .filter(each -> mayHaveLiveCredential(each, current.created()) && !mayHaveLiveCredential(each, timeOf(removed)))
         .forEach(each -> fresh.add(each.stored().key().key()));
     if (fresh.isEmpty()) {
       return false;
@@ -95,8 +98,27 @@ final class ValueExposureCheck {
 
   /** The derived keys through which a version may reveal another secret's credential that has not been revoked. */
   List<SecretLookup.Derivation> liveDerivations(SecretLookup.VersionAt version) {
-    return secrets.derivationsIn(version.path()).stream().filter(each -> each.mayHaveLiveCredential(timeOf(version))
+    return secrets.derivationsIn(version.path()).stream().filter(each -> mayHaveLiveCredential(each, timeOf(version))
         && digests(version.sequence()).map(values -> values.byKey.containsKey(each.stored().key().key())).orElse(true)).toList();
+  }
+
+  /** Decided by time, so that it holds after the derived version was destroyed. */
+  private boolean mayHaveLiveCredential(SecretLookup.Derivation derived, long writtenAt) {
+    long time = derived.stored().isActive() ? writtenAt : Math.min(writtenAt, derived.stored().removedAt());
+    return derived.credentials().mayBeKnownAt(time) && !isGeneratedAfter(derived.credentials(), time);
+  }
+
+  /** Without a target no credentials are listed, so only the values tell an edit of another key from a rollback. */
+  private boolean isGeneratedAfter(LiveCredentials source, long time) {
+    RotationRule rule = source.stored().rule();
+    Secret secret = source.secret().stored();
+    if (secret == null || !rule.target().isEmpty() || source.stored().publishedVersion() == 0) {
+      return false;
+    }
+    return secret.version(source.stored().publishedVersion()).filter(version -> version.created() > time)
+        .flatMap(version -> digests(version.sequence()))
+        .flatMap(published -> secret.live(0).flatMap(version -> digests(version.sequence()))
+            .filter(current -> current.keysWithAny(published.all()).containsAll(rule.keys()))).isPresent();
   }
 
   /** An imported version keeps its time only while it is listed. That of its entry is later, which errs toward debt. */
@@ -161,9 +183,11 @@ final class ValueExposureCheck {
       if (known == null || credentials.hasRemovedValue()) {
         return credentials.mayRepeat(version);
       }
+      RotationRule rule = credentials.stored().rule();
+      List<String> keys = Stream.concat(rule.keys().stream(), rule.derivedKeysIn("").stream().map(DerivedKey::key)).toList();
       return secret.versions().stream().filter(other -> other.number() != secret.current() && credentials.mayStillWork(other.number()))
           .flatMap(other -> digests.computeIfAbsent(other.sequence(), ValueExposureCheck.this::digests).stream())
-          .anyMatch(other -> !Collections.disjoint(other.keysWithAny(known.all()), credentials.stored().rule().keys()));
+          .anyMatch(other -> !Collections.disjoint(other.keysWithAny(known.all()), keys));
     }
 
     private Optional<VersionExposure> findReusedValues(Secret.Version live, Set<ByteBuffer> known, State state) {
